@@ -7,9 +7,9 @@ PY := .venv/bin/python
 PARLEY := .venv/bin/parley
 # This test generates load at a fixed rate, so it must not share the machine with others.
 ALONE := tests/e2e/test_chaos.py
-OIDC := tests/oidc_provider
+NODE_MODULES := tests/oidc_provider/node_modules tests/axe/node_modules
 
-.PHONY: help install demo test test-wheel neo4j-for-tests serve stop lint check unit-tests neo4j oidc-provider-for-tests rebuild client lock doctor pictures load clean reset
+.PHONY: help install demo test test-wheel neo4j-for-tests serve stop lint check unit-tests neo4j npm-for-tests rebuild client lock doctor pictures load clean reset
 
 help: ## List the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' Makefile | sed -E 's/^([a-z0-9-]+):[^#]*## /  make \1\t/' | expand -t 20
@@ -27,7 +27,7 @@ demo: .venv/.ready ## Let four twins debate a day out, end to end
 	@$(PARLEY) demo
 
 test: .venv/.ready ## Run the full test suite
-	@$(MAKE) --no-print-directory neo4j-for-tests oidc-provider-for-tests
+	@$(MAKE) --no-print-directory neo4j-for-tests npm-for-tests
 	@command -v chromium-headless-shell chromium >/dev/null || echo "NOT RUN: the browser tests. Requires: apt-get install chromium-headless-shell" >&2
 	@$(PY) -m pytest -q $(ALONE)
 	@$(PY) -m pytest --ignore $(ALONE) -n auto --dist loadgroup --no-loadscope-reorder --durations 10
@@ -40,13 +40,13 @@ neo4j-for-tests:
 	elif [ -n "$$CI" ]; then echo "CI needs Neo4j: apt-get install openjdk-17-jre-headless maven" >&2; exit 1; \
 	else echo "NOT RUN: the Neo4j half of the graph contract suite. Requires: apt-get install openjdk-17-jre-headless maven" >&2; fi
 
-oidc-provider-for-tests:
-	@if command -v npm >/dev/null && node -e 'URL.parse("")' 2>/dev/null; then $(MAKE) --no-print-directory -s $(OIDC)/node_modules/.package-lock.json; \
+npm-for-tests:
+	@if command -v npm >/dev/null && node -e 'URL.parse("")' 2>/dev/null; then $(MAKE) --no-print-directory -s $(NODE_MODULES:=/.package-lock.json); \
 	elif [ -n "$$CI" ]; then echo "CI needs Node.js 20.18 or later, with npm" >&2; exit 1; \
-	else echo "NOT RUN: sign-in at a real provider. Requires: Node.js 20.18 or later, with npm" >&2; fi
+	else echo "NOT RUN: sign-in at a real provider, and the accessibility checks. Requires: Node.js 20.18 or later, with npm" >&2; fi
 
-$(OIDC)/node_modules/.package-lock.json: $(OIDC)/package-lock.json
-	@cd $(OIDC) && npm ci
+%/node_modules/.package-lock.json: %/package-lock.json
+	@cd $* && npm ci
 
 serve: .venv/.ready ## Start the server in the background
 	@$(PARLEY) serve
@@ -84,14 +84,14 @@ doctor: .venv/.ready ## Check the installation, the stores and the LLM
 	@$(PARLEY) doctor
 
 pictures: .venv/.ready ## Update the screenshots in the docs
-	@PARLEY_TEST_PICTURES=out/page $(PY) -m pytest -q tests/e2e/page/test_page.py tests/e2e/page/test_results.py
+	@PARLEY_TEST_PICTURES=out/page $(PY) -m pytest -q tests/e2e/page/test_page.py tests/e2e/page/test_one_link.py tests/e2e/page/test_results.py
 	@for picture in docs/images/room*.png docs/images/*-phone.png; do cp out/page/$${picture##*/} $$picture; done
 
 load: .venv/.ready ## Load-test a temporary server with Locust: LOAD="--users 50 --run-time 5m"
 	@tools/load_test.sh $(LOAD)
 
 clean: ## Delete the environment, caches and reports, but no user data
-	@rm -rf .venv build out *.egg-info .pytest_cache .ruff_cache .hypothesis .import_linter_cache .neo4j/lib $(OIDC)/node_modules
+	@rm -rf .venv build out *.egg-info .pytest_cache .ruff_cache .hypothesis .import_linter_cache .neo4j/lib $(NODE_MODULES)
 	@find . -name __pycache__ -type d -not -path './.venv/*' -prune -exec rm -rf {} +
 
 reset: .venv/.ready ## Delete all user data, after confirmation

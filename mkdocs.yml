@@ -34,6 +34,7 @@ nav:
       - how-to/notifications.md
       - how-to/manage-data.md
       - how-to/deploy.md
+      - how-to/invite-people.md
       - how-to/sign-in.md
       - how-to/monitor.md
       - how-to/run-a-study.md

@@ -12,6 +12,7 @@ from negotiation.tally.inputs import TallyInput
 from parley.ballots import NO_OPINION, Choice, IssueKind, Option, Verdict, format_option, make_option
 from parley.context import ContextStatus, describe_checks
 from parley.debate import MEDIATOR
+from parley.disclosure import OWN_VOTE_REASON
 from parley.outcomes import Outcome, TaskShare, VerdictSummary
 from parley.profile.description import describe_knowledge
 from parley.text.quotation import quote_text
@@ -155,7 +156,7 @@ def _describe_support(inputs: TallyInput, winner: Option) -> str:
             if each.id != person and (stance := opinions.find_stance(person, choice.issue, each.id))
             for reason in stance.reasons
         }
-        reasons = [each for each in stances[person].reasons if each not in delegated]
+        reasons = [each for each in stances[person].reasons if each not in (*delegated, OWN_VOTE_REASON)]
         if reasons and stances[person].score > NO_OPINION:
             given[person] = min(reasons, key=lambda each: each in given.values())
     clauses = [f"{inputs.get_name(person)} {reason}" for person, reason in given.items()]

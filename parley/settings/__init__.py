@@ -227,7 +227,7 @@ def _require_auth_if_exposed(settings: Settings) -> None:
     if not (settings.auth.issuer or serve.published_locally or serve.host in ("127.0.0.1", "::1", "localhost")):
         raise ValueError(
             f"PARLEY_SERVE__HOST={serve.host} without sign-in would let anybody read everybody's memories.\n"
-            "  Run `parley serve --share`, or set PARLEY_AUTH__ISSUER to your issuer's address.\n"
+            "  Set PARLEY_AUTH__ISSUER to your issuer's address, or run `parley serve --share`.\n"
             "  In a container whose port is published on 127.0.0.1 only: PARLEY_SERVE__PUBLISHED_LOCALLY=true."
         )
 

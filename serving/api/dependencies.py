@@ -25,6 +25,7 @@ from parley.settings import Settings
 from serving.api.notifier import JournalNotifier
 from serving.api.sse import StreamSlots
 from serving.auth.rate_limits import RateLimiter
+from serving.auth.tokens import LOCAL_ISSUER
 from serving.composition import Adapters, build_directory, build_stores, open_adapters
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.project_context import ProjectContextService
@@ -64,6 +65,11 @@ class Replica:
     def context(self) -> ProjectContextService:
         """Access to the context of projects."""
         return ProjectContextService(self.adapters)
+
+    def require_built_in_sign_in(self) -> None:
+        """Raise RequestError (409) if the server has no sign-in, or uses an OpenID provider."""
+        if self.settings.auth.issuer != LOCAL_ISSUER:
+            raise RequestError("Built-in sign-in is off.", 409, "See GET /auth, or run `parley serve --share`.")
 
     def twin(self, person: str) -> TwinHandle:
         """Return a handle to the twin of the person with this UID."""

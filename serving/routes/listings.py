@@ -54,11 +54,12 @@ async def list_projects(uid: Uid, replica: ReplicaDep) -> list[JoinedProject]:
     await registry.get_person(uid)
     projects, confidential = await registry.list_person_projects(uid), await registry.get_trusted_projects(uid)
     people = await registry.list_people([member for project in projects for member in project.members])
+    names = {person.uid: person.name for person in people}
     return [
         JoinedProject(
             id=project.id,
             title=project.title,
-            members={person.uid: person.name for person in people if person.uid in project.members},
+            members={member: names[member] for member in project.members if member in names},
             invited=await list_invitees(replica.adapters.postgres, project.id),
             confided=project.id in confidential,
         )

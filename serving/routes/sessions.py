@@ -5,7 +5,7 @@ import re
 import secrets
 from unicodedata import normalize
 
-from fastapi import APIRouter, BackgroundTasks, Depends, Request, Response
+from fastapi import APIRouter, BackgroundTasks, Request, Response
 from pydantic import ValidationError
 
 from memory.journal.registry import Person
@@ -16,7 +16,6 @@ from serving.api.dependencies import Replica, ReplicaDep, Uid
 from serving.api.problems import convert_validation_error
 from serving.auth.access import AccessDep
 from serving.auth.sessions import LINK_MINUTES, issue_sign_in_link, new_session_id, read_sign_in_token
-from serving.auth.tokens import LOCAL_ISSUER
 from serving.notifications.mailer import Mailer, MailError
 from serving.routes.invitations import find_link_base, load_invited_room
 from serving.runtime.record import find_base_url
@@ -33,17 +32,13 @@ from serving.schemas.invitations import (
 log = logging.getLogger(__name__)
 
 
-async def _require_built_in_sign_in(replica: ReplicaDep) -> None:
-    if replica.settings.auth.issuer != LOCAL_ISSUER:
-        raise RequestError("Built-in sign-in is off.", 409, "Use the issuer of GET /auth, or `parley serve --share`.")
-
-
-router = APIRouter(tags=["sign-in"], dependencies=[Depends(_require_built_in_sign_in)], responses={404: {}, 409: {}})
+router = APIRouter(tags=["sign-in"], responses={404: {}, 409: {}})
 
 
 @router.post("/auth/register", status_code=201, responses={429: {}})
 async def register(body: RegistrationIn, request: Request, replica: ReplicaDep) -> Person:
     """Create a new person with an invitation link, whatever their name, and set their cookie."""
+    replica.require_built_in_sign_in()
     link = await replica.links.get(body.token)
     await load_invited_room(link, None, replica)
     await replica.limiter.spend(f"link {link.id}", "registrations")
@@ -56,6 +51,7 @@ async def register(body: RegistrationIn, request: Request, replica: ReplicaDep) 
 @router.post("/auth/session/preview")
 async def preview_sign_in(body: LinkTokenIn, replica: ReplicaDep) -> SignInChoices:
     """Show whom a sign-in link is for, without using it up."""
+    replica.require_built_in_sign_in()
     session, uid = read_sign_in_token(replica.settings, body.token)
     if await replica.sessions.find(session):
         raise RequestError("This sign-in link has been used.", 409, "Ask for a new one.")
@@ -67,6 +63,7 @@ async def preview_sign_in(body: LinkTokenIn, replica: ReplicaDep) -> SignInChoic
 @router.post("/auth/session", status_code=201)
 async def sign_in(body: SignInIn, request: Request, replica: ReplicaDep) -> Person:
     """Use a sign-in link, and set the cookie."""
+    replica.require_built_in_sign_in()
     session, named = read_sign_in_token(replica.settings, body.token)
     uid = named or body.person
     person = await replica.adapters.registry.get_person(uid) if uid else _make_person(body.name or "", body.timezone)
@@ -78,6 +75,7 @@ async def sign_in(body: SignInIn, request: Request, replica: ReplicaDep) -> Pers
 @router.delete("/auth/session", status_code=204, response_class=Response)
 async def sign_out(request: Request, replica: ReplicaDep, access: AccessDep) -> None:
     """End this browser's session."""
+    replica.require_built_in_sign_in()
     await replica.sessions.end(access.caller.person or "", access.caller.session)
     request.session.clear()
 
@@ -85,12 +83,14 @@ async def sign_out(request: Request, replica: ReplicaDep, access: AccessDep) -> 
 @router.delete("/people/{uid}/browser-sessions", status_code=204, response_class=Response)
 async def sign_out_elsewhere(uid: Uid, replica: ReplicaDep, access: AccessDep) -> None:
     """End your sessions in all other browsers."""
+    replica.require_built_in_sign_in()
     await replica.sessions.end(uid, access.caller.session, others=True)
 
 
 @router.post("/people/{uid}/sign-in-links", status_code=201)
 async def create_sign_in_link(uid: Uid, request: Request, replica: ReplicaDep, access: AccessDep) -> ScannableLink:
     """Create a link that signs you in on another device."""
+    replica.require_built_in_sign_in()
     if not access.caller.session:  # a token could outlast its expiry
         raise RequestError("Only a signed-in browser can add a device.", 403, f"Run `parley sign-in {uid}`.")
     url = issue_sign_in_link(replica.settings, find_link_base(replica.settings, request), uid)
@@ -100,6 +100,7 @@ async def create_sign_in_link(uid: Uid, request: Request, replica: ReplicaDep, a
 @router.post("/auth/email", status_code=204, response_class=Response, responses={429: {}})
 async def request_sign_in_email(body: SignInEmailIn, replica: ReplicaDep, tasks: BackgroundTasks) -> None:
     """Send a sign-in link to a confirmed address, without revealing whether it is known."""
+    replica.require_built_in_sign_in()
     if not Mailer(replica.settings).is_configured:
         raise RequestError("This server cannot send e-mail.", 409, "Use “Add a device” where you are signed in.")
     await replica.limiter.spend(f"sign-in {derive_id('address', body.address.lower())}", "emails")

@@ -127,6 +127,6 @@ class JoinedProject(Schema):
 
     id: ProjectId
     title: str
-    members: dict[PersonId, str] = Field(description="Names by UID.")
+    members: dict[PersonId, str] = Field(description="Names by UID, in the order in which they joined.")
     invited: list[PersonId] = Field(description="Pending invitations. Omit one in a PUT of the project to withdraw it.")
     confided: bool = Field(description="Whether the person's confidential entries count in its rooms.")

@@ -3,9 +3,12 @@
 // A view is `async ({me, id, signal})
 
 import { accountView } from "./account/account.js";
-import { completeSignIn, loadSession } from "./account/session.js";
+import { completeSignIn, isSignedIn, loadSession } from "./account/session.js";
+import { signInView } from "./account/sign-in.js";
 import { welcomeView } from "./account/welcome.js";
-import { Problem, token } from "./lib/api.js";
+import { askView } from "./invitations/ask.js";
+import { joinView } from "./invitations/join.js";
+import { Problem } from "./lib/api.js";
 import { fill, h, navigate } from "./lib/dom.js";
 import { describeMode } from "./lib/fallbacks.js";
 import { actions, button, personBadge, toast } from "./lib/widgets.js";
@@ -32,6 +35,9 @@ const VIEWS = new Map([
   ["sharing", { draw: sharingView }],
   ["limits", { draw: firstRunView, under: "chat" }],
   ["projects", { draw: (context) => (context.id ? projectView(context) : projectListView(context)), under: "projects" }],
+  ["ask", { draw: askView, under: "projects" }],
+  ["join", { draw: joinView, isPublic: true }],
+  ["sign-in", { draw: signInView, isPublic: true }],
   ["rooms", { draw: roomView, under: "projects" }],
   ["inbox", { draw: inboxView, under: "inbox" }],
   ["confirm-email", { draw: confirmEmailView, isPublic: true }],
@@ -60,7 +66,8 @@ async function renderView(signal) {
   const me = await loadSession();
   signal.throwIfAborted();
   const [, requested, id = ""] = location.hash.split("/");
-  const name = VIEWS.has(requested) ? requested : requested === "beliefs" ? "profile" : "chat"; // Old bookmarks use "beliefs".
+  const home = me.invitations?.length || me.auth.has_session ? "projects" : "chat";
+  const name = VIEWS.has(requested) ? requested : requested === "beliefs" ? "profile" : home; // Old bookmarks use "beliefs".
   const { draw, under, tab, isPublic } = VIEWS.get(name);
   fill(navigation, me.uid && renderMasthead(me, under, renderBadge(me, name === "rooms" && id, signal)));
   const isSpectator = name === "rooms" && (me.owner || me.plans?.length); // Watching a room needs no twin.
@@ -91,7 +98,7 @@ addEventListener("unhandledrejection", (event) => {
   if (!(error instanceof Problem)) return toast("Something went wrong on this page. Please reload it.", "bad");
   event.preventDefault();
   toast(error.message, "bad");
-  if (error.status === 401 && token.get()) navigate();
+  if (error.status === 401 && isSignedIn()) navigate();
 });
 addEventListener("hashchange", route);
 describeMode().then((mode) => fill(document.getElementById("mode"), mode));

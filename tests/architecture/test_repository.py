@@ -61,7 +61,8 @@ def test_every_pin_of_the_lock_file_has_hashes_and_none_has_an_address() -> None
 
 def test_every_pin_of_the_npm_lock_file_has_a_hash_and_none_has_an_address() -> None:
     packages = json.loads((REPOSITORY / "tests/oidc_provider/package-lock.json").read_text())["packages"]
-    assert "node_modules/oidc-provider" in packages
+    packages |= json.loads((REPOSITORY / "tests/axe/package-lock.json").read_text())["packages"]
+    assert {"node_modules/oidc-provider", "node_modules/axe-core"} <= packages.keys()
     assert [name for name, pin in packages.items() if name and ("resolved" in pin or "integrity" not in pin)] == []
 
 

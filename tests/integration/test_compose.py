@@ -1,5 +1,6 @@
 """The parts of `docker compose up` that run without Docker: validation, our scripts and the image's files."""
 
+import json
 import os
 import subprocess
 import sys
@@ -40,6 +41,18 @@ def test_compose_file_is_valid_and_typos_are_rejected(tmp_path: Path, typo: str)
     (tmp_path / "docker-compose.yml").write_text(text.replace(f"  {typo}:\n", "  typo:\n") if typo else text)
     result = subprocess.run([*COMPOSE.split(), "config", "--quiet"], cwd=tmp_path, env=MINIMAL_ENV, capture_output=True)
     assert bool(result.returncode) == bool(result.stderr) == bool(typo), result.stderr
+
+
+@pytest.mark.lacking("" if COMPOSE else "Checking docker-compose.yml needs Compose 2.24 or later; no engine.")
+def test_tls_file_publishes_only_the_proxy_and_turns_sign_in_on() -> None:
+    command = [*COMPOSE.split(), "-f", "docker-compose.yml", "-f", "deploy/compose/tls.yml", "config", "--format=json"]
+    environment = MINIMAL_ENV | {"PARLEY_PUBLIC_URL": "https://parley.example"}
+    merged = json.loads(subprocess.check_output(command, cwd=REPOSITORY, env=environment))["services"]
+    assert {name for name in merged for port in merged[name].get("ports", ()) if "host_ip" not in port} == {"caddy"}
+    with patch.dict(os.environ, merged["app"]["environment"], clear=True):
+        settings = load_settings()
+    assert (settings.auth.issuer, settings.serve.host, settings.uses_tls) == ("local", "0.0.0.0", True)
+    assert settings.public_url in merged["caddy"]["command"]
 
 
 def test_passwords_are_generated_once_and_reach_the_app(tmp_path: Path) -> None:

@@ -43,7 +43,7 @@ def run_provider() -> Generator[OidcProvider]:
         try:
             assert process.stdout
             issuer = process.stdout.readline().strip()
-            assert issuer, "oidc-provider did not start: run `make oidc-provider-for-tests`"
+            assert issuer, "oidc-provider did not start: run `make npm-for-tests`"
             yield OidcProvider(issuer, process)
         finally:
             process.kill()

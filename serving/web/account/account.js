@@ -1,16 +1,18 @@
 // The account view: name, calendar feed, export, import and erasure.
 
-import { Problem, del, download, path, post, put, upload } from "../lib/api.js";
+import { del, download, fieldProblem, path, post, put, upload } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import { actions, button, field, form, input, openDialog, openFormDialog, quietButton, section, select, submitButton, toast } from "../lib/widgets.js";
 import { capitalise, formatNumber, splitItems } from "../lib/format.js";
 import { signOut } from "./session.js";
+import { confirmSignOut, renderDevices } from "./sign-in.js";
 
 export function accountView({ me }) {
   return [
-    h(".spread", h("h1", me.name), button(me.owner ? "Switch person" : "Sign out", signOut)),
-    h("p.lead", "Others invite you to a project by your ID, ", h("code", me.uid), "."),
+    h(".spread", h("h1", me.name), button(me.owner ? "Switch person" : "Sign out", () => confirmSignOut(me))),
+    h("p.lead", "Your ID is ", h("code", me.uid), "."),
     h(".card", renderDetailsForm(me)),
+    me.auth.has_session && renderDevices(me),
     section("Decisions in your calendar", "Subscribe once, and your calendar updates when a decision changes. Anybody with the link can read it. A new link replaces the old one.", renderFeed(me)),
     section("Your data", "Export it as a zip that you can read or import into another Parley, or erase it.",
       actions(
@@ -63,7 +65,7 @@ function openImportDialog(me) {
 
 function openEraseDialog(me) {
   const confirm = async (data) => {
-    if (data.get("uid").trim() !== me.uid) throw new Problem({ detail: `Type “${me.uid}” to confirm.` });
+    if (data.get("uid").trim() !== me.uid) throw fieldProblem("uid", `Type “${me.uid}” to confirm.`);
     showReceipt(await del(path`people/${me.uid}`)).addEventListener("close", signOut);
   };
   openFormDialog("Erase your account and your twin?", confirm,

@@ -1,20 +1,24 @@
-// The session: the local owner acting as a person, or the holder of a token.
+// The session: the local owner acting as a person, or the holder of a cookie or a token.
 
-import { Problem, get, path, post, token } from "../lib/api.js";
+import { Problem, del, get, path, post, put, token } from "../lib/api.js";
 import { navigate, randomId } from "../lib/dom.js";
 import { toast } from "../lib/widgets.js";
+import { slugify } from "../lib/format.js";
 
 let auth;
+
+export const isSignedIn = () => Boolean(token.get() || auth?.has_session);
+export const getTimezone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 /**
  * Return `GET /me` with `auth` (the sign-in settings) and, once registered, the person's `uid`, `name` and so on.
  * The local owner also gets `people`. Before sign-in there is only `auth`, `signedOut` and a link's `offered` token.
  */
 export async function loadSession() {
-  auth ??= await get("auth");
+  if (!auth || auth.issuer === "local") auth = await get("auth"); // Only the server can see the cookie.
   const offered = location.hash.match(/^#token=(.+)/)?.[1];
   if (offered) history.replaceState(null, "", "#/");
-  const caller = !offered && (token.get() || !auth.required) && (await get("me").catch(handleRejectedToken));
+  const caller = !offered && (isSignedIn() || !auth.required) && (await get("me").catch(handleRejectedToken));
   if (!caller) return { auth, signedOut: true, offered };
   if (!caller.owner) return { auth, ...caller, ...(caller.registered && (await get(path`people/${caller.person}`))) };
   const people = await get("people");
@@ -35,11 +39,21 @@ export function actAs(uid) {
   for (const storage of [sessionStorage, localStorage]) storage.setItem("person", uid);
 }
 
-export function signOut() {
+/** Register the holder of a token, or a new person for the local owner. Return their UID. */
+export async function createPerson(me, name) {
+  const plain = slugify(name) || "person";
+  const uid = me.person ?? (me.people.some((each) => each.uid === plain) ? `${plain}-${randomId(3)}` : plain);
+  await put(path`people/${uid}`, { name, timezone: getTimezone() });
+  if (me.owner) actAs(uid);
+  return uid;
+}
+
+export async function signOut({ next = "#/" } = {}) {
   token.drop();
+  if ((await get("auth")).has_session) await del("auth/session");
   localStorage.setItem("prompt", "login"); // The provider's session remains, so force the next user to authenticate.
   actAs("");
-  navigate("#/");
+  navigate(next);
 }
 
 const base64url = (bytes) => btoa(String.fromCharCode(...bytes)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");

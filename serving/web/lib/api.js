@@ -11,20 +11,25 @@ export const token = {
 
 /** An API error (RFC 9457). `status` is 0 if the server could not be reached. */
 export class Problem extends Error {
-  constructor({ status = 0, detail = "Parley cannot be reached. Try again in a moment.", what_to_do = "" } = {}) {
+  constructor({ status = 0, detail = "Parley cannot be reached. Try again in a moment.", what_to_do = "", errors = [] } = {}) {
     super(`${detail} ${what_to_do}`.trim());
     this.status = status;
+    this.errors = errors;
     this.retryable = [0, 429, 502, 503, 504].includes(status);
   }
 }
 
+/** An error that a form shows beside its control named `field`. */
+export const fieldProblem = (field, message) => new Problem({ detail: message, errors: [{ field, message }] });
+
 /** A template tag that URL-encodes each value. Paths are relative, since the server may be under a prefix. */
 export const path = (parts, ...values) => String.raw(parts, ...values.map(encodeURIComponent));
 
-const getAuthHeaders = () => (token.get() ? { authorization: `Bearer ${token.get()}` } : {});
+/** Without a token, the header proves that a request with the session cookie comes from this page. */
+const getAuthHeaders = () => (token.get() ? { authorization: `Bearer ${token.get()}` } : { "x-requested-with": "parley" });
 
-async function request(method, url, body, signal) {
-  const headers = { ...getAuthHeaders(), ...(body && { "content-type": "application/json" }) };
+async function request(method, url, body, signal, extraHeaders) {
+  const headers = { ...extraHeaders, ...getAuthHeaders(), ...(body && { "content-type": "application/json" }) };
   const response = await fetch(url, { method, headers, signal, body: JSON.stringify(body) }).catch((error) => {
     throw error.name === "AbortError" ? error : new Problem();
   });
@@ -32,8 +37,8 @@ async function request(method, url, body, signal) {
   throw new Problem({ ...(await response.json().catch(() => ({}))), status: response.status });
 }
 
-const call = (method) => async (url, body) => {
-  const response = await request(method, url, body);
+const call = (method) => async (url, body, headers) => {
+  const response = await request(method, url, body, undefined, headers);
   return response.status === 204 ? null : response.json();
 };
 

@@ -17,3 +17,11 @@ export const splitItems = (text, separator = "\n") => text.split(separator).map(
 /** "Zoë's trip" as an id: "zoe-s-trip". Empty for a name without Latin letters. */
 export const slugify = (name) =>
   (name.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().match(/[a-z0-9]+/g) ?? []).join("-").slice(0, 40);
+
+/** Whole days in the zone in which they were meant, and times in the viewer's zone. */
+export function formatInterval(start, end, timeZone) {
+  const [from, to] = [new Date(start), new Date(end)];
+  const isMidnight = (time) => time.toLocaleTimeString(LOCALE, { timeZone }) === "00:00:00";
+  if (isMidnight(from) && isMidnight(to)) return new Intl.DateTimeFormat(LOCALE, { day: "numeric", month: "long", timeZone }).formatRange(from, to - 1);
+  return new Intl.DateTimeFormat(LOCALE, { day: "numeric", month: "short", hour: "numeric", minute: "numeric" }).formatRange(from, to).replace("–", "–\u2060"); // no line break
+}

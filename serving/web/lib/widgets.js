@@ -2,6 +2,7 @@
 
 import { Problem, del } from "./api.js";
 import { fill, h, randomId } from "./dom.js";
+import { showInvalidFields, showProblem } from "./field-errors.js";
 
 export function toast(text, tone = "") {
   const note = h("p", { class: tone, onanimationend: () => note.remove() }, text);
@@ -29,18 +30,19 @@ export function button(label, action, attributes = {}) {
 
 export const quietButton = (label, action, attributes = {}) => button(label, action, { class: "quiet", ...attributes });
 
-/** A form that calls `onSubmit(FormData, form)`. API errors appear inside it, and the input is kept. */
+/** A form that calls `onSubmit(FormData, form)`. Errors appear beside their fields, and the input is kept. */
 export function form(onSubmit, ...children) {
   const errorText = h("p.error", { role: "alert" });
   const onsubmit = (event) => {
     event.preventDefault();
     fill(errorText);
+    if (showInvalidFields(element)) return;
     runExclusive(element, () => onSubmit(new FormData(element, event.submitter), element)).catch((error) => {
       if (!(error instanceof Problem) || error.status === 401) throw error;
-      fill(errorText, error.message);
+      fill(errorText, showProblem(element, error));
     });
   };
-  const element = h("form", { onsubmit }, children, errorText);
+  const element = h("form", { onsubmit, novalidate: true }, children, errorText);
   return element;
 }
 

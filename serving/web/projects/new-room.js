@@ -1,6 +1,6 @@
 // The form that opens a room, from a question alone or with explicit issues and options.
 
-import { path, post } from "../lib/api.js";
+import { fieldProblem, path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { actions, checkbox, field, form, quietButton, select } from "../lib/widgets.js";
 import { createIssueEditor } from "../room/issues.js";
@@ -23,11 +23,13 @@ export const renderParticipants = (members) => [
 export function renderRoomForm(project, participantFields) {
   const editor = createIssueEditor([]);
   const open = async (data) => {
+    if (data.getAll("participant").length < 2) throw fieldProblem("participant", "Choose at least two people.");
     const issues = editor.issues();
     const { room_id } = await post("rooms", {
       project,
       question: data.get("question"),
       participants: data.getAll("participant"),
+      expected: data.getAll("participant").length,
       ...(issues.length > 0 && { issues }),
       ...Object.fromEntries([...data].filter(([name, value]) => value && [...Object.keys(ROOM_SETTINGS), "confirm", "may_split"].includes(name))),
     });

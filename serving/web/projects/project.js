@@ -1,8 +1,10 @@
 // The project view: the room form, rooms, members and context.
 
+import { askQuestion, questionField } from "../invitations/ask.js";
+import { renderInvitationLink } from "../invitations/share.js";
 import { Problem, del, get, path, poll } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";
-import { actions, openFormDialog, personBadge, quietButton, section, submitButton, tag } from "../lib/widgets.js";
+import { actions, button, form, openDialog, openFormDialog, personBadge, quietButton, section, submitButton, tag } from "../lib/widgets.js";
 import { formatDate, formatList } from "../lib/format.js";
 import { describeOutcome } from "../room/verdict.js";
 import { renderContext } from "./context.js";
@@ -18,7 +20,9 @@ export async function projectView({ me, id, signal }) {
     const current = (await get(path`people/${me.uid}/projects`)).find((each) => each.id === id);
     if (!current) throw new Problem({ detail: "You are not a member of this project." });
     const alone = Object.keys(current.members).length < 2;
-    redraw(roomForm, alone, () => (alone ? "A room needs at least two people. Invite somebody to get started." : renderRoomForm(id, participantFields)));
+    const question = roomForm.querySelector("textarea");
+    redraw(roomForm, alone, () => (alone ? form((data) => askQuestion(data.get("question"), id), questionField(""), submitButton("Ask, then invite")) : renderRoomForm(id, participantFields)));
+    if (question && !question.isConnected) roomForm.querySelector("textarea").value = question.value;
     redraw(participantFields, current.members, () => renderParticipants(current.members));
     redraw(people, current, () => renderMembers(me, current));
     const latest = await fetchRooms(id, 0);
@@ -37,10 +41,10 @@ export async function projectView({ me, id, signal }) {
 const fetchRooms = (id, offset) => get(path`projects/${id}/rooms?limit=${PAGE_SIZE}&offset=${offset}`);
 
 function renderRoomRows(id, rooms, offset) {
-  const rows = rooms.map(({ room_id, question, asked_at, outcome, provisional, winner }) =>
+  const rows = rooms.map(({ room_id, question, asked_at, outcome, provisional, turnout, winner }) =>
     h("li", h("a.spread", { href: path`#/rooms/${room_id}` },
       h("div", h("h3", question), h("p", winner), h("small", `Asked ${formatDate(asked_at)}`)),
-      outcome ? tag(...describeOutcome({ outcome, provisional })) : tag("Open", "chosen"))));
+      outcome ? tag(...describeOutcome({ outcome, provisional, turnout })) : tag("Open", "chosen"))));
   const next = offset + PAGE_SIZE;
   const more = h("li", quietButton("Older rooms", async () => more.replaceWith(...renderRoomRows(id, await fetchRooms(id, next), next))));
   return rooms.length === PAGE_SIZE ? [...rows, more] : rows;
@@ -55,6 +59,7 @@ function renderMembers(me, current) {
     h("h2.kicker", "Members"),
     actions(Object.values(current.members).map(personBadge)),
     current.invited.length > 0 && h("small", `Invited: ${formatList(current.invited)}`),
+    button("Invite people", () => openDialog("Invite people", renderInvitationLink(me, current.id, current.title))),
     h("a", { href: path`#/privacy/${current.id}` }, "What my twin may share here"),
-    h(".actions.corrections", quietButton("Invite or rename", () => editProject(me, current)), quietButton("Leave", leave)));
+    h(".actions.corrections", quietButton("Title and members", () => editProject(me, current)), quietButton("Leave", leave)));
 }

@@ -1,6 +1,6 @@
 // The list of projects and invitations, and the project editor.
 
-import { del, get, path, put } from "../lib/api.js";
+import { del, fieldProblem, get, path, put } from "../lib/api.js";
 import { h, navigate, randomId } from "../lib/dom.js";
 import { actions, button, checkbox, field, input, openFormDialog, personBadge, quietButton, submitButton } from "../lib/widgets.js";
 import { slugify, splitItems } from "../lib/format.js";
@@ -15,7 +15,7 @@ export async function projectListView({ me }) {
     h(".stack",
       me.invitations.map((each) => renderInvitation(me, each)),
       h(".grid", mine.map(card)),
-      actions(button("New project", () => editProject(me), { class: "primary" }))),
+      actions(h("a.button.primary", { href: "#/ask" }, "Ask a question"), button("New project", () => editProject(me)))),
   ];
 }
 
@@ -30,18 +30,23 @@ function renderInvitation(me, { id, title }) {
 /** Create or edit a project. The local owner picks its members; anybody else invites them. */
 export function editProject(me, { id, title = "", members = {}, invited = [] } = {}) {
   const next = id ? "projects" : "sharing";
+  const removable = id && Object.keys(members)[0] === me.uid ? Object.entries(members).map(([uid, name]) => ({ uid, name })) : [];
+  const choices = (me.people ?? removable).filter(({ uid }) => uid !== me.uid);
   const save = async (data) => {
-    const invitees = splitItems((data.get("invited") ?? "").toLowerCase(), /[\s,]+/);
-    const others = me.owner ? data.getAll("member") : [...Object.keys(members), ...invitees];
+    const invitees = splitItems(data.get("invited") ?? "", ",");
+    const wrong = invitees.find((each) => !/^[a-z0-9_-]{1,64}$/.test(each));
+    if (wrong) throw fieldProblem("invited", `“${wrong}” is not an ID. Send them the link under “Invite people” instead.`);
+    const others = [...(choices.length ? data.getAll("member") : Object.keys(members)), ...invitees];
     id ??= `${slugify(data.get("title")) || "project"}-${randomId(4)}`;
     await put(path`projects/${id}`, { title: data.get("title"), members: [...new Set([me.uid, ...others])] });
     navigate(path`#/${next}/${id}`);
   };
-  const candidate = ({ uid, name }) => uid !== me.uid && checkbox(name, { name: "member", value: uid, checked: Object.hasOwn(members, uid) });
+  const candidate = ({ uid, name }) => checkbox(name, { name: "member", value: uid, checked: Object.hasOwn(members, uid) });
   openFormDialog(id ? "Title and members" : "New project", save,
     field("Title", input("title", { required: true, maxlength: 200, value: title, placeholder: "Summer barbecue" })),
-    me.owner
-      ? h("fieldset", h("legend", "Members"), me.people.map(candidate), h("p", h("small", "To add a new person, click your name and choose “Switch person”.")))
-      : field("Invite", input("invited", { value: invited.join(", "), autocapitalize: "none" }), "Their IDs, separated by commas. Each person finds theirs on their account page."),
+    choices.length > 0 && h("fieldset", h("legend", "Members"), choices.map(candidate)),
+    h("small", "New people join with a link, which you get on the project’s page."),
+    !me.owner && h("details", { open: invited.length > 0 }, h("summary", "Invite people who have an account"),
+      field("Their IDs", input("invited", { value: invited.join(", "), autocapitalize: "none" }), "Separated by commas. Each person finds theirs on their account page.")),
     submitButton("Save"));
 }

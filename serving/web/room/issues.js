@@ -10,6 +10,10 @@ const KINDS = [["", "Detect automatically"], ["choice", "One of them"], ["subset
 
 const formatOption = ({ label, facts }) => (facts?.length ? `${label} (${facts.join(", ")})` : label);
 
+const toOptionRequest = ({ id, label, start, end, facts, attributes }) => ({ id, label, start, end, facts, attributes });
+export const toIssueRequest = ({ name, kind, candidates, attendees, hours, seats, personal }) =>
+  ({ name, kind, options: candidates.map(toOptionRequest), attendees, hours, seats, personal });
+
 /** An editor for issues in the schema of `POST /rooms`. Fields without a control, such as times, are kept. */
 export function createIssueEditor(given) {
   const element = h(".stack");
@@ -18,7 +22,7 @@ export function createIssueEditor(given) {
     const known = issue.options ?? [];
     const name = input("", { required: true, maxlength: 200, value: issue.name, placeholder: "place" });
     const kind = select("", KINDS, { chosen: issue.kind });
-    const lines = h("textarea", { rows: 3 }, known.map(formatOption).join("\n"));
+    const lines = h("textarea", { rows: Math.max(3, known.length + 1) }, known.map(formatOption).join("\n"));
     const block = h(".stack.inset",
       h(".pair", field("What is it about?", name), field("The answer is", kind)),
       field("Options", lines, "One per line. Leave empty to let the twins suggest some."),
@@ -34,14 +38,13 @@ export function createIssueEditor(given) {
   return { element, add: () => append({}).focus(), issues: () => [...element.children].map((block) => readers.get(block)()) };
 }
 
-/** Whether the user opened the room, is a planner of its project or is the local owner. */
-export const canManage = ({ me, charter, project }) => me.owner || me.plans.includes(project) || me.person === charter.opened_by;
+/** Whether the user opened the room, is a planner of its project or is (or was) the local owner. */
+export const canManage = ({ me, charter, project }) => me.owner || me.plans.includes(project) || (charter.opened_by ? me.person === charter.opened_by : me.operator && me.auth.has_session);
 
 export const correctButton = (state) => canManage(state) && !isCancelled(state) && !state.review && quietButton("Correct the question", () => openCorrectionDialog(state));
 
 function openCorrectionDialog({ room_id, understanding }) {
-  const toRequest = ({ name, kind, candidates, attendees, hours, seats, personal }) => ({ name, kind, options: candidates, attendees, hours, seats, personal });
-  const editor = createIssueEditor(understanding.issues.map(toRequest));
+  const editor = createIssueEditor(understanding.issues.map(toIssueRequest));
   openFormDialog("What did you mean?", () => put(path`rooms/${room_id}/understanding`, { issues: editor.issues() }),
     editor.element,
     actions(h("button.primary", "Decide this"), quietButton("Add another issue", editor.add)));

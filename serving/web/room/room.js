@@ -13,6 +13,7 @@ import { listMoves, renderMoves, renderVersions } from "./debate.js";
 import { canManage, correctButton } from "./issues.js";
 import { shortenLabels } from "./labels.js";
 import { isCancelled, manageButtons, renderDeletionReceipt } from "./manage.js";
+import { createParticipation, hasBallot, isCollecting } from "./participation.js";
 import { renderPlan } from "./plan.js";
 import { renderOwnReasons } from "./reasons.js";
 import { findLatestBallot, renderStandings } from "./standings.js";
@@ -37,12 +38,15 @@ export async function roomView({ me, id, signal }) {
   const parts = { phases: h("ol.phases", { "aria-label": "Phases" }), verdict: h(".stack", { "aria-live": "polite" }), waiting: h(".stack") };
   for (const name of ["questions", "notices", "plan", "versions", "standings", "reasons", "sets", "context", "debate", "certificate", "manage"]) parts[name] = h("div");
   const [view, debate] = [h("div"), fold("Debate", parts.debate)];
+  const participation = createParticipation();
   let state, following;
   const refresh = async () => {
     const before = state;
     state = await loadState(me, id, before);
     if (state === before) return state;
     draw(parts, state);
+    view.classList.toggle("collecting", isCollecting(state));
+    participation.update(state);
     if (!before || !before.verdict !== !state.verdict) debate.open = !state.verdict;
     redraw(parts.manage, isCancelled(state), () => canManage(state) && manageButtons(state, remove));
     drawQuestions(state);
@@ -51,7 +55,8 @@ export async function roomView({ me, id, signal }) {
   /** The twin may need an LLM to think of proposals, so the room does not wait for them. */
   const drawQuestions = async (snapshot) => {
     const mayAsk = snapshot.isParticipant && (snapshot.waiting || snapshot.verdict) && !isCancelled(snapshot);
-    const questions = mayAsk ? await get(path`rooms/${id}/questions/${me.uid}`) : [];
+    const asked = mayAsk ? await get(path`rooms/${id}/questions/${me.uid}`) : [];
+    const questions = asked.filter(({ kind }) => kind !== "opinion" || !hasBallot(snapshot));
     if (snapshot === state) redraw(parts.questions, questions, () => questions.length > 0 && renderQuestions(snapshot, questions));
   };
   const startFollowing = () => {
@@ -73,7 +78,7 @@ export async function roomView({ me, id, signal }) {
     back,
     h("h1", state.question),
     parts.phases,
-    h(".stack", parts.verdict, parts.notices, parts.waiting, parts.questions),
+    h(".stack", parts.verdict, parts.notices, parts.waiting, parts.questions, participation.element),
     me.owner && !state.isParticipant && h("section.actions", renderPersonSwitcher("To vote, continue as", me.people.filter(({ uid }) => state.participants.includes(uid)))),
     parts.plan,
     parts.versions,
@@ -97,7 +102,7 @@ async function loadState(me, id, before) {
   if (fingerprint === before?.fingerprint) return before;
   const done = state.verdict ? await get(path`rooms/${id}/actions`) : [];
   const isParticipant = state.participants.includes(me.uid);
-  return { ...state, fingerprint, address, labels: shortenLabels(state), me, isParticipant, action: done.at(-1), name: (uid) => state.charter.names[uid] ?? uid };
+  return { ...state, fingerprint, address, labels: shortenLabels(state), me, isParticipant, action: done.at(-1), name: (uid) => state.names[uid] ?? uid };
 }
 
 /** Refresh after each event, at most four times a second, and poll when there are none. */
@@ -123,7 +128,7 @@ function draw(parts, state) {
   const hasVerdict = state.verdict && !isCancelled(state);
   redraw(parts.phases, phase, () => renderPhases(phase));
   redraw(parts.verdict, [state.verdict, state.action], () => state.verdict && renderVerdict(state));
-  redraw(parts.waiting, [phase, state.waiting, state.understanding], () => phase !== "done" && renderProgress(state));
+  redraw(parts.waiting, [phase, state.waiting, state.understanding], () => phase !== "done" && (state.waiting || !isCollecting(state)) && renderProgress(state));
   redraw(parts.notices, state.history.length, () => state.isParticipant && hasVerdict && renderNotices(me, state.room_id));
   redraw(parts.standings, [options, ballots, totals, absences, state.winner, totals.length || state.times], () => options.length > 0 && renderStandings(state));
   redraw(parts.reasons, [state.count, totals.length, findLatestBallot(state, me.uid)], () => state.isParticipant && totals.length > 0 && renderOwnReasons(state));
@@ -132,7 +137,7 @@ function draw(parts, state) {
   redraw(parts.context, state.verdict?.context, () => state.verdict?.context?.length > 0 && renderCitations(state.verdict));
   redraw(parts.versions, [state.versions, state.verdict], () => state.versions.length > 0 && !isCancelled(state) && renderVersions(state));
   redraw(parts.debate, state.talk, () => listMoves(state).length > 0 && renderMoves(state, listMoves(state)));
-  redraw(parts.certificate, state.verdict, () => hasVerdict && renderCertificate(state));
+  redraw(parts.certificate, state.verdict, () => hasVerdict && (state.winner || !isCollecting(state)) && renderCertificate(state));
 }
 
 function renderPhases(phase) {

@@ -8,6 +8,7 @@ import { capitalise, formatList, formatNumber, joinParts } from "../lib/format.j
 import { renderCommitments } from "./debate.js";
 import { canManage, correctButton } from "./issues.js";
 import { isCancelled } from "./manage.js";
+import { describeTurnout, isLow, renderTurnout } from "./participation.js";
 import { voteButton } from "./vote.js";
 
 /** The outcomes of parley/outcomes.py: label and tone. */
@@ -23,13 +24,15 @@ const OUTCOMES = {
   set_aside: ["The room failed", "bad"],
   cancelled: ["Cancelled", "bad"],
 };
-export const describeOutcome = ({ outcome, provisional }) => (provisional ? ["Provisional", "fair"] : OUTCOMES[outcome]);
+export const describeOutcome = ({ outcome, provisional, turnout }) =>
+  (provisional ? ["Provisional", "fair"] : isLow(turnout) ? [describeTurnout(turnout), "fair"] : OUTCOMES[outcome]);
 const STATUSES = { in: ["in", "good"], optional: ["optional", "fair"], out: ["out", "bad"] };
 const CONTEXT_STATUSES = { violated: ["rules out", "bad"], unknown: ["may rule out", "fair"], met: ["applied", "good"], not_applied: ["not applied", "fair"] };
 const NO_OPINION = 2.5;
 
 export function renderVerdict(state) {
-  const { winner, summary: { why, tasks }, subgroups, changed, pending = [] } = state.verdict;
+  if (isLow(state.verdict.turnout) && !state.verdict.winner) return renderTurnout(state.verdict.turnout, correctButton(state));
+  const { winner, summary: { why, tasks }, subgroups, changed, turnout, pending = [] } = state.verdict;
   const { action, history } = state;
   const [before, now] = history.slice(-2).map((round) => round.winner ?? round.outcome);
   const [title, tone] = describeOutcome(state.verdict);
@@ -43,13 +46,14 @@ export function renderVerdict(state) {
     settled.length > 0 && h("dl.decision", settled.map(([heading, values]) => h("div", h("dt.kicker", heading), values.map((label) => h("dd", label))))),
     tasks.length > 0 && renderTasks(state, tasks),
     tone === "good" && h("p.why", why.join(" ")),
+    turnout && !isLow(turnout) && h("small", `${describeTurnout(turnout)}, in person or through their twin.`),
     renderCommitments(state),
     renderFallbacks(state.verdict),
     action && h("p", tag(capitalise(action.status), action.status === "cancelled" ? "bad" : "good"), " ", action.note),
     changed && !isCancelled(state) && h("details", h("summary", `Recounted: the result ${before === now ? "is unchanged" : "has changed"}`), h("p", changed)),
     actions(
       hasTime && button("Add to my calendar", () => download(path`rooms/${state.room_id}.ics`, "decision.ics"), { class: "primary" }),
-      voteButton(state),
+      !state.charter.expected && voteButton(state),
       pending.some(({ kind }) => kind === "unused") && canManage(state) && button("Decide without that part", () => put(path`rooms/${state.room_id}/understanding`, {})),
       pending.some(({ kind }) => kind === "context") && canManage(state) && button("It fits the project’s context", () => put(path`rooms/${state.room_id}/understanding`, {})),
       correctButton(state)),

@@ -16,7 +16,7 @@ export function voteButton(state) {
 }
 
 /** Nothing is filled in from the twin's ballot: the twin learns from this vote, and is measured by it. */
-function openVoteDialog(state) {
+export function openVoteDialog(state) {
   const cast = async (data) => {
     const { option, why, ...scores } = Object.fromEntries([...data].filter(([, value]) => value));
     if (!option && !Object.keys(scores).length) throw new Problem({ detail: "Pick your favourite, or give some scores." });

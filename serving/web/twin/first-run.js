@@ -1,6 +1,6 @@
 // The first-run form: hard limits as typed entries, so that nothing has to be read from text.
 
-import { Problem, path, post } from "../lib/api.js";
+import { fieldProblem, path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { actions, field, form, input, quietButton, select, toast } from "../lib/widgets.js";
 import { capitalise, pluralise, splitItems } from "../lib/format.js";
@@ -14,13 +14,15 @@ const DAY_PARTS = {
   evening: { hint: "from 17", start_time: "17:00", end_time: null },
 };
 
-export function firstRunView({ me }) {
+/** With the `id` of a room, the form returns to that room. */
+export function firstRunView({ me, id }) {
+  const next = id ? path`#/rooms/${id}` : "#/sharing";
   const absences = h(".stack", absence());
   const save = async (data) => {
     const entries = readValues(data).map((value) => ({ value }));
     if (entries.length) await post(path`twin/${me.uid}/profile/entries`, { entries });
     toast(entries.length ? `Recorded ${pluralise(entries.length, "limit")}. You can edit them under Profile.` : "Nothing was recorded.");
-    navigate("#/sharing");
+    navigate(next);
   };
   return h(".first-run",
     h("h1", "What never works for you?"),
@@ -36,7 +38,7 @@ export function firstRunView({ me }) {
         field("At most", input("amount", { type: "number", min: 0, step: "any" })),
         field("Currency", select("currency", Object.entries(CURRENCIES))),
         field("For", select("category", Object.entries(CATEGORIES))))),
-      actions(h("button.primary", "Save"), quietButton("Skip", () => navigate("#/sharing"))))));
+      actions(h("button.primary", "Save"), quietButton("Skip", () => navigate(next))))));
 }
 
 const chip = (label, attributes) => h("label.chip", h("input", { type: "checkbox", ...attributes }), label);
@@ -79,7 +81,7 @@ function readWeekday(data, day) {
 function readAbsence(first, last) {
   if (!first && !last) return null;
   const [start, end] = [first || last, last || first].map((day) => new Date(`${day}T00:00`));
-  if (end < start) throw new Problem({ detail: "The last day away is before the first.", what_to_do: "Correct one of the dates." });
+  if (end < start) throw fieldProblem("last", "The last day away is before the first.");
   end.setDate(end.getDate() + 1);
   return { type: "availability", intervals: [{ start, end }] };
 }

@@ -1,0 +1,102 @@
+// The ways to sign in, the view that a sign-in link opens, and a person's devices.
+
+import { askQuestion, questionField } from "../invitations/ask.js";
+import { renderScannableLink } from "../invitations/share.js";
+import { del, path, post, token } from "../lib/api.js";
+import { fill, h, navigate } from "../lib/dom.js";
+import { actions, button, field, form, input, openDialog, openFormDialog, personBadge, quietButton, section, submitButton, toast } from "../lib/widgets.js";
+import { getTimezone, signIn, signOut } from "./session.js";
+
+export const nameField = (hint) =>
+  field("What is your name?", input("name", { required: true, maxlength: 120, autocomplete: "name", "data-missing": "Enter your name." }), hint);
+
+/** A newcomer's name and first question. `create(name)` registers them. Without a question they go to `next`. */
+export function renderRegistration(create, next = "#/limits") {
+  const start = async (data) => {
+    await create(data.get("name").trim());
+    if (data.get("question").trim()) askQuestion(data.get("question"));
+    else navigate(next);
+  };
+  return form(start,
+    nameField("As your friends know it, and as your chats show it."),
+    questionField("", { required: false, hint: "You get a link to send around. Leave it empty to set up your twin first." }),
+    submitButton("Get started"));
+}
+
+export function renderSignInOptions(me) {
+  const { issuer, client_id, needs_setup, sends_email } = me.auth;
+  if (client_id && !me.offered) return button("Continue to sign-in", signIn, { class: "primary" });
+  if (issuer !== "local" || me.offered) return renderTokenForm(me);
+  return [
+    needs_setup && h("p", "If this is your server, run ", h("code", "parley sign-in"), " and open the link that it prints."),
+    sends_email && renderEmailSignIn(),
+    h("small", "Where you are already signed in, open your account and choose “Add a device”."),
+    h("details", h("summary", "Use a token"), renderTokenForm(me)),
+  ];
+}
+
+function renderEmailSignIn() {
+  const status = h("p", { role: "status" });
+  const send = async (data) => {
+    await post("auth/email", Object.fromEntries(data));
+    localStorage.setItem("after-sign-in", location.hash);
+    fill(status, "If you have confirmed this address here, a link is on its way. Open it on this device.");
+  };
+  return [form(send, field("E-mail address", input("address", { type: "email", required: true, autocomplete: "email" })), submitButton("Send me a sign-in link")), status];
+}
+
+/** A link only fills in the field. It could hold an attacker's token, who could then read the user's messages. */
+function renderTokenForm({ auth, offered }) {
+  const enter = (data) => {
+    token.set(data.get("token").trim());
+    navigate();
+  };
+  const source = auth.issuer === "local" && ["Your administrator creates one with ", h("code", "parley token NAME")];
+  const hint = offered ? "This token came with your link. Continue only if it was created for you." : source;
+  const pasted = input("token", { type: "password", required: true, pattern: "\\s*[\\w.\\-]+\\s*", value: offered });
+  return form(enter, field("Your token", pasted, hint), submitButton("Sign in"));
+}
+
+export function renderDeadLink(error) {
+  if (![404, 409, 422].includes(error.status)) throw error;
+  return h(".narrow", h("h1", "This link does not work"), h("p.lead", error.status === 422 ? "A part of it is missing." : error.message), h("a", { href: "#/projects" }, "Open Parley"));
+}
+
+/** The link is used only by a click: mail scanners open links, and it may be somebody else's. */
+export const signInView = ({ id }) => post("auth/session/preview", { token: id }).then((choices) => renderChoices(id, choices), renderDeadLink);
+
+function renderChoices(id, { is_setup, people }) {
+  const start = (body) => post("auth/session", { token: id, timezone: getTimezone(), ...body }).then(token.drop);
+  const continueAs = async (person) => {
+    await start({ person });
+    location.replace(localStorage.getItem("after-sign-in") || "#/projects");
+    localStorage.removeItem("after-sign-in");
+  };
+  const known = Object.entries(people);
+  if (!is_setup) {
+    const [[uid, name]] = known;
+    return h(".narrow", h("h1", "Sign in on this device"), h("p.lead", "Continue only if you asked for this link yourself."), button(`Continue as ${name}`, () => continueAs(uid), { class: "primary" }));
+  }
+  const registration = renderRegistration((name) => start({ name }));
+  const choice = ([uid, name], index) => button([personBadge(name, index), h("small.uid", uid)], () => continueAs(uid));
+  return h(".narrow",
+    h("h1", "Your Parley is ready to share"),
+    h("p.lead", "You become its operator. Everybody else needs an invitation link."),
+    h(".card.stack", known.length ? [h("h2", "Which twin is yours?"), actions(known.map(choice)), h("details", h("summary", "None of them"), registration)] : registration));
+}
+
+export function confirmSignOut(me, next) {
+  if (!me.auth.has_session) return signOut({ next });
+  openFormDialog("Sign out?", () => signOut({ next }),
+    h("p", `To sign in as ${me.name} again, you need a confirmed e-mail address, another device, or a link from the server’s operator.`),
+    submitButton("Sign out now"));
+}
+
+export function renderDevices(me) {
+  const add = async () =>
+    openDialog("Add a device", h(".stack",
+      h("p", "Scan the code with your other device. It signs in as you, so do not pass it on. It works once, for 15 minutes."),
+      renderScannableLink("Sign-in link", await post(path`people/${me.uid}/sign-in-links`))));
+  return section("Devices", "You have no password. Add a second device or an e-mail address, so that you can get back in if you sign out or lose this one.",
+    actions(button("Add a device", add), quietButton("Sign out everywhere else", () => del(path`people/${me.uid}/browser-sessions`).then(() => toast("Your other devices are signed out.")))));
+}

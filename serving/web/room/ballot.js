@@ -1,0 +1,54 @@
+// The ballot on which a person marks each option with yes, if need be, or no.
+
+import { Problem } from "../lib/api.js";
+import { h, randomId } from "../lib/dom.js";
+import { field, input } from "../lib/widgets.js";
+import { capitalise, formatInterval, joinParts } from "../lib/format.js";
+
+const ANSWERS = [["yes", "Yes", "good"], ["if_need_be", "If need be", "fair"], ["no", "No", "bad"]];
+
+export const describeOption = ({ label, facts = [], start, end }, timezone) => {
+  const when = start && formatInterval(start, end, timezone);
+  return [h("b", capitalise(label)), h("small", joinParts(when && !label.includes(when) && when, ...facts))];
+};
+
+/** `render(sections, timezone)` may be called again when the options change: what the person entered is kept. */
+export function createBallot() {
+  const [marked, ideas] = [new Map(), new Map()];
+  let shown = [];
+  const keyOf = (issue, { option }) => JSON.stringify([issue, option.id]);
+  const findAnswer = (issue, row) => marked.get(keyOf(issue, row)) ?? row.answer ?? row.suggested;
+
+  const renderRow = (issue, row, timezone) => {
+    const [name, key] = [randomId(), keyOf(issue, row)];
+    const hint = h("small.suggested", !marked.has(key) && !row.answer && row.suggested && "From your twin");
+    const onchange = ({ target }) => {
+      marked.set(key, target.value);
+      hint.style.visibility = "hidden";
+    };
+    const choice = ([value, label, tone]) => h("label", { class: tone }, h("input", { type: "radio", name, value, checked: value === findAnswer(issue, row) }), label);
+    return h(".mark-row", { role: "radiogroup", "aria-label": row.option.label, onchange },
+      h("div", describeOption(row.option, timezone), hint),
+      h(".marks", ANSWERS.map(choice)));
+  };
+  const renderIdea = ({ issue, rows }) =>
+    field(rows.length ? "Another idea (optional)" : "What do you suggest?",
+      input("ideas", { maxlength: 100, value: ideas.get(issue), oninput: ({ target }) => ideas.set(issue, target.value.trim()) }));
+
+  const render = (sections, timezone) => {
+    shown = sections.filter(({ rows, accepts_ideas }) => rows.length || accepts_ideas);
+    const titleOf = ({ kind, issue }) => (kind === "assignment" ? "Would you take this on?" : shown.length > 1 ? capitalise(issue) : "What works for you?");
+    const renderSection = (each) => [each.rows.map((row) => renderRow(each.issue, row, timezone)), each.accepts_ideas && renderIdea(each)];
+    return [...new Set(shown.map(titleOf))].map((title) =>
+      h("fieldset.mark-section", h("legend", title), shown.filter((each) => titleOf(each) === title).map(renderSection)));
+  };
+
+  /** Return the body of `PUT /rooms/{id}/ballots/{uid}`. */
+  const read = () => {
+    const listAnswers = ({ issue, rows }) => rows.map((row) => [row.option.id, findAnswer(issue, row)]).filter(([, answer]) => answer);
+    const given = [...ideas].filter(([, label]) => label);
+    if (!given.length && !shown.flatMap(listAnswers).length) throw new Problem({ detail: "Give at least one answer." });
+    return { answers: Object.fromEntries(shown.map((each) => [each.issue, Object.fromEntries(listAnswers(each))])), ideas: Object.fromEntries(given) };
+  };
+  return { render, read, clearIdeas: () => ideas.clear(), isEmpty: () => !shown.length };
+}

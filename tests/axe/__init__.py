@@ -1,0 +1,22 @@
+"""Accessibility checks with the npm package `axe-core`, which `make test` installs here."""
+
+import os
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Page
+
+_SCRIPT = Path(__file__).parent / "node_modules/axe-core/axe.min.js"
+
+NEEDS_AXE = pytest.mark.lacking(
+    "" if _SCRIPT.exists() or os.environ.get("CI") else "The accessibility checks need npm: make test"
+)
+
+
+def list_serious_findings(page: Page) -> list[str]:
+    """Return the serious and critical violations on the page as it is now."""
+    if not page.evaluate("'axe' in window"):
+        page.evaluate(_SCRIPT.read_text())
+    violations = page.evaluate("axe.run({resultTypes: ['violations'], preload: false}).then((run) => run.violations)")
+    serious = (each for each in violations if each["impact"] in ("serious", "critical"))
+    return [f"{each['id']}: {node['html']} {node['failureSummary']}" for each in serious for node in each["nodes"]]

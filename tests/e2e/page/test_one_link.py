@@ -1,0 +1,284 @@
+"""A shared server: four phones go from a question to a calendar invitation, and nobody else gets in."""
+
+import os
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack
+from pathlib import Path
+
+import httpx
+import pytest
+from playwright.sync_api import Browser, expect
+
+from parley.settings import Settings
+from serving.auth.sessions import issue_sign_in_link
+from serving.auth.tokens import issue_local_token
+from tests.axe import NEEDS_AXE, list_serious_findings
+from tests.e2e.conftest import NO_ENTITIES
+from tests.e2e.page.tab import PHONE, Tab
+from tests.e2e.server import SINGLE_PROCESS, RunningServer, assert_problem, running_server, wait_for
+from tests.mail import MailServer, find_link, read_calendar
+
+DAYS = ("Thursday", "Friday", "Saturday")
+_COUNT_EFFORT = """window.effort = {clicks: 0, fields: new Set()};
+addEventListener("click", () => effort.clicks++, true);
+addEventListener("input", ({target}) => target.type === "radio" || effort.fields.add(target), true);"""
+
+type Phones = Callable[[str], Tab]
+type Visitors = Callable[[], httpx.Client]
+
+
+@pytest.fixture(scope="module")
+def shared(tmp_path_factory: pytest.TempPathFactory, mail: MailServer) -> Iterator[RunningServer]:
+    settings = {"PARLEY_SHARE": "true", "PARLEY_SERVE__HOST": "127.0.0.1"} | SINGLE_PROCESS | NO_ENTITIES | mail.env
+    with running_server(tmp_path_factory.mktemp("shared"), **settings) as server:
+        yield server
+
+
+def make_sign_in_link(server: RunningServer, person: str | None = None) -> str:
+    return issue_sign_in_link(Settings(state=server.state), server.url, person)
+
+
+# --- in the browser
+
+
+@pytest.fixture
+def open_phone(browser: Browser) -> Iterator[Phones]:
+    tabs: list[Tab] = []
+
+    def open_url(url: str) -> Tab:
+        scheme = ("light", "light", "dark")[len(tabs) % 3]
+        context = browser.new_context(
+            is_mobile=True, has_touch=True, timezone_id="Europe/Lisbon", reduced_motion="reduce", color_scheme=scheme
+        )
+        context.add_init_script(_COUNT_EFFORT)
+        tabs.append(tab := Tab(context.new_page(), None))
+        tab.page.set_viewport_size(PHONE)
+        tab.page.goto(url)
+        return tab
+
+    yield open_url
+    for tab in tabs:
+        tab.page.context.close()
+    assert [error for tab in tabs for error in tab.errors] == []
+
+
+def inspect(tab: Tab, name: str) -> None:
+    expect(tab.page.locator("[aria-busy]")).to_have_count(0)
+    if folder := os.environ.get("PARLEY_TEST_PICTURES"):
+        tab.page.screenshot(path=Path(folder) / f"{name}-phone.png", full_page=True, animations="disabled")
+    assert tab.page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"], name
+    assert list_serious_findings(tab.page) == [], name
+
+
+def count_clicks_and_fields(tab: Tab) -> list[int]:
+    return tab.page.evaluate("[effort.clicks, effort.fields.size]")
+
+
+def answer(tab: Tab, *answers: str) -> None:
+    for day, text in zip(DAYS, answers, strict=True):
+        tab.page.get_by_role("radiogroup", name=day).get_by_role("radio", name=text).tap()
+    tab.press("Send my answer")
+    tab.expect_text("Next time, let your twin answer")
+
+
+@NEEDS_AXE
+def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServer, open_phone: Phones) -> None:
+    nina = open_phone(make_sign_in_link(shared))
+    link = ask_first_question(nina)
+    answer(nina, "Yes", "Yes", "No")
+    nina.expect_text("1 of 4 has answered")
+    expect(nina.page.get_by_role("definition")).to_have_count(0)
+
+    omar, pia, rob = map(open_phone, [link] * 3)
+    omar.type("What is your name?", "Omar")
+    inspect(omar, "join")
+    answer(omar, "If need be", "Yes", "No")
+    assert count_clicks_and_fields(omar) == [4, 1]
+    omar.expect_text("2 of 4 have answered")
+    omar.type("E-mail address", "omar@example.org")
+    inspect(omar, "answered")
+    omar.press("Send confirmation link")
+    omar.page.goto(find_link(mail.wait_for("omar@example.org", "Confirm")))
+    omar.press("Confirm my address")
+
+    correct_the_name(pia, "Pia Smith")
+    answer(pia, "Yes", "Yes", "If need be")
+    expect(pia.page.get_by_role("definition")).to_contain_text("Friday")
+    assert read_weekday(mail) == "Friday"
+
+    rob.type("What is your name?", "Rob")
+    answer(rob, "Yes", "No", "No")
+    expect(rob.page.get_by_role("definition")).to_contain_text("Thursday")
+    wait_for(lambda: read_weekday(mail) == "Thursday", "the calendar invitation is updated")
+    inspect(rob, "decided")
+    add_limits(rob)
+
+    ask_second_question(nina)
+    laptop = open_phone(nina.page.url)
+    laptop.type("E-mail address", "omar@example.org")
+    inspect(laptop, "sign-in")
+    laptop.press("Send me a sign-in link")
+    laptop.expect_text("a link is on its way")
+    laptop.page.goto(find_link(mail.wait_for("omar@example.org", "Sign in")))
+    laptop.press("Continue as Omar")
+    laptop.unfold("Your answer")
+    expect(laptop.page.get_by_role("radiogroup", name="Saturday").get_by_role("radio", name="No")).to_be_checked()
+    inspect(laptop, "prefilled")
+
+
+def ask_first_question(tab: Tab) -> str:
+    tab.type("What is your name?", "Nina")
+    tab.type("What shall we decide?", "Dinner on Thursday, Friday or Saturday?")
+    inspect(tab, "setup")
+    tab.press("Get started")
+    tab.expect_text("Is this what you meant?")
+    inspect(tab, "review")
+    tab.press("Get the link")
+    link = tab.page.get_by_label("Invitation link").input_value()
+    assert count_clicks_and_fields(tab) == [2, 2]
+    tab.expect_text("0 of 4 have answered")
+    tab.expect_text("If need be")
+    assert tab.page.get_by_alt_text("QR code").evaluate("(image) => image.decode().then(() => true)")
+    inspect(tab, "share")
+    return link
+
+
+def correct_the_name(tab: Tab, name: str) -> None:
+    field = tab.page.get_by_label("What is your name?")
+    tab.press("Send my answer")
+    expect(field).to_have_accessible_description("Enter your name.")
+    tab.page.get_by_role("radio", name="Yes").first.tap()
+    inspect(tab, "field-error")
+    field.fill("\u200d")  # only the server refuses this
+    tab.press("Send my answer")
+    expect(field).to_have_accessible_description("Write at least one letter.")
+    assert "422" in tab.errors.pop()
+    field.fill(name)
+
+
+def read_weekday(mail: MailServer) -> str:
+    calendars = wait_for(
+        lambda: [found for x in mail.messages if x["To"] == "omar@example.org" and (found := read_calendar(x))],
+        "a calendar invitation arrives",
+    )
+    return f"{calendars[-1].events[0].start:%A}"
+
+
+def add_limits(tab: Tab) -> None:
+    tab.follow("Add allergies")
+    tab.page.get_by_label("Monday evening").check()
+    inspect(tab, "limits")
+    tab.press("Save")
+    expect(tab.page.get_by_role("definition")).to_contain_text("Thursday")
+    with tab.page.context.new_page() as second_tab:
+        second_tab.goto(tab.page.url)
+        expect(second_tab.get_by_role("link", name="Account of Rob")).to_be_visible()
+
+
+def ask_second_question(tab: Tab) -> None:
+    """The twins answer it without their people."""
+    tab.follow("All rooms")
+    tab.type("What shall we decide?", "Cinema on Thursday or Saturday?")
+    inspect(tab, "project")
+    tab.press("Open the room")
+    expect(tab.page.get_by_role("definition")).to_contain_text("Thursday")
+    tab.expect_text("4 of 4 have answered")
+
+
+# --- over HTTP
+
+
+@pytest.fixture
+def visit(shared: RunningServer) -> Iterator[Visitors]:
+    options = {"base_url": shared.url, "headers": {"X-Requested-With": "test"}, "trust_env": False, "timeout": 90}
+    with ExitStack() as stack:
+        yield lambda: stack.enter_context(httpx.Client(**options))
+
+
+def to_body(url: str) -> dict[str, str]:
+    return {"token": url.rpartition("/")[2]}
+
+
+class Organiser:
+    """An operator with a project, a room and a link to it."""
+
+    def __init__(self, server: RunningServer, http: httpx.Client) -> None:
+        self.http = http
+        self.uid = uid = http.post("/auth/session", json=to_body(make_sign_in_link(server)) | {"name": "Ana"}).json()[
+            "uid"
+        ]
+        self.project = f"/projects/{uid}"
+        http.put(self.project, json={"title": "Club", "members": [uid]}).raise_for_status()
+        asked = {"project": uid, "question": "Pizza or sushi?", "participants": [uid], "expected": 3}
+        room = http.post("/rooms", json=asked).json()["room_id"]
+        self.room, self.link = f"/rooms/{room}", http.post(f"{self.project}/links", json={"room": room}).json()
+        self.token = to_body(self.link["url"])
+
+    def invite(self, friend: httpx.Client, name: str, token: dict[str, str] | None = None) -> str:
+        uid = friend.post("/auth/register", json=self.token | {"name": name}).json()["uid"]
+        friend.post(f"/people/{uid}/invitations", json=token or self.token).raise_for_status()
+        return uid
+
+
+@pytest.fixture
+def ana(shared: RunningServer, visit: Visitors) -> Organiser:
+    return Organiser(shared, visit())
+
+
+def test_invitation_never_opens_an_existing_twin(ana: Organiser, visit: Visitors) -> None:
+    assert_problem((eve := visit()).get(ana.room), 401)
+    assert_problem(eve.post("/auth/session", json=ana.token | {"person": ana.uid}), 404)
+    uid = ana.invite(eve, ana.uid)
+    assert_problem(eve.get(f"/twin/{ana.uid}/profile"), 403)
+    assert_problem(eve.delete(f"{ana.room}/participants/{ana.uid}"), 403)
+    own = to_body(eve.post(f"/people/{uid}/sign-in-links").json()["url"])
+    assert eve.post("/auth/session", json=own | {"person": ana.uid}).json()["uid"] == uid
+    assert [each.get("/me").json()["operator"] for each in (ana.http, eve)] == [True, False]
+
+
+def test_links_end_by_expiry_revocation_and_their_creator_leaving(ana: Organiser, visit: Visitors) -> None:
+    uid = ana.invite(ben := visit(), "Ben")
+    bens = ben.post(f"{ana.project}/links", json={}).json()
+    expired = ana.http.post(f"{ana.project}/links", json={"days": 1e-15}).json()  # the clock stands still
+    ben.delete(f"{ana.project}/members/{uid}").raise_for_status()
+    ana.http.delete(f"{ana.project}/links/{ana.link['id']}").raise_for_status()
+    for link in (ana.link, bens, expired):
+        assert_problem(visit().post("/auth/register", json=to_body(link["url"]) | {"name": "Eve"}), 404)
+
+
+def test_cookie_needs_the_csrf_header_and_ends_at_sign_out(
+    ana: Organiser, shared: RunningServer, visit: Visitors
+) -> None:
+    link, phone, thief = to_body(make_sign_in_link(shared, ana.uid)), visit(), visit()
+    assert "Max-Age=15552000; httponly; samesite=lax" in phone.post("/auth/session", json=link).headers["set-cookie"]
+    assert_problem(phone.post(f"{ana.room}/cancel", headers={"Origin": "https://evil.example"}), 403)
+    thief.cookies = phone.cookies
+    del thief.headers["X-Requested-With"]
+    assert_problem(thief.post(f"{ana.room}/cancel"), 403)
+    phone.delete(f"/people/{ana.uid}/browser-sessions").raise_for_status()
+    assert [each.get("/me").status_code for each in (ana.http, thief)] == [401, 200]
+    phone.delete("/auth/session").raise_for_status()
+    assert_problem(thief.get("/me"), 401)
+    assert_problem(thief.post("/auth/session", json=link), 409)
+    bearer = {"Authorization": f"Bearer {issue_local_token(shared.state, ana.uid)}"}
+    assert_problem(visit().post(f"/people/{ana.uid}/sign-in-links", headers=bearer), 403)
+
+
+def test_new_member_gets_a_seat_by_voting_until_removed(ana: Organiser, visit: Visitors) -> None:
+    uid = ana.invite(gran := visit(), "Gran", to_body(ana.http.post(f"{ana.project}/links", json={}).json()["url"]))
+    gran.put(f"{ana.room}/votes/{uid}", json={"option": "Pizza"}).raise_for_status()
+    assert gran.get(ana.room).json()["participants"] == [ana.uid, uid]
+    ana.http.delete(f"{ana.room}/participants/{uid}").raise_for_status()
+    assert_problem(gran.put(f"{ana.room}/participants/{uid}"), 403)
+    assert_problem(gran.post(f"/people/{uid}/invitations", json=ana.token), 409)
+
+
+def test_erased_joiner_leaves_no_name_and_no_session(ana: Organiser, visit: Visitors) -> None:
+    uid = ana.invite(friend := visit(), "Zebedee")
+    wait_for(lambda: ana.http.get(ana.room).json()["phase"] == "done", "the room has recounted")
+    friend.delete(f"/people/{uid}").raise_for_status()
+    assert_problem(friend.put(f"/people/{uid}", json={"name": "Back"}), 401)
+    room = ana.http.get(ana.room).raise_for_status()
+    assert "zebedee" not in room.text.lower()
+    ana.http.delete(f"{ana.room}/participants/{room.json()['participants'][1]}").raise_for_status()
+    ana.invite(visit(), "Ben")

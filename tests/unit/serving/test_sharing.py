@@ -1,0 +1,44 @@
+"""The option that serves other devices, and the links that sign them in."""
+
+import time
+from pathlib import Path
+
+import httpx
+import pytest
+
+from parley.errors import RequestError
+from parley.settings import load_settings
+from serving.api.gate import OriginPolicy
+from serving.app import create_app
+from serving.auth.sessions import LINK_MINUTES, build_session_middleware, issue_sign_in_link, read_sign_in_token
+
+
+@pytest.mark.parametrize(("scheme", "bound"), [("http", "0.0.0.0"), ("https", "127.0.0.1")])
+def test_sharing_turns_sign_in_on_and_accepts_the_public_name(tmp_path: Path, scheme: str, bound: str) -> None:
+    settings = load_settings(state=tmp_path, share=True, public_url=f"{scheme}://parley.example")
+    assert (settings.auth.issuer, settings.serve.host) == ("local", bound)
+    assert build_session_middleware(settings)[0].kwargs["https_only"] == (scheme == "https")
+    OriginPolicy(settings.serve).check("POST", {"host": "parley.example", "origin": f"{scheme}://parley.example"})
+
+
+def test_sharing_keeps_an_openid_provider(tmp_path: Path) -> None:
+    settings = load_settings(state=tmp_path, share=True, auth={"issuer": "https://id.example"})
+    assert (settings.auth.issuer, build_session_middleware(settings)) == ("https://id.example", [])
+
+
+def test_sign_in_link_is_for_one_server_and_expires(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    settings = load_settings(state=tmp_path)
+    token = issue_sign_in_link(settings, "", "ana").rpartition("/")[2]
+    assert read_sign_in_token(settings, token)[1] == "ana"
+    with pytest.raises(RequestError):
+        read_sign_in_token(load_settings(state=tmp_path / "other"), token)
+    later = time.time() + LINK_MINUTES * 60 + 2
+    monkeypatch.setattr(time, "time", lambda: later)
+    with pytest.raises(RequestError, match="expired"):
+        read_sign_in_token(settings, token)
+
+
+async def test_browser_at_an_unknown_host_is_told_how_to_share(tmp_path: Path) -> None:
+    async with httpx.AsyncClient(transport=httpx.ASGITransport(create_app(load_settings(state=tmp_path)))) as http:
+        page = await http.get("http://laptop.local/", headers={"accept": "text/html"})
+    assert page.status_code == 403 and "<h1>" in page.text and "parley serve --share" in page.text
