@@ -642,7 +642,7 @@ class JoinedProject(Model):
     id: str
     title: str
     members: dict[str, str]
-    """Names by UID."""
+    """Names by UID, in the order in which they joined."""
     invited: list[str]
     """Pending invitations. Omit one in a PUT of the project to withdraw it."""
     confided: bool
