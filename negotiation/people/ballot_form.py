@@ -145,9 +145,9 @@ def _to_answer(score: float) -> BallotAnswer:
 
 
 def _suggest(stance: Stance | None) -> BallotAnswer | None:
-    """Never suggest accepting what may break a constraint, because an own vote overrides it."""
-    if stance is None or stance.score == NO_OPINION:
+    """Never suggest a mere guess, nor accepting what may break a constraint, because an own vote overrides it."""
+    if stance is None or stance.predicted:
         return None
     if stance.veto or stance.score <= NO_OPINION - _CLEAR_MARGIN:
         return "no"
-    return None if stance.unknown_constraints or stance.score < NO_OPINION else _to_answer(stance.score)
+    return None if stance.unknown_constraints or stance.score <= NO_OPINION else _to_answer(stance.score)

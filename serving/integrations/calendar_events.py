@@ -70,7 +70,9 @@ def _build_verdict_events(
 ) -> Iterator[FeedEvent]:
     """Yield one verdict's events. UIDs depend on the room and issue, so a new date moves the event."""
     positions = Counter[str]()
-    tentative = state.verdict is not None and (state.verdict.outcome == "tied" or state.verdict.provisional)
+    tentative = state.verdict is not None and (
+        state.verdict.outcome in ("tied", "decided_by_few") or state.verdict.provisional
+    )
     absent_from = {issue.name for issue in state.issues if person and not issue.concerns(person)}
     for option, people in _list_chosen_options(state):
         times = [(choice.issue, each.start, each.end) for choice in option.choices for each in choice.candidates]

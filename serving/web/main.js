@@ -49,14 +49,14 @@ const main = document.querySelector("main");
 const navigation = document.getElementById("navigation");
 let viewController;
 
-const link = (name, label, current, attributes) =>
-  h("a", { href: `#/${name}`, "aria-current": name === current && "page", ...attributes }, label);
+const link = (name, label, current) =>
+  h("a", { href: `#/${name}`, "aria-current": name === current && "page" }, label);
 
 const renderMasthead = (me, current, badge) => [
   link("chat", "My twin", current),
   link("projects", "Our projects", current),
   link("inbox", ["Inbox", badge], current),
-  link("account", personBadge(me.name), current, { "aria-label": `Account of ${me.name}` }),
+  link("account", [h("span.visually-hidden", `Account of ${me.name}`), h("span.person", { "aria-hidden": "true" }, [...personBadge(me.name).children])], current),
 ];
 
 const renderTabs = (current) =>

@@ -4,6 +4,7 @@ const LOCALE = "en-GB"; // The language of the page and of the server's labels.
 
 export const formatDate = (timestamp) => new Date(timestamp).toLocaleDateString(LOCALE, { dateStyle: "medium" });
 export const formatTime = (timestamp) => new Date(timestamp).toLocaleString(LOCALE, { dateStyle: "medium", timeStyle: "short" });
+export const formatWeekday = (timestamp, timeZone) => new Date(timestamp).toLocaleDateString(LOCALE, { weekday: "long", timeZone });
 export const formatNumber = (value) => value.toLocaleString(LOCALE, { maximumFractionDigits: 1 });
 export const formatPercent = (fraction) => `${Math.round(fraction * 100)}\u00a0%`;
 export const pluralise = (value, one, many = `${one}s`) => `${formatNumber(value)} ${formatNumber(value) === "1" ? one : many}`;

@@ -3,13 +3,18 @@
 import { Problem } from "../lib/api.js";
 import { h, randomId } from "../lib/dom.js";
 import { field, input } from "../lib/widgets.js";
-import { capitalise, formatInterval, joinParts } from "../lib/format.js";
+import { capitalise, formatInterval, formatWeekday, joinParts } from "../lib/format.js";
 
 const ANSWERS = [["yes", "Yes", "good"], ["if_need_be", "If need be", "fair"], ["no", "No", "bad"]];
 
+/** The label of a day that the server generated: "Monday 4 January 2027, 18:00 to 22:00". */
+const GENERATED_DAY = /^\w+day \d+ \w+ \d{4}(, [\d:]+ to [\d:]+)?$/;
+
 export const describeOption = ({ label, facts = [], start, end }, timezone) => {
   const when = start && formatInterval(start, end, timezone);
-  return [h("b", capitalise(label)), h("small", joinParts(when && !label.includes(when) && when, ...facts))];
+  const generated = start && GENERATED_DAY.exec(label);
+  const title = generated ? formatWeekday(start, generated[1] ? undefined : timezone) : capitalise(label);
+  return [h("b", title), h("small", joinParts(when && !title.includes(when) && when, ...facts))];
 };
 
 /** `render(sections, timezone)` may be called again when the options change: what the person entered is kept. */

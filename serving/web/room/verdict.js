@@ -31,7 +31,7 @@ const CONTEXT_STATUSES = { violated: ["rules out", "bad"], unknown: ["may rule o
 const NO_OPINION = 2.5;
 
 export function renderVerdict(state) {
-  if (isLow(state.verdict.turnout) && !state.verdict.winner) return renderTurnout(state.verdict.turnout, correctButton(state));
+  if (isLow(state.verdict.turnout) && !state.verdict.winner) return [renderTurnout(state.verdict.turnout, correctButton(state)), renderFallbacks(state.verdict)];
   const { winner, summary: { why, tasks }, subgroups, changed, turnout, pending = [] } = state.verdict;
   const { action, history } = state;
   const [before, now] = history.slice(-2).map((round) => round.winner ?? round.outcome);

@@ -76,7 +76,8 @@ def test_tasks_and_quorum_follow_the_participants(quorum: int | None, afterwards
 
 
 async def test_open_question_gets_a_week_of_days_and_takes_ideas() -> None:
-    config = make_config(["ana", "ben"], {"question": "When and where should we have dinner next week?"})
+    config = make_config(["ana", "ben"], {"question": "When and where should we meet next week?"})
+    assert len(config.proposal.open_issues) == 2
     days, place = sorted(make_form(config).list_sections((), {}), key=lambda each: each.accepts_ideas)
     assert (len(days.rows), place.rows) == (7, ())
     monday, tuesday, *_ = (row.option for row in days.rows)
