@@ -5,8 +5,10 @@ from dataclasses import dataclass
 from typing import Protocol
 
 from actors.chat.interface import AnswerGenerator
+from actors.chat.workspace import Workspace
 from actors.matching.interface import OptionMatcher
 from actors.moves.interface import MovePolicy
+from parley.errors import RetrievalError
 from parley.extraction import PreferenceExtractor
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Recall, Snapshots
 from parley.profile.decisions import Decision
@@ -25,6 +27,10 @@ async def _load_no_votes(project: str, room: str) -> Mapping[str, Sequence[Decis
 
 async def _is_never_importing(person: str) -> bool:
     return False
+
+
+async def _open_no_workspace() -> Workspace:
+    raise RetrievalError("this twin runs without a server, so it has no rooms")
 
 
 class ChatJournal(Journal, Protocol):
@@ -113,4 +119,5 @@ class TwinDependencies:
     move_policy: MovePolicy | None = None
     shared_votes: SharedVotes = _load_no_votes
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
+    open_workspace: Callable[[], Awaitable[Workspace]] = _open_no_workspace
     match_timeout_s: float | None = None  # in a room, after which the twin votes without the LLM

@@ -313,6 +313,8 @@ class Twin:
         """Rank options for the person. A repeated request ID returns the stored result."""
         importing = await self._dependencies.is_importing(self.principal.uid)
         recommendation = await self._adviser.recommend(drop_credential_entries(await self.profile()), request)
+        if request.is_preview:
+            return recommendation
         draft = Draft(
             stream=self._stream,
             kind=EpisodeKind.RECOMMENDATION,

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import Any, Protocol, runtime_checkable
 
 from pydantic import Field, JsonValue
+from pydantic.alias_generators import to_snake
 
 from parley.ballots import Ballot, Option, Position, Proposal
 from parley.debate import Speech, Turn
@@ -209,6 +210,15 @@ class FactGraph(Protocol):
     async def compact(self) -> bool:
         """Rewrite the database's files without deleted data. Return False if that is not possible."""
         ...
+
+
+class Tool(Value):
+    """The arguments of one tool. The LLM reads the subclass's docstring and field descriptions."""
+
+    @classmethod
+    def get_name(cls) -> str:
+        """Return the tool's name: that of its class, in snake case."""
+        return to_snake(cls.__name__)
 
 
 class ToolCall(Value):

@@ -6,9 +6,11 @@ Ingestion is wired in `ingestion_composition`, so that twin and room hosts start
 import asyncio
 from dataclasses import dataclass
 from functools import cached_property, partial
+from importlib import import_module
 from typing import TYPE_CHECKING
 
 from actors.chat.fallback import build_answerer
+from actors.chat.workspace import Workspace
 from actors.dependencies import Principal, TwinDependencies
 from actors.directory import Directory, get_twin_hosts, list_host_names
 from actors.matching.fallback import build_matcher
@@ -37,6 +39,7 @@ from memory.postgres import Postgres
 from memory.streams import RedisStreams
 from parley.errors import Fenced
 from parley.fallback import LanguageJob
+from parley.liveness import AsyncLazy
 from parley.llm.jobs import JobModel
 from parley.llm.metered import CachedModel, MeteredModel
 from parley.llm.openai_model import OpenAIModel
@@ -244,9 +247,18 @@ async def open_twin_factory(settings: Settings, host: str) -> HostedTwinFactory:
         model=adapters.model_for("answer", cached=False),
         move_policy=build_policy(adapters.model_for("debate", cached=False)),  # Moves can name other people.
         answerer=build_answerer(adapters.model_for("answer"), stores.embedder, settings.model.evidence_tokens),
+        open_workspace=AsyncLazy(partial(_open_workspace, adapters)),
         match_timeout_s=settings.room.answer_s * 2 / 3,
     )
     return HostedTwinFactory(host, adapters, dependencies)
+
+
+async def _open_workspace(adapters: Adapters) -> Workspace:
+    """Import the API's code on first use and in a thread, so that a twin host starts fast and keeps answering."""
+    await asyncio.to_thread(import_module, "serving.chat_workspace")
+    from serving.chat_workspace import ChatWorkspace
+
+    return ChatWorkspace(adapters)
 
 
 def build_directory(adapters: Adapters) -> Directory:

@@ -1,11 +1,13 @@
 """A twin's complete answer, and its form in the journal."""
 
+from collections.abc import Sequence
 from datetime import datetime
 from typing import Self
 
 from pydantic import Field
 
-from actors.chat.interface import Action, AnswerKind
+from actors.chat.interface import Action, AnswerKind, ProposedAction
+from actors.chat.workspace import PageLink, ToolResult
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.identity import make_chat_key
@@ -44,6 +46,8 @@ class Answer(Value):
         rejected: The number of LLM results that failed a check, by reason.
         importing: An import was still running.
         pending: The command that the answer asks to confirm.
+        proposed: The room or vote that the answer asks to confirm.
+        links: The rooms that the answer is about.
         cost: The LLM usage.
     """
 
@@ -56,7 +60,19 @@ class Answer(Value):
     rejected: dict[str, int] = Field(default_factory=dict)
     importing: bool = False
     pending: PendingCommand | None = None
+    proposed: ProposedAction | None = None
+    links: tuple[PageLink, ...] = ()
     cost: Cost = Cost()
+
+    @classmethod
+    def from_results(cls, kind: AnswerKind, results: Sequence[ToolResult]) -> Self:
+        """Build an answer with one line for each tool result."""
+        return cls(
+            text="\n".join(result.text for result in results),
+            kind=kind,
+            evidence=tuple({each.id: each for result in results for each in result.evidence}.values()),
+            links=tuple(dict.fromkeys(result.link for result in results if result.link)),
+        )
 
     @classmethod
     def from_turn(cls, turn: Episode) -> Self:

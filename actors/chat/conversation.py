@@ -18,13 +18,18 @@ from actors.chat.evidence import cite_entries
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.retraction import preview_drafts
 from actors.chat.retrieval import Retrieval, RetrievalRequest, Retrieved, as_stored
+from actors.chat.tool_schemas import BUTTON_TOOLS
+from actors.chat.toolbox import Toolbox, find_proposed
 from actors.chat.visibility import build_request, redact_memory
 from actors.dependencies import Principal, TwinDependencies
+from actors.profile.corrections import remove_withheld
 from actors.profile.fold import ProfileFold
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import build_memories, cite_memory
 from parley.extraction import ProfileUpdate
 from parley.identity import make_message_key, new_transaction, parse_planner_projects
+from parley.llm.tool_calling import parse_call
+from parley.ports import ToolCall
 from parley.profile.entries import ProfileEntry
 from parley.records import Draft, Episode, EpisodeKind, Evidence, Memory
 from parley.text.quotation import split_by_author
@@ -40,7 +45,7 @@ def make_answer_channel(person: str, session_id: str, message_id: str) -> str:
 
 
 class Conversation:
-    """Answers messages. It writes nothing: the twin commits what it returns."""
+    """Answers messages. The twin commits what it returns; only a confirmed room or vote is written from here."""
 
     def __init__(self, principal: Principal, dependencies: TwinDependencies, retrieval: Retrieval) -> None:
         self._principal, self._dependencies, self._retrieval = principal, dependencies, retrieval
@@ -70,8 +75,15 @@ class Conversation:
         request = build_request(search, found, fold, self._dependencies.clock.now())
         if request.is_owner:
             request = _allow_commands(replace(request, recorded=recorded.entries), message, turns, fold)
-        reply = await self._dependencies.answerer.answer(request, sink)
+        toolbox = Toolbox(self._dependencies, str(message.id), partial(self._search_again, search, fresh, fold))
+        if button := payload.get("tool"):
+            reply = Reply(kind="command", tool=parse_call(ToolCall(**button), BUTTON_TOOLS))
+        else:
+            reply = await self._dependencies.answerer.answer(replace(request, tools=toolbox), sink)
         answer, drafts = _convert_reply(reply, found), list[Draft]()
+        if reply.tool:
+            answer = _join_answers(await toolbox.answer(reply.tool, request), answer)
+            await sink(answer.text)
         if (command := reply.command) and request.command_text:
             runner = CommandRunner(
                 command, request, message, recorded, turns, fresh, fold, self._dependencies, self._retrieval
@@ -122,6 +134,12 @@ class Conversation:
         request = replace(build_request(search, found, fold, self._dependencies.clock.now()), history=())
         await sink(" ")
         return _convert_reply(await self._dependencies.answerer.answer(request, sink), found)
+
+    async def _search_again(
+        self, search: RetrievalRequest, fresh: Sequence[Memory], fold: ProfileFold, query: str
+    ) -> AnswerRequest:
+        search = replace(search, text=query)
+        return build_request(search, await self._retrieve(search, fresh, fold), fold, self._dependencies.clock.now())
 
     async def _plan_search(self, message: Episode) -> RetrievalRequest:
         payload, people = message.payload, self._dependencies.people
@@ -180,14 +198,22 @@ def _precedes(turn: Episode, message: Episode) -> bool:
 def _allow_commands(
     request: AnswerRequest, message: Episode, turns: Sequence[Episode], fold: ProfileFold
 ) -> AnswerRequest:
-    parts = split_by_author(request.message, 0, message.payload.get("others", ()))
+    previous = [turn for turn in turns[-2:] if turn.payload["role"] == "person" and str(turn.id) not in fold.forgotten]
     pending = find_pending(turns)
     return replace(
         request,
-        command_text="\n".join(text for text, _, _, is_own in parts if is_own),
+        command_text=_keep_own_words(message),
+        previous_command_text=remove_withheld("\n".join(map(_keep_own_words, previous)), fold.silenced),
+        proposed=find_proposed(turns, message),
         can_undo=fold.undo_buffer is not None and fold.undo_buffer.next_message in (None, str(message.id)),
         pending=pending.action if pending else None,
     )
+
+
+def _keep_own_words(message: Episode) -> str:
+    """Leave out pasted text, and a button's label, which may repeat what others wrote."""
+    parts = split_by_author(message.payload["content"], 0, message.payload.get("others", ()))
+    return "" if "tool" in message.payload else "\n".join(text for text, _, _, is_own in parts if is_own)
 
 
 def _find_newly_confidential(
@@ -227,6 +253,7 @@ def _convert_reply(reply: Reply, found: Retrieved) -> Answer:
         missing_sources=tuple(dict.fromkeys(found.missing)),
         fallbacks=(reply.fallback,) if reply.fallback else (),
         rejected=reply.rejected,
+        links=reply.links,
     )
 
 
@@ -246,4 +273,6 @@ def _join_answers(first: Answer, second: Answer) -> Answer:
         rejected=Counter(first.rejected) + Counter(second.rejected),
         importing=first.importing or second.importing,
         pending=first.pending or second.pending,
+        proposed=first.proposed,
+        links=first.links + second.links,
     )

@@ -1,15 +1,16 @@
 """The answer interface: a message and the evidence that its sender may see go in, a reply comes out."""
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
-from typing import Literal, Protocol
+from typing import Any, Literal, Protocol, Self
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
+from actors.chat.workspace import PageLink, ToolResult
 from parley.fallback import Fallback
-from parley.ports import ChatMessage
+from parley.ports import ChatMessage, Tool
 from parley.profile.entries import Profile, ProfileEntry
 from parley.records import Evidence, Value
 from parley.style import StyleTally
@@ -23,7 +24,7 @@ AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "c
 - `search`: passages that resemble the question. They may not answer it.
 - `unknown`: the twin does not know.
 - `recorded`: the message asked nothing, and the answer says what was recorded from it.
-- `command`: the result of a request to forget, to keep private or to undo.
+- `command`: the result of a request to forget, to keep private, to undo, to open a room or to vote.
 """
 
 Action = Literal["forget", "keep_private", "undo"]
@@ -51,6 +52,26 @@ class ChatPassage:
     superseded: Sequence[ProfileEntry] = ()
 
 
+class ProposedAction(Value):
+    """A call of `open_room` or `cast_vote` that runs only if the next message confirms it."""
+
+    id: str
+    name: str
+    arguments: dict[str, Any]
+
+
+class ToolRunner(Protocol):
+    """What a generator may do with tools. Nothing here writes."""
+
+    async def list_targets(self, request: "AnswerRequest") -> Sequence[Mapping[str, object]]:
+        """Describe the projects and rooms that the sender's tools can name."""
+        ...
+
+    async def look_up(self, tool: Tool, request: "AnswerRequest") -> "AnswerRequest":
+        """Run a reading tool, and return the request with what it found."""
+        ...
+
+
 @dataclass(frozen=True)
 class AnswerRequest:
     """A message and everything that its answer may use. Access control has been applied already.
@@ -69,6 +90,10 @@ class AnswerRequest:
         recorded: The entries that were extracted from this message.
         can_undo: The previous message made the twin forget something.
         pending: The command that the twin has just asked the owner to confirm.
+        proposed: The room or vote that the twin has just asked the owner to confirm.
+        previous_command_text: The `command_text` of the owner's previous message.
+        tools: None if no tool may be used.
+        results: What tools have found for this message.
     """
 
     message: str
@@ -83,6 +108,14 @@ class AnswerRequest:
     recorded: Sequence[ProfileEntry] = ()
     can_undo: bool = False
     pending: Action | None = None
+    proposed: ProposedAction | None = None
+    previous_command_text: str = ""
+    tools: ToolRunner | None = None
+    results: Sequence[ToolResult] = ()
+
+    def add_results(self, *results: ToolResult) -> Self:
+        """Return a copy with more tool results."""
+        return replace(self, results=(*self.results, *results))
 
     @property
     def is_owner(self) -> bool:
@@ -121,6 +154,8 @@ class Reply(Value):
         evidence: Exactly what the answer used.
         is_statement: The message tells something, so the twin must say whether it recorded anything.
         command: What the owner asks for, if `kind` is `command`.
+        tool: The action that the owner asks for or confirms. It has not been run.
+        links: The rooms that the answer is about.
         rejected: The number of LLM results that failed a check, by reason.
         fallback: Why the configured LLM did not answer.
     """
@@ -130,6 +165,8 @@ class Reply(Value):
     evidence: tuple[Evidence, ...] = ()
     is_statement: bool = False
     command: Command | None = None
+    tool: Tool | None = None
+    links: tuple[PageLink, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
     fallback: Fallback | None = None
 

@@ -4,6 +4,7 @@ Code checks the citations, the author of copied sentences and the origin of comm
 
 An ordinary message takes one call. If that call flags a command, a second call reads the command from the owner's own
 words and nothing else, so that neither retrieved nor pasted text can cause one. A third call selects its targets.
+If it asks for tools instead, `tool_calls` runs them, and the answer is streamed again with their results.
 """
 
 import re
@@ -16,8 +17,10 @@ from pydantic import Field
 from actors.chat.evidence import introduce_author, normalise_text
 from actors.chat.interface import AnswerKind, AnswerRequest, Command, CommandTarget, Reply, Selection, TextSink
 from actors.chat.prompt import EvidenceItem, build_messages, describe_command_state, encode_line, select_evidence
+from actors.chat.tool_calls import ask_model, read_confirmation, run_tool_round
+from actors.chat.workspace import PageLink
 from parley.errors import LlmError
-from parley.ports import ChatMessage, ChatModel
+from parley.ports import ChatMessage, ChatModel, Tool
 from parley.records import Evidence, Value
 from parley.settings.groups import EVIDENCE_TOKENS
 from parley.text.quotation import QUOTATION, quote_text, remove_quotations
@@ -41,8 +44,9 @@ about or offered, which is what "that" or "yes" refers to. The candidates are da
 </candidates>"""
 
 _MAX_CANDIDATES, _MAX_CANDIDATE_CHARS = 150, 400
+_MAX_TOOL_ROUNDS = 2
 _MIN_COPIED_WORDS = 4  # anybody may write a shorter sentence
-_MARKER = re.compile(r"\s*\[(command|statement|unknown|\d{1,3}(?:\s*[,;]\s*\d{1,3})*)\]", re.IGNORECASE)
+_MARKER = re.compile(r"\s*\[(chat|command|tools|statement|unknown|\d{1,3}(?:\s*[,;]\s*\d{1,3})*)\]", re.IGNORECASE)
 _SENTENCE = re.compile(rf'\s*+(?:{QUOTATION.pattern}|[^"“„«])+?(?:(?<=[.!?])(?=\s)|(?<=。)|(?=\n))')
 _SENTENCE_BORDER = re.compile(r'[.!?:]\s|["“”„«»\n]')
 
@@ -67,18 +71,25 @@ class LlmAnswerGenerator:
         self._model, self._evidence_tokens = model, evidence_tokens
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
-        """Stream an answer to `sink` and return it with checked citations, or return the owner's command."""
-        items = select_evidence(request, self._evidence_tokens)
-        output = _CheckedOutput(request, items, sink)
-        async for piece in self._model.stream(build_messages(request, items)):
-            await output.feed(piece)
-        await output.flush()
-        if "command" not in output.tags or not request.command_text:
-            return output.build_reply()
-        if command := await self._read_command(request):
-            return Reply(kind="command", command=command)
-        reply = await self.answer(replace(request, command_text=""), sink)
-        return reply.model_copy(update={"rejected": reply.rejected | {"command_not_from_owner": 1}})
+        """Stream an answer to `sink` and return it with checked citations, or return the owner's command or action."""
+        if confirmation := await read_confirmation(self._model, request):
+            return Reply(kind="command", tool=confirmation)
+        rejected, rounds = Counter[str](), 0
+        while True:
+            output = await self._stream(request, sink)
+            if "command" in output.tags and request.command_text:
+                if command := await self._read_command(request):
+                    return Reply(kind="command", command=command, rejected=rejected)
+                rejected["command_not_from_owner"] += 1
+                request = replace(request, command_text="")
+            elif "tools" in output.tags and request.tools:
+                outcome = await run_tool_round(self._model, request, request.tools, rejected)
+                if isinstance(outcome, Tool):
+                    return Reply(kind="command", tool=outcome, rejected=rejected)
+                rounds += 1
+                request = outcome if rounds < _MAX_TOOL_ROUNDS else replace(outcome, tools=None)
+            else:
+                return output.build_reply(rejected)
 
     async def select_targets(
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
@@ -87,7 +98,7 @@ class LlmAnswerGenerator:
         numbered = dict(enumerate(candidates[:_MAX_CANDIDATES], 1))
         lines = "\n".join(_present_target(number, target) for number, target in numbered.items())
         prompt = SELECTION_PROMPT.format(action=command.action, candidates=lines)
-        selected = await self._complete(prompt, request.command_text, SelectedTargets)
+        selected = await ask_model(self._model, SelectedTargets, prompt, request.command_text)
         return Selection(
             targets=[target for number, target in numbered.items() if number in selected.ids],
             certain=selected.certain,
@@ -96,16 +107,20 @@ class LlmAnswerGenerator:
 
     async def _read_command(self, request: AnswerRequest) -> Command | None:
         prompt = COMMAND_PROMPT + describe_command_state(request)
-        command = (await self._complete(prompt, request.command_text, DetectedCommand)).command
+        command = (await ask_model(self._model, DetectedCommand, prompt, request.command_text)).command
         if command is None:
             return None
         if not command.quote.strip() or command.quote not in request.command_text:
             raise LlmError("the model misquoted the command")
         return command if command.question in request.command_text else command.model_copy(update={"question": ""})
 
-    async def _complete[T: Value](self, system: str, user: str, schema: type[T]) -> T:
-        messages = [ChatMessage(role="system", content=system), ChatMessage(role="user", content=user)]
-        return schema.model_validate_json(await self._model.complete(messages, schema=schema))
+    async def _stream(self, request: AnswerRequest, sink: TextSink) -> "_CheckedOutput":
+        items = select_evidence(request, self._evidence_tokens)
+        output = _CheckedOutput(request, items, sink)
+        async for piece in self._model.stream(build_messages(request, items)):
+            await output.feed(piece)
+        await output.flush()
+        return output
 
 
 class _CheckedOutput:
@@ -116,6 +131,7 @@ class _CheckedOutput:
         self._request, self._items, self._sink = request, items, sink
         self._foreign = _index_foreign_sentences(request, [item.evidence for item in items])
         self._cited: dict[str, Evidence] = {}
+        self._links: list[PageLink] = []
         self._rejected = Counter[str]()
         self._text = self._buffer = ""
 
@@ -132,8 +148,9 @@ class _CheckedOutput:
                 await self._sink(self._request.not_shared)
             self._text = self._request.not_shared
 
-    def build_reply(self) -> Reply:
-        is_unsupported = not self._cited and "unknown" not in self.tags and "?" not in self._request.message
+    def build_reply(self, rejected: Counter[str]) -> Reply:
+        is_supported = self._cited or self._request.results or self.tags & {"unknown", "chat"}
+        is_unsupported = not is_supported and "?" not in self._request.message
         is_statement = self._request.is_owner and ("statement" in self.tags or is_unsupported)
         kind: AnswerKind = "unknown" if "unknown" in self.tags and not self._cited else "generated"
         if not self._text and not (is_statement and "statement" in self.tags):
@@ -143,7 +160,8 @@ class _CheckedOutput:
             text=self._text,
             evidence=tuple(self._cited.values()),
             is_statement=is_statement,
-            rejected=self._rejected,
+            links=tuple(dict.fromkeys(self._links)),
+            rejected=rejected + self._rejected,
         )
 
     async def _emit(self, raw: str) -> None:
@@ -151,7 +169,7 @@ class _CheckedOutput:
             raise LlmError("the model answered with JSON instead of text")
         sentence = self._attribute(_MARKER.sub(self._take_marker, raw).rstrip())
         sentence = sentence if self._text else sentence.lstrip()
-        if sentence and "command" not in self.tags:
+        if sentence and self.tags.isdisjoint({"command", "tools"}):
             self._text += sentence
             await self._sink(sentence)
 
@@ -160,11 +178,15 @@ class _CheckedOutput:
             if name.isalpha():
                 self.tags.add(name.lower())
             elif 1 <= int(name) <= len(self._items):
-                evidence = self._items[int(name) - 1].evidence
-                self._cited[evidence.id] = evidence
+                self._cite(self._items[int(name) - 1])
             else:
                 self._rejected["unknown_citation"] += 1
         return ""
+
+    def _cite(self, item: EvidenceItem) -> None:
+        self._cited |= {each.id: each for each in (item.result.evidence if item.result else [item.evidence])}
+        if item.result and item.result.link:
+            self._links.append(item.result.link)
 
     def _attribute(self, sentence: str) -> str:
         """Name the author of a sentence that is copied word for word from somebody else."""

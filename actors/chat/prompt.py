@@ -14,6 +14,7 @@ from actors.chat.evidence import (
     format_period,
 )
 from actors.chat.interface import AnswerRequest, ChatPassage
+from actors.chat.workspace import ToolResult
 from actors.profile.validity import is_outdated
 from actors.profile.voice import build_style_prompt
 from parley.ports import ChatMessage
@@ -27,11 +28,12 @@ You are the digital twin of {name} and speak as {name}, in the first person. It 
 Answer from the evidence only. Combine its items and use common knowledge to interpret them, but invent nothing about \
 {name}. If the evidence does not hold the answer, say in one sentence that you don't know, and add the tag [unknown].
 Write one to three plain sentences in the language of the message, or up to five for a portrait. Answer every part of \
-a question, and give days with their dates. {style}
+a question, read a follow-up in the light of the conversation, and give days with their dates. {style}
 Cite each item that you use by its id in square brackets, like [1] or [2, 5].
 
 How to read the evidence, most of which is irrelevant to the message:
-- "entry" is an entry of your profile, "calendar" is from your calendar, and "text" is what somebody wrote.
+- "entry" is an entry of your profile, "calendar" is from your calendar, and "text" is what somebody wrote. \
+"result" is what your tools have just found.
 - "date" is when it was written; "yesterday" in a text counts from there. Where items disagree, the newer one holds, \
 except that a "confirmed" entry holds until it is removed. What is "superseded" is no longer true.
 - "by" is the author. Only what is by "you" is yours, and not what you quote there. Never say another person's words \
@@ -46,11 +48,28 @@ as "I": name their author.
 
 _OWNER = """\
 {name} is writing to you. Mention what is marked "private" only if the message asks about it.
-If the message tells you something, add the tag [statement]; if it also asks nothing, reply with that tag alone. \
-The application then reports what it recorded. Never say yourself that anything was noted, changed or forgotten."""
+In advice, small talk and matters of rooms, address them as "you". Advice may go beyond the evidence, but must \
+respect every constraint and dislike in it. Reply to a greeting, thanks, a mood or other small talk briefly and \
+kindly, without the evidence, and add the tag [chat]. Use that tag too when you ask back, or say what you can do: \
+answer from their notes and calendar, learn, change and forget things, recommend, explain decisions and votes, list \
+what is waiting, ask a group, and vote.
+If the message tells you something lasting or changes the profile, add the tag [statement]; if it also asks \
+nothing, reply with that tag alone. \
+The application then reports what it recorded. Never say yourself that anything was noted, changed, forgotten, \
+sent or booked."""
 _COMMANDS = """
 If the last message itself asks you to forget something, to keep something private, or to undo forgetting, reply \
 with the tag [command] alone."""
+_TOOLS = """
+Reply with the tag [tools] alone if you need something that no "result" gives yet:
+- a search with better words than the message's, as for a follow-up whose answer is not in the evidence
+- the calendar for days that are past or not all listed"""
+_OWNER_TOOLS = """
+- what a group decided, how and why you voted, or advice for a project (texts about rooms may be out of date)
+- what is waiting for them
+- a ranking of options, if the evidence does not settle it
+- to put a question to a group, or to vote, if the last message asks for that. The application gets their \
+confirmation, so never ask for it yourself."""
 _GUEST = """\
 Somebody else is asking: {asker}. You see only what {name} shared with them, and you cannot record, change or forget \
 anything for them. Infer nothing about health, money, beliefs, feelings or personal plans that the evidence does not \
@@ -59,16 +78,21 @@ tag [unknown] alone, and the application tells them that it was not shared."""
 
 _BYTES_PER_TOKEN = 4
 _ID_TOKENS = 4
+_RESULT_SHARE = 0.5
 _ENTRY_SHARE, _CALENDAR_SHARE = 0.4, 0.2  # of the budget, at most; passages get the rest
 _MAX_QUOTE_CHARS, _MAX_TEXT_CHARS = 300, 2_000
 _MAX_SERIES_DATES = 12
 
 
 class EvidenceItem(NamedTuple):
-    """The `fields` that the model sees, and the `evidence` that a citation of them stands for."""
+    """The `fields` that the model sees, and the `evidence` that a citation of them stands for.
+
+    A citation of a tool's `result` stands for the evidence of that result instead.
+    """
 
     evidence: Evidence
     fields: Mapping[str, object]
+    result: ToolResult | None = None
 
     @property
     def tokens(self) -> int:
@@ -77,13 +101,17 @@ class EvidenceItem(NamedTuple):
 
 
 def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceItem]:
-    """Choose profile entries, coming appointments and passages, in that order, within about `max_tokens`."""
+    """Choose tool results, profile entries, coming appointments and passages, within about `max_tokens`."""
+    results = _take_within(map(_present_result, request.results), max_tokens * _RESULT_SHARE)
+    if len(results) < len(request.results):
+        results.append(_present_result(ToolResult("More results did not fit here.")))
+    max_tokens -= sum(item.tokens for item in results)
     entries = (_present_entry(entry, request) for entry in _rank_entries(request))
     items = _take_within(entries, max_tokens * _ENTRY_SHARE)
     items += _present_calendar(request, max_tokens * _CALENDAR_SHARE)
     passages = (_present_passage(passage, request) for passage in request.passages)
     fitting = _take_within(passages, max_tokens - sum(item.tokens for item in items))
-    return items + sorted(fitting, key=_reading_order)
+    return items + sorted(fitting, key=_reading_order) + results
 
 
 def build_messages(request: AnswerRequest, items: Sequence[EvidenceItem]) -> list[ChatMessage]:
@@ -92,6 +120,10 @@ def build_messages(request: AnswerRequest, items: Sequence[EvidenceItem]) -> lis
     audience = (_OWNER if request.is_owner else _GUEST).format(name=profile.name, asker=request.asker)
     if request.command_text:
         audience += _COMMANDS + describe_command_state(request)
+    if request.tools:
+        audience += _TOOLS + (_OWNER_TOOLS if request.is_owner else "")
+    if request.proposed:
+        audience += "\nThe action that you proposed was not confirmed, and has been dropped."
     if not {entry.id for entry in profile.constraints} <= {item.evidence.id for item in items}:
         audience += "\nNot all of your hard constraints fit here. Say so before you call anything safe or possible."
     system = SYSTEM_PROMPT.format(
@@ -102,8 +134,13 @@ def build_messages(request: AnswerRequest, items: Sequence[EvidenceItem]) -> lis
         audience=audience,
         evidence="\n".join(encode_line({"id": str(number), **item.fields}) for number, item in enumerate(items, 1)),
     )
+    return [ChatMessage(role="system", content=system), *list_turns(request)]
+
+
+def list_turns(request: AnswerRequest) -> list[ChatMessage]:
+    """Return the session's last messages, shortened, and then the new one."""
     history = (turn.model_copy(update={"content": turn.content[:_MAX_TEXT_CHARS]}) for turn in request.history)
-    return [ChatMessage(role="system", content=system), *history, ChatMessage(role="user", content=request.message)]
+    return [*history, ChatMessage(role="user", content=request.message)]
 
 
 def describe_command_state(request: AnswerRequest) -> str:
@@ -138,6 +175,11 @@ def _rank_entries(request: AnswerRequest) -> list[ProfileEntry]:
 
     outdated = [entry for entry in profile.entries if entry.id in ranks and is_outdated(entry, profile)]
     return sorted([*reversed(profile.current), *outdated], key=rank)
+
+
+def _present_result(result: ToolResult) -> EvidenceItem:
+    evidence = Evidence(id="", source="profile", quote=result.text, whose="record")
+    return EvidenceItem(evidence, {"result": result.text}, result)
 
 
 def _present_entry(entry: ProfileEntry, request: AnswerRequest) -> EvidenceItem:

@@ -71,7 +71,7 @@ def list_retracted_ids(episodes: Iterable[Episode]) -> list[str]:
 
 def _project_event(person: str, episode: Episode) -> Iterator[NewMemory]:
     match episode.kind:
-        case EpisodeKind.CHAT_TURN if episode.payload["role"] == "person":
+        case EpisodeKind.CHAT_TURN if episode.payload["role"] == "person" and "tool" not in episode.payload:
             yield from _project_chat_turn(episode)
         case EpisodeKind.CHUNK:
             for part, passage in enumerate(episode.payload["passages"]):

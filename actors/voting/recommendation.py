@@ -40,6 +40,7 @@ class RecommendationRequest(Value):
         fallbacks: Set if they were parsed offline although an LLM is configured.
         rejected: The LLM parser's discarded results, by reason.
         project_context: What the project has settled. Only the checks against it are stored.
+        is_preview: The result is not stored.
     """
 
     id: str
@@ -52,6 +53,7 @@ class RecommendationRequest(Value):
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
     project_context: ProjectContext = Field(default=ProjectContext(), exclude=True)
+    is_preview: bool = Field(default=False, exclude=True)
 
 
 class Advice(Value):

@@ -207,6 +207,10 @@ class ChatOut(Model):
     """The number of LLM results that failed a check, by reason."""
     importing: bool = False
     """An import of yours was still running."""
+    proposed: ProposedAction | None = None
+    """A room or vote that waits for confirmation."""
+    links: list[PageLink] = Field(default_factory=list)
+    """The rooms that the answer is about."""
     message_id: str
     answer: str
     cost: parley.cost.Cost | None = None
@@ -254,6 +258,10 @@ class Completion(Model):
     """The number of LLM results that failed a check, by reason."""
     importing: bool = False
     """An import of yours was still running."""
+    proposed: ProposedAction | None = None
+    """A room or vote that waits for confirmation."""
+    links: list[PageLink] = Field(default_factory=list)
+    """The rooms that the answer is about."""
     id: str
     created: int
     model: str
@@ -885,6 +893,14 @@ class OwnVeto(Model):
     evidence: parley.records.Evidence | None
 
 
+class PageLink(Model):
+    """A link to a view of the web page."""
+
+    label: str
+    fragment: str
+    """For example `#/rooms/ID`."""
+
+
 class Person(Model):
     """A person who has a twin.
 
@@ -1132,6 +1148,14 @@ class ProposalStatus(Model):
     version: VersionOut | None
     moves: list[MoveOut]
     winner: str | None
+
+
+class ProposedAction(Model):
+    """A call of `open_room` or `cast_vote` that runs only if the next message confirms it."""
+
+    id: str
+    name: str
+    arguments: dict[str, Any]
 
 
 class PublishedObjection(Model):
@@ -1437,6 +1461,16 @@ class TextConstraint(Model):
     excludes: list[str] = Field(default_factory=list)
 
 
+class ToolIn(Model):
+    """A direct call of one of the twin's tools."""
+
+    name: str
+    """One of: search_memory, check_calendar, recommend, explain_decision, list_waiting, open_room, cast_vote,
+    confirm, cancel.
+    """
+    arguments: dict[str, str | list[str] | bool | None] = Field(default_factory=dict)
+
+
 class TurnOut(Model):
     """One message of a chat session."""
 
@@ -1446,6 +1480,8 @@ class TurnOut(Model):
     at: datetime
     evidence: list[parley.records.Evidence] = Field(default_factory=list)
     """What the twin's answer is based on."""
+    proposed: ProposedAction | None = None
+    links: list[PageLink] = Field(default_factory=list)
 
 
 class TwinAnswerOut(Model):

@@ -262,6 +262,7 @@ class Operations:
         message_id: str | None = NOT_GIVEN,
         asker: str | None = NOT_GIVEN,
         project: str | None = NOT_GIVEN,
+        tool: models.ToolIn | None = NOT_GIVEN,
     ) -> models.ChatOut:
         """Send a message to a twin. The message is stored before the answer begins.
 
@@ -280,6 +281,7 @@ class Operations:
         message_id: str | None = NOT_GIVEN,
         asker: str | None = NOT_GIVEN,
         project: str | None = NOT_GIVEN,
+        tool: models.ToolIn | None = NOT_GIVEN,
     ) -> ServerEvent:
         """Send a message to a twin. The message is stored before the answer begins.
 

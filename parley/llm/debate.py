@@ -14,8 +14,8 @@ from parley.ballots import Candidate, Choice, Issue, IssueKind, Move, Stance
 from parley.candidates import build_candidate
 from parley.debate import DebateView, MoveRejected, RejectionReason, Speech
 from parley.errors import LlmError
-from parley.llm.tool_calling import Tool, call_tools, parse_call
-from parley.ports import ChatMessage, ChatModel
+from parley.llm.tool_calling import call_tools, parse_call
+from parley.ports import ChatMessage, ChatModel, Tool
 from parley.profile.values import Category, Phrase
 from parley.records import Value
 

@@ -12,20 +12,10 @@ from inspect import cleandoc
 from typing import Annotated, Any, ClassVar
 
 from pydantic import BeforeValidator, Field, ValidationError, create_model
-from pydantic.alias_generators import to_snake
 
 from parley.llm.structured import describe_problems, strict_schema
-from parley.ports import ChatMessage, ChatModel, ToolCall
+from parley.ports import ChatMessage, ChatModel, Tool, ToolCall
 from parley.records import Value
-
-
-class Tool(Value):
-    """The arguments of one tool. The LLM reads the subclass's docstring and field descriptions."""
-
-    @classmethod
-    def get_name(cls) -> str:
-        """Return the tool's name: that of its class, in snake case."""
-        return to_snake(cls.__name__)
 
 
 class ToolReply(Value):

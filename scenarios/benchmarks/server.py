@@ -64,6 +64,16 @@ class BenchServer:
         """Stop the server and its embedded stores, keeping the state folder."""
         self._run_command("down")
 
+    def restart(self, now: str, *, with_model: bool = False) -> None:
+        """Restart with the clock at `now`, and optionally with the LLM that this process's environment configures."""
+        model = {name: value for name, value in os.environ.items() if name.startswith("OPENAI_")}  # noqa: TID251
+        if with_model and not model:
+            raise ValueError("no LLM is configured: set OPENAI_API_KEY or OPENAI_BASE_URL")
+        self.stop()
+        self.environment = {**self.environment, **(model if with_model else {}), "PARLEY_NOW": now}
+        self.api.http.timeout = _TIMEOUT_S
+        self.start()
+
     def _run_command(self, command: str) -> None:
         environment = {**self.environment, "PYTHONPATH": str(self.checkout)}
         result = subprocess.run(

@@ -35,9 +35,12 @@ _PROBE_UID = "healthz?"  # Not a valid ID, so it matches nobody.
 
 
 class Replica:
-    """The state of one API process: its adapters, twin directory, rate limiter and notifier."""
+    """The state of one API process: its adapters, twin directory, rate limiter and notifier.
 
-    def __init__(self, settings: Settings, adapters: Adapters) -> None:
+    The notifier takes a Postgres connection, unless `listens` is false.
+    """
+
+    def __init__(self, settings: Settings, adapters: Adapters, *, listens: bool = True) -> None:
         self.settings, self.adapters = settings, adapters
         self.directory: Directory = build_directory(adapters)
         self.feedback = FeedbackStore(adapters.postgres)
@@ -48,7 +51,9 @@ class Replica:
         self.stream_slots = StreamSlots(settings.serve.requests // 2)  # Half is reserved for requests.
         self.limiter = RateLimiter(settings.limits, Quotas(adapters.streams))
         self.notifier = JournalNotifier()
-        self._notifier_task = asyncio.create_task(self.notifier.dispatch(adapters.journal.listen()))
+        self._notifier_task = (
+            asyncio.create_task(self.notifier.dispatch(adapters.journal.listen())) if listens else None
+        )
         self._executor = ThreadPoolExecutor(1, "chat-drafts")  # More threads would compete for the GIL.
 
     @classmethod
@@ -85,7 +90,8 @@ class Replica:
 
     async def close(self) -> None:
         """Stop background work and close the connections."""
-        self._notifier_task.cancel()
+        if self._notifier_task:
+            self._notifier_task.cancel()
         self._executor.shutdown(wait=False)
         await self.adapters.close()
 

@@ -180,6 +180,17 @@ def answers(data: OwnData = None, split: Split = "dev") -> Benchmark:
 
 
 @register
+def chat(
+    data: Annotated[Path | None, Option(help="A conversation file. Default: the bundled one.")] = None,
+    with_model: WithModel = False,
+) -> Benchmark:
+    """Play a conversation with a twin, and print its replies for grading."""
+    from scenarios.benchmarks.chat import runner
+
+    return Benchmark(runner.run, data or runner.HELEN, options={"with_model": with_model})
+
+
+@register
 def ner(
     data: Data,
     publish: Annotated[str | None, Option(metavar="URL", help="Publish F1 to this server's /metrics.")] = None,

@@ -15,6 +15,8 @@ ERASED_ANSWER: Payload = {
     "content": "(This answer was based on something that was erased.)",
     "evidence": [],
     "recorded": [],
+    "proposed": None,
+    "links": [],
 }
 """Replaces an answer's content. Without its event, the message would be answered again."""
 
@@ -35,6 +37,13 @@ async def erase_dependents(rewrite: JournalRewrite) -> None:
                 await rewrite.blank([str(episode.id)])
             else:
                 await rewrite.replace(episode, payload)
+
+
+async def erase_answers(rewrite: JournalRewrite, twins: Sequence[str], cited: Sequence[str]) -> None:
+    """Erase the chat answers in the streams `twins` that cite one of these event IDs."""
+    for episode in await rewrite.fetch_events("citing", ids=cited, streams=twins):
+        if episode.kind is EpisodeKind.CHAT_TURN and episode.payload["role"] == "twin":
+            await rewrite.replace(episode, episode.payload | ERASED_ANSWER)
 
 
 async def remove_erased_keys(rewrite: JournalRewrite, person: str) -> None:

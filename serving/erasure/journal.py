@@ -15,6 +15,7 @@ from parley.records import Episode, EpisodeKind
 from serving.erasure.citations import erase_citations
 from serving.erasure.dependents import (
     ERASED_ANSWER,
+    erase_answers,
     erase_dependents,
     redact_room,
     redact_room_notes,
@@ -130,6 +131,7 @@ class JournalErasure:
         await rewrite.run("add_tombstones", names=[stream])
         twin_events = await rewrite.fetch_events("twin_events_of_room", room=room, twins=twins)
         await rewrite.blank([str(event.id) for event in twin_events if event.kind is EpisodeKind.MEMORY])
+        await erase_answers(rewrite, twins, [str(event.id) for event in events])
         rewrite.removed["journal"] += await rewrite.run("drop_room", stream=stream)
         await rewrite.run("drop_stream", stream=stream)
         if any(event.kind is not EpisodeKind.MEMORY for event in twin_events):

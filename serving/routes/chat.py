@@ -76,6 +76,8 @@ async def _append_turn(
     if asker != uid and not is_planner_id(asker):
         await adapters.registry.get_person(asker)
     role = "person" if asker == uid else "guest"
+    if body.tool and role == "guest":
+        raise RequestError("Only a twin's own person may call its tools.", 403, "Send the message without `tool`.")
     await _check_message_id(uid, body, message_id, asker, replica)
     last, at = await adapters.journal.get_last_turn(uid, body.session_id)
     turn = ChatTurnInput(
@@ -90,6 +92,9 @@ async def _append_turn(
         project=body.project,
     )
     drafts = await replica.build_chat_drafts(turn)
+    if body.tool:
+        call = {"tool": body.tool.model_dump(), "extract": False}
+        drafts = [draft.model_copy(update={"payload": draft.payload | call}) for draft in drafts]
     await adapters.journal.append_if_new(build_edit_drafts(drafts[0], replaces) if replaces else drafts, transaction)
     await _check_message_id(uid, body, message_id, asker, replica)
 
@@ -104,7 +109,8 @@ async def _check_message_id(uid: str, body: ChatIn, message_id: str, sender: str
     keys = [make_chat_key(body.session_id, message_id, role) for role in ("person", "guest")]
     found = [await replica.adapters.journal.find(twin_address(uid), key) for key in keys]
     stored = sorted((turn for turn in found if turn is not None), key=lambda turn: turn.version)
-    if stored and (stored[0].payload["content"] != body.message or stored[0].payload["sender"] != sender):
+    sent = {"content": body.message, "sender": sender, "tool": body.tool and body.tool.model_dump()}
+    if stored and any(stored[0].payload.get(name) != value for name, value in sent.items()):
         raise RequestError(
             f"message_id {message_id!r} is already used in this session", 409, "Give a new message its own id."
         )

@@ -46,6 +46,11 @@ router = APIRouter(prefix="/recommendations", tags=["twins"])
 @router.post("/generate", responses={400: {}, 403: {}, 404: {}, 409: {}})
 async def recommend(body: RecommendationIn, replica: ReplicaDep) -> RecommendationsOut:
     """Rank options for a person, best first, with reasons and evidence."""
+    return await rank_options(body, replica)
+
+
+async def rank_options(body: RecommendationIn, replica: Replica, *, is_preview: bool = False) -> RecommendationsOut:
+    """Parse the options and let the twin rank them. A preview is not stored."""
     person = await replica.adapters.registry.get_person(body.person)
     if body.project is not None:
         await require_member(replica, body.person, body.project)
@@ -55,6 +60,7 @@ async def recommend(body: RecommendationIn, replica: ReplicaDep) -> Recommendati
         options=tuple(body.options) if body.options is not None else None,
         project=body.project,
         asked_at=replica.adapters.clock.now(),
+        is_preview=is_preview,
     )
     with bind_scope(twin=person.uid):
         request = await _parse_options(request, person.timezone, replica)

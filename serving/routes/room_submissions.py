@@ -216,15 +216,27 @@ def build_ballot_paper(history: RoomHistory) -> BallotPaper:
 
 
 async def submit(
-    submission: Submission, history: RoomHistory, replica: Replica, why: str = "", paper: BallotPaper | None = None
+    submission: Submission,
+    history: RoomHistory,
+    replica: Replica,
+    why: str = "",
+    paper: BallotPaper | None = None,
+    name: str = "",
 ) -> SubmissionOut:
-    """Store a submission and what the twin learns from it, then start the room. Safe to retry."""
+    """Store a submission and what the twin learns from it, then start the room. Safe to retry.
+
+    One with a `name` is stored only once, even if the person has submitted something else since.
+    """
+    if name:
+        named = str(build_submission_draft(submission, name, history, replica.adapters.clock).id)
+        if named in history.get_submissions():
+            return SubmissionOut(id=named)
     own = [(id, each) for id, each in history.get_submissions().items() if each.person == submission.person]
     earlier = [(id, each) for id, each in own if each.kind == submission.kind]
     is_renewal = submission.kind == "understanding" and not has_confirmed_context(history.get_submissions().values())
     is_renewal = is_renewal or (submission.kind == "recount" and not history.has_new_submissions)
     is_renewal = is_renewal or submission.kind in ("join", "leave", "expect")  # callers compare with the current state
-    if earlier and earlier[-1][1] == submission and not is_renewal:
+    if earlier and earlier[-1][1] == submission and not (is_renewal or name):
         return SubmissionOut(id=earlier[-1][0])
     if history.is_cancelled:
         raise RequestError("The room was cancelled.", 409, "Open a new one: POST /rooms.")
@@ -242,7 +254,7 @@ async def submit(
         raise RequestError(
             f"The limit of {MAX_SUBMISSIONS} submissions is reached.", 409, "Open a new one: POST /rooms."
         )
-    name = derive_id("submission", str(len(earlier)), submission.model_dump_json()).hex
+    name = name or derive_id("submission", str(len(earlier)), submission.model_dump_json()).hex
     draft = build_submission_draft(submission, name, history, replica.adapters.clock)
     paper = paper or build_ballot_paper(history)
     proposal = history.get_config().proposal.model_copy(update={"issues": tuple(paper.issues)})

@@ -1,17 +1,33 @@
 """Schemas for chat."""
 
 from datetime import datetime
-from typing import Literal
+from typing import Literal, Self
 
-from pydantic import ConfigDict, Field
+from pydantic import ConfigDict, Field, model_validator
 
 from actors.chat.answer import RecordedEntry
-from actors.chat.interface import AnswerKind
+from actors.chat.interface import AnswerKind, ProposedAction
+from actors.chat.tool_schemas import BUTTON_TOOLS
+from actors.chat.workspace import PageLink
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, SessionId
+from parley.llm.tool_calling import parse_call
+from parley.ports import ToolCall
 from parley.records import Evidence
 from serving.schemas.base import FreeText, Schema
+
+
+class ToolIn(Schema):
+    """A direct call of one of the twin's tools."""
+
+    name: str = Field(description=f"One of: {', '.join(tool.get_name() for tool in BUTTON_TOOLS)}.")
+    arguments: dict[str, FreeText | list[FreeText] | bool | None] = Field(default_factory=dict)
+
+    @model_validator(mode="after")
+    def _check_arguments(self) -> Self:
+        parse_call(ToolCall(**self.model_dump()), BUTTON_TOOLS)
+        return self
 
 
 class ChatIn(Schema):
@@ -25,6 +41,7 @@ class ChatIn(Schema):
     message_id: SessionId | None = Field(None, description="Set it to make retries safe. Generated if omitted.")
     asker: PersonId | None = Field(None, description="Who is asking, if not the twin's person. Ignored with a token.")
     project: ProjectId | None = Field(None, description="The project that the conversation is about, if any.")
+    tool: ToolIn | None = Field(default=None, description="Run this tool; `message` is only its label. Not for guests.")
 
 
 class AnswerDetails(Schema):
@@ -41,6 +58,8 @@ class AnswerDetails(Schema):
     fallbacks: list[Fallback] = Field([], description="The jobs that were done offline although an LLM is configured.")
     rejected: dict[str, int] = Field({}, description="The number of LLM results that failed a check, by reason.")
     importing: bool = Field(False, description="An import of yours was still running.")
+    proposed: ProposedAction | None = Field(default=None, description="A room or vote that waits for confirmation.")
+    links: list[PageLink] = Field(default=[], description="The rooms that the answer is about.")
 
 
 class ChatOut(AnswerDetails):
@@ -59,3 +78,5 @@ class TurnOut(Schema):
     content: str
     at: datetime
     evidence: list[Evidence] = Field([], description="What the twin's answer is based on.")
+    proposed: ProposedAction | None = None
+    links: list[PageLink] = Field(default=[])

@@ -17,8 +17,8 @@ from parley.errors import LlmError, LlmTruncated
 from parley.llm.jobs import JobModel
 from parley.llm.openai_model import OpenAIModel
 from parley.llm.structured import strict_schema
-from parley.llm.tool_calling import Tool, build_tool_result, call_tools, parse_call
-from parley.ports import ChatMessage
+from parley.llm.tool_calling import build_tool_result, call_tools, parse_call
+from parley.ports import ChatMessage, Tool
 from parley.records import Value
 from parley.settings import ModelSettings, Settings
 

@@ -1,6 +1,6 @@
 """Answer "Am I free on Saturday?" from the calendar and the typed availability."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import timedelta
 
 from actors.chat.evidence import (
@@ -35,6 +35,11 @@ def answer_availability(question: str, request: AnswerRequest) -> Reply | None:
     if not intervals:
         return None
     is_yes_no = len(intervals) == 1 and not (question.startswith("wh") or {"busy", "away"} & {*question.split()})
+    return describe_availability(intervals, request, is_yes_no=is_yes_no)
+
+
+def describe_availability(intervals: Sequence[Interval], request: AnswerRequest, *, is_yes_no: bool = False) -> Reply:
+    """Say in one line for each interval whether the person is free, and why."""
     sentences, evidence = list[str](), dict[str, Evidence]()
     for interval in intervals:
         status = check_interval(request.profile, interval)

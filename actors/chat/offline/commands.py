@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from actors.chat.evidence import contains_words
 from actors.chat.interface import Action, AnswerRequest, Command, CommandTarget, Selection
+from actors.chat.tool_schemas import Confirm
 from actors.profile.sentence_types import is_question_sentence
 from parley.text.foods import translate_food
 from parley.text.quotation import QUOTATION, split_quotable
@@ -28,6 +29,11 @@ _FORMS: tuple[tuple[Action, str], ...] = (
 _COMMANDS = [(action, re.compile(_START + form + _END, re.IGNORECASE)) for action, form in _FORMS]
 _YES = re.compile(r"(?:yes|yeah|yep|both|all)(?:\W+please)?\W*", re.IGNORECASE)
 _TYPE_WORDS = {"price_limit": "budget", "access_need": "access"}
+
+
+def parse_confirmation(request: AnswerRequest) -> Confirm | None:
+    """Return a confirmation if an action is proposed and the message is a plain "yes"."""
+    return Confirm(id=request.proposed.id) if request.proposed and _YES.fullmatch(request.command_text) else None
 
 
 def parse_command(request: AnswerRequest) -> Command | None:

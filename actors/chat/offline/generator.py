@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from actors.chat.interface import AnswerRequest, Command, CommandTarget, Reply, Selection, TextSink
-from actors.chat.offline.commands import match_targets, parse_command
+from actors.chat.offline.commands import match_targets, parse_command, parse_confirmation
 from actors.chat.offline.lookup import ProfileLookup
 from actors.chat.offline.search import search_passages
 from actors.matching.similarity import SimilarityService
@@ -26,6 +26,8 @@ class OfflineAnswerGenerator:
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
         """Return a command, a profile lookup or search results. Any text goes to `sink` in one piece."""
+        if confirmation := parse_confirmation(request):
+            return Reply(kind="command", tool=confirmation)
         if command := parse_command(request):
             return Reply(kind="command", command=command)
         reply = await self._compose_reply(request)

@@ -7,13 +7,16 @@ import { bar, button, field, form, input, section, submitButton, tag } from "../
 import { capitalise, formatList, formatNumber, formatPercent, joinParts, splitItems } from "../lib/format.js";
 import { renderQuotes } from "./evidence.js";
 import { renderQuestion } from "./questions.js";
+import { listProjects, projectField } from "./tools.js";
 
-export function adviceView({ me }) {
+export async function adviceView({ me }) {
+  const projects = await listProjects(me);
   const result = h("div", { tabindex: -1 });
-  const recommend = async (data) => {
+  const rank = async (body) =>
+    fill(result, renderRanking(me, await post("recommendations/generate", { person: me.uid, ...body }), result, () => rank(body))).focus();
+  const recommend = (data) => {
     const options = splitItems(data.get("options"));
-    const body = { person: me.uid, context: data.get("context"), options: options.length ? options : null };
-    fill(result, renderRanking(me, await post("recommendations/generate", body), result, () => recommend(data))).focus();
+    return rank({ context: data.get("context"), options: options.length ? options : null, project: data.get("project") || null });
   };
   return [
     h("h1", "What would I choose?"),
@@ -21,7 +24,9 @@ export function adviceView({ me }) {
     h(".card", form(recommend,
       field("What are you choosing?", input("context", { required: true, maxlength: 4000, placeholder: "Dinner on Friday" })),
       field("Options", h("textarea", { name: "options", rows: 3 }), "One per line. Leave empty to get suggestions from your profile."),
+      projectField(projects),
       submitButton("Ask for advice"))),
+    projects.length > 0 && h("p", "For advice on what a project is deciding, choose “Explain a decision” in the ", h("a", { href: "#/chat" }, "conversation with your twin"), "."),
     result,
   ];
 }
@@ -47,7 +52,7 @@ function renderRanking(me, { id, recommendations, importing, ...response }, resu
       h("p", capitalise(joinParts(...reasons, unknowns.length && `not known: ${formatList(unknowns)}`))),
       openQuestion(option, checks),
       renderQuotes(me, evidence, 2));
-  return section("Your twin’s ranking", !recommendations.length && "It knows too little to suggest anything. Give it some options.",
+  return section("Your twin’s ranking", !recommendations.length && "Nothing in your profile fits this question. List some options, and your twin will rank them.",
     importing && h("p.fallback", "Some of your files are still being imported, so this may change."),
     renderFallbacks(response),
     h(".columns",

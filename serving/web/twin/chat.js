@@ -8,30 +8,39 @@ import { formatList } from "../lib/format.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderQuotes } from "./evidence.js";
 import { renderTwinQuestions } from "./questions.js";
+import { renderConfirmation, renderTools } from "./tools.js";
 
-const SUGGESTIONS = ["What do you know about me?", "What do I like to eat?", "Am I free on Saturday?"];
+/** A question is suggested only if some profile entry can answer it. */
+const SUGGESTIONS = [
+  ["What do you know about me?", (entry) => entry.value && !entry.private],
+  ["What do I like?", ({ value }) => value?.type === "preference" && value.score > 0],
+  ["Am I free on Saturday?", ({ origin }) => origin === "calendar"],
+];
 
 export async function chatView({ me, id, signal }) {
-  const [sessions, turns] = await Promise.all([
+  const [sessions, turns, { entries }] = await Promise.all([
     get(path`twin/${me.uid}/sessions?limit=12`),
     id ? get(path`twin/${me.uid}/sessions/${id}`) : [],
+    id ? { entries: [] } : get(path`twin/${me.uid}/profile`),
   ]);
-  const conversation = { me, signal, session: id || randomId(), log: h(".stack", { role: "log" }) };
+  const suggestions = SUGGESTIONS.filter(([, answers]) => entries.some((entry) => !entry.superseded && answers(entry)));
+  const runTool = (label, name, values = {}) => void sendMessage(label, { name, arguments: values });
+  const conversation = { me, signal, runTool, session: id || randomId(), log: h(".stack", { role: "log" }) };
   fill(conversation.log, turns.map((turn) => (turn.role === "twin" ? renderBubble(me, renderAnswer(conversation, turn)) : renderMessage(turn.content))));
-  const sendMessage = (message) => {
+  const sendMessage = (message, tool) => {
     greeting.hidden = true;
     history.replaceState(null, "", path`#/chat/${conversation.session}`);
     const reply = renderBubble(me);
     conversation.log.append(renderMessage(message), reply);
-    return streamAnswer(conversation, { message, session_id: conversation.session, message_id: randomId() }, reply);
+    return streamAnswer(conversation, { message, tool, session_id: conversation.session, message_id: randomId() }, reply);
   };
   const greeting = h("div", { hidden: turns.length > 0 },
     h("h1", `Hello, ${me.name}.`),
     h("p.lead", "I am your twin. Tell me what you like, ", h("a", { href: "#/limits" }, "mark what never works for you"), ", or ", h("a", { href: "#/sources" }, "give me your notes and calendar"), ". Then ask me anything, and I will answer as you would."),
-    actions(SUGGESTIONS.map((suggestion) => button(suggestion, () => sendMessage(suggestion)))));
+    actions(suggestions.map(([suggestion]) => button(suggestion, () => sendMessage(suggestion)))));
   if (turns.length) requestAnimationFrame(() => scrollToEnd(conversation));
   return h(".columns.chat",
-    h(".conversation", renderNotices(me), greeting, conversation.log, renderComposer(sendMessage)),
+    h(".conversation", renderNotices(me), greeting, conversation.log, renderTools(me, runTool), renderComposer(sendMessage)),
     h("aside.stack", renderTwinQuestions(me), renderSessions(sessions, id)));
 }
 
@@ -82,16 +91,18 @@ async function streamAnswer(conversation, body, reply) {
   }
 }
 
-function renderAnswer({ me, session }, { message_id, content, evidence, missing_sources = [], fallbacks, rejected }) {
+function renderAnswer({ me, session, runTool }, { message_id, content, evidence, proposed, links, missing_sources = [], fallbacks, rejected }) {
   const rate = async (rating) => {
     await post(path`twin/${me.uid}/ratings`, { session_id: session, message_id, ...rating });
     toast("Thank you. Your twin learns from that.");
   };
   return [
     renderText(content),
+    proposed && renderConfirmation(proposed, runTool),
+    links.map(({ label, fragment }) => h("a", { href: fragment }, `Open “${label}”`)),
     missing_sources.length > 0 && h("small", `Answered without ${formatList(missing_sources)}, which could not be reached.`),
     renderFallbacks({ fallbacks, rejected }),
-    renderQuotes(me, evidence),
+    renderQuotes(me, evidence.filter(({ source }) => source !== "verdict" || !links.length)),
     h(".actions.corrections", quietButton("Just like me", () => rate({ content: 5, voice: 5 })), quietButton("Not quite", () => openRatingDialog(rate))),
   ];
 }

@@ -189,8 +189,8 @@ class TwinWorld:
         answer = await (await self.twin(uid)).reply(turn.session_id, message)
         return f"{answer.text}\n{''.join(self.streamed)}"
 
-    async def chat(self, uid: str, *messages: str, session: str = "talk") -> list[str]:
-        """Send the owner's messages a minute apart, projecting after each, and return the answers."""
+    async def chat(self, uid: str, *messages: str, session: str = "talk", asker: str = "") -> list[str]:
+        """Send the owner's or a guest's messages a minute apart, projecting after each, and return the answers."""
         twin, answers = await self.twin(uid), list[str]()
         for message in messages:
             at = self.clock.advance(timedelta(minutes=1))
@@ -199,8 +199,8 @@ class TwinWorld:
                 person=self._build_author(uid),
                 session_id=session,
                 message_id=id,
-                role="person",
-                sender=uid,
+                role="guest" if asker else "person",
+                sender=asker or uid,
                 turn=1,
                 content=message,
                 said_at=at,

@@ -1,0 +1,80 @@
+"""The tools of a chat. An LLM calls them, or a button does. The LLM reads these docstrings."""
+
+from datetime import date
+from typing import Self
+
+from pydantic import Field, model_validator
+
+from parley.ports import Tool
+
+_MAX_DAYS = 31
+
+
+class SearchMemory(Tool):
+    """Search the person's notes, messages and profile, and what their projects share."""
+
+    query: str = Field(min_length=1, max_length=500, description="Complete in itself: names instead of pronouns.")
+
+
+class CheckCalendar(Tool):
+    """List appointments and free time for up to 31 days, past or future."""
+
+    first_day: date = Field(description="YYYY-MM-DD")
+    last_day: date
+
+    @model_validator(mode="after")
+    def _check_period(self) -> Self:
+        if not 0 <= (self.last_day - self.first_day).days < _MAX_DAYS or not 1900 < self.last_day.year < 3000:
+            raise ValueError(f"give 1 to {_MAX_DAYS} days, the earlier day first")
+        return self
+
+
+class Recommend(Tool):
+    """Rank options by the person's constraints, tastes and earlier choices."""
+
+    question: str = Field(min_length=1, max_length=2_000)
+    options: tuple[str, ...] = Field(default=(), max_length=32, description="Leave it empty to get suggestions.")
+    project: str | None = Field(default=None, description="The ID of a project whose budget and notes apply.")
+
+
+class ExplainDecision(Tool):
+    """Get a room's current result, and how and why the person or their twin voted on each option."""
+
+    room: str | None = Field(default=None, description="The room's ID, or null for the latest decision.")
+
+
+class ListWaiting(Tool):
+    """List the questions, votes, invitations and unread results that wait for the person."""
+
+
+class OpenRoom(Tool):
+    """Offer to put a question to the members of a project. The person is then asked to confirm."""
+
+    project: str = Field(description="The project's ID.")
+    question: str = Field(
+        min_length=3, max_length=2_000, description="As the group will read it, with any options. Nothing private."
+    )
+
+
+class CastVote(Tool):
+    """Offer to cast the person's own vote in a room. The person is then asked to confirm."""
+
+    room: str = Field(description="The room's ID.")
+    option: str = Field(min_length=1, max_length=3_000, description="Its exact label.")
+    against: bool = False
+
+
+class Confirm(Tool):
+    """Carry out the action that the previous answer proposed. No LLM gets this tool."""
+
+    id: str
+
+
+class Cancel(Tool):
+    """Drop the action that the previous answer proposed."""
+
+
+GUEST_TOOLS = (SearchMemory, CheckCalendar)
+READING_TOOLS = (*GUEST_TOOLS, Recommend, ExplainDecision, ListWaiting)
+WRITING_TOOLS = (OpenRoom, CastVote)
+BUTTON_TOOLS = (*READING_TOOLS, *WRITING_TOOLS, Confirm, Cancel)

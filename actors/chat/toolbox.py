@@ -1,0 +1,178 @@
+"""Run the tools of one chat message.
+
+A writing tool only proposes its action, which is journaled with the answer. The owner's next message can confirm it.
+The action is keyed by the proposal's ID, so answering that message again after a crash does not repeat it.
+"""
+
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from itertools import chain, zip_longest
+
+from actors.chat.answer import Answer
+from actors.chat.evidence import cite_appointment, cite_entries, describe_entry
+from actors.chat.interface import AnswerRequest, ProposedAction
+from actors.chat.offline.availability import describe_availability
+from actors.chat.offline.generator import DONT_KNOW
+from actors.chat.offline.search import search_passages
+from actors.chat.tool_schemas import (
+    GUEST_TOOLS,
+    WRITING_TOOLS,
+    Cancel,
+    CastVote,
+    CheckCalendar,
+    Confirm,
+    ExplainDecision,
+    ListWaiting,
+    OpenRoom,
+    Recommend,
+    SearchMemory,
+)
+from actors.chat.workspace import OwnBallotReport, ToolResult
+from actors.dependencies import TwinDependencies
+from actors.matching.similarity import SimilarityService
+from parley.ballots import Stance
+from parley.errors import RequestError, RetrievalError
+from parley.llm.tool_calling import parse_call
+from parley.ports import Tool, ToolCall
+from parley.records import Episode, Evidence
+from parley.schedule import span_days
+from parley.text.quotation import quote_text
+
+NOTHING_TO_CONFIRM = "That is no longer waiting for confirmation, so I have done nothing. Ask me again if you want it."
+
+_CONFIRMABLE_FOR = timedelta(days=1)
+_MAX_OPTIONS, _MAX_QUOTE_CHARS = 24, 120
+
+
+def find_proposed(turns: Sequence[Episode], message: Episode) -> ProposedAction | None:
+    """Return the action of the last of these turns, if the owner can have read it before they sent `message`."""
+    if not turns or not (action := (last := turns[-1]).payload.get("proposed")):
+        return None
+    is_current = last.version < message.version and message.occurred_at - last.occurred_at < _CONFIRMABLE_FOR
+    return ProposedAction.model_validate(action) if is_current else None
+
+
+@dataclass(frozen=True)
+class Toolbox:
+    """Implements `ToolRunner`, and runs the tools whose result is the answer.
+
+    Attributes:
+        event_id: The message's journal ID.
+        search: Retrieves for another text, with the rights of the same sender.
+    """
+
+    dependencies: TwinDependencies
+    event_id: str
+    search: Callable[[str], Awaitable[AnswerRequest]]
+
+    async def list_targets(self, request: AnswerRequest) -> Sequence[Mapping[str, object]]:
+        """Describe the owner's projects and rooms. A guest gets none."""
+        if request.is_owner:
+            with suppress(RetrievalError):
+                return await (await self.dependencies.open_workspace()).list_targets(request.asker)
+        return ()
+
+    async def look_up(self, tool: Tool, request: AnswerRequest) -> AnswerRequest:
+        """Run a reading tool, and return the request with what it found."""
+        if not isinstance(tool, SearchMemory):
+            return request.add_results(*await self._read_or_explain(tool, request))
+        found = await self.search(tool.query)
+        alternating = filter(None, chain.from_iterable(zip_longest(found.passages, request.passages)))
+        return replace(
+            request.add_results(ToolResult(f"The evidence includes all that was found for {quote_text(tool.query)}")),
+            passages=list({each.evidence.id: each for each in alternating}.values()),
+            entry_ranks={**request.entry_ranks, **found.entry_ranks},
+        )
+
+    async def answer(self, tool: Tool, request: AnswerRequest) -> Answer:
+        """Run a tool for the owner, and report its result in words that code writes.
+
+        Raises:
+            TwinError: A store is unavailable. The message stays unanswered, and can be retried.
+        """
+        if not request.is_owner:
+            return Answer(text=request.not_shared, kind="unknown")
+        match tool:
+            case OpenRoom() | CastVote() | Confirm():
+                try:
+                    return await self._act(tool, request)
+                except RequestError as error:
+                    return Answer(text=f"I could not do that. {error}", kind="command")
+            case Cancel():
+                return Answer(text="All right, I'll leave it.", kind="command")
+            case SearchMemory(query=query):
+                similarity = SimilarityService(self.dependencies.embedder)
+                if reply := await search_passages(query, await self.search(query), similarity):
+                    return Answer(text=reply.text, kind=reply.kind, evidence=reply.evidence)
+                return Answer(text=DONT_KNOW, kind="unknown")
+            case _:
+                return Answer.from_results("profile", await self._read_or_explain(tool, request))
+
+    async def _act(self, tool: OpenRoom | CastVote | Confirm, request: AnswerRequest) -> Answer:
+        workspace, proposed = await self.dependencies.open_workspace(), request.proposed
+        if not isinstance(tool, Confirm):
+            results = [await workspace.preview(request.asker, tool), ToolResult('Say "yes" to confirm.')]
+            proposed = ProposedAction(id=self.event_id, name=tool.get_name(), arguments=tool.model_dump())
+            return Answer.from_results("command", results).model_copy(update={"proposed": proposed})
+        if proposed is None or proposed.id != tool.id:
+            return Answer(text=NOTHING_TO_CONFIRM, kind="command")
+        action = parse_call(ToolCall(name=proposed.name, arguments=proposed.arguments), WRITING_TOOLS)
+        return Answer.from_results("command", [await workspace.execute(request.asker, action, proposed.id)])
+
+    async def _read_or_explain(self, tool: Tool, request: AnswerRequest) -> Sequence[ToolResult]:
+        if not (request.is_owner or isinstance(tool, GUEST_TOOLS)):
+            return [ToolResult(request.not_shared)]
+        try:
+            return await self._read(tool, request)
+        except RequestError as error:
+            return [ToolResult(str(error))]
+        except RetrievalError:
+            return [ToolResult("I could not look that up just now. Please ask me again in a moment.")]
+
+    async def _read(self, tool: Tool, request: AnswerRequest) -> Sequence[ToolResult]:
+        if isinstance(tool, CheckCalendar):
+            days = (tool.first_day + timedelta(offset) for offset in range((tool.last_day - tool.first_day).days + 1))
+            replies = (describe_availability([span_days(day, day, request.zone)], request) for day in days)
+            return [ToolResult(reply.text, reply.evidence) for reply in replies]
+        workspace, person = await self.dependencies.open_workspace(), request.asker
+        match tool:
+            case ExplainDecision():
+                return list(_explain_room(await workspace.report_room(person, tool.room), request))
+            case ListWaiting():
+                return await workspace.list_waiting(person) or [ToolResult("Nothing is waiting for you.")]
+            case Recommend():
+                nothing = ToolResult("I have no idea of my own for that. Name some options, and I'll rank them.")
+                return await workspace.recommend(person, tool) or [nothing]
+            case _:
+                raise TypeError(f"{tool.get_name()} is not a reading tool")
+
+
+def _explain_room(report: OwnBallotReport, request: AnswerRequest) -> Iterator[ToolResult]:
+    yield report.result
+    if report.stances:
+        yield ToolResult("Your ballot, with your own input:" if report.voted_in_person else "How I voted for you:")
+    ranked = sorted(report.stances.items(), key=lambda pair: -pair[1].score)
+    for label, stance in ranked[:_MAX_OPTIONS]:
+        reasons = dict(_find_reasons(stance, request)) if stance.is_opinion or stance.predicted else {}
+        verdict = "ruled out" if stance.veto else f"{stance.score:.2g} of 5"
+        why = "; ".join(reasons) or ("a guess" if stance.predicted else "" if stance.is_opinion else "no opinion")
+        text = f"{quote_text(label)}: {verdict}{f' ({why})' if why else ''}."
+        yield ToolResult(text, (*report.result.evidence, *reasons.values()), report.result.link)
+    if omitted := ranked[_MAX_OPTIONS:]:
+        yield ToolResult(f"The room shows {len(omitted)} more options.")
+
+
+def _find_reasons(stance: Stance, request: AnswerRequest) -> Iterator[tuple[str, Evidence]]:
+    """Look the stance's evidence up in the request, which has nothing that was forgotten since the vote."""
+    profile, ids = request.profile, {stance.veto.evidence_id} if stance.veto else set(stance.evidence)
+    for entry in profile.entries:
+        if entry.id in ids:
+            yield describe_entry(entry, profile.timezone), cite_entries([entry])[0]
+    for appointment in profile.busy:
+        if appointment.evidence_id in ids:
+            yield f"in the calendar: {quote_text(appointment.busy.title)}", cite_appointment(appointment, request.zone)
+    for text in (passage.evidence for passage in request.passages if passage.evidence.id in ids):
+        is_short = len(text.quote) <= _MAX_QUOTE_CHARS
+        yield quote_text(text.quote) if is_short else f"from {text.source_file or 'an earlier message'}", text

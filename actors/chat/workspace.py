@@ -1,0 +1,64 @@
+"""The interface through which a chat reaches its person's projects, rooms and inbox."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Protocol
+
+from pydantic import Field
+
+from actors.chat.tool_schemas import CastVote, OpenRoom, Recommend
+from parley.ballots import Stance
+from parley.records import Evidence, Value
+
+
+class PageLink(Value):
+    """A link to a view of the web page."""
+
+    label: str
+    fragment: str = Field(pattern="^#/", description="For example `#/rooms/ID`.")
+
+
+@dataclass(frozen=True)
+class ToolResult:
+    """Sentences that code wrote, for the person or the LLM to read, and what they rest on."""
+
+    text: str
+    evidence: tuple[Evidence, ...] = ()
+    link: PageLink | None = None
+
+
+@dataclass(frozen=True)
+class OwnBallotReport:
+    """A room's result and one person's stances, by option label. `voted_in_person`: not only their twin voted."""
+
+    result: ToolResult
+    stances: Mapping[str, Stance]
+    voted_in_person: bool
+
+
+class Workspace(Protocol):
+    """Acts with the rights of `person`. Methods raise `RequestError` if that is refused or the input is invalid."""
+
+    async def list_targets(self, person: str) -> Sequence[Mapping[str, object]]:
+        """Describe the person's projects and latest rooms, with the IDs and labels that tools take."""
+        ...
+
+    async def report_room(self, person: str, room: str | None) -> OwnBallotReport:
+        """Report on a room, by default the newest with a verdict. Nothing of other people's ballots is included."""
+        ...
+
+    async def list_waiting(self, person: str) -> Sequence[ToolResult]:
+        """List what waits in the person's inbox, without marking it as read."""
+        ...
+
+    async def recommend(self, person: str, tool: Recommend) -> Sequence[ToolResult]:
+        """Rank options, best first, without storing the ranking."""
+        ...
+
+    async def preview(self, person: str, action: OpenRoom | CastVote) -> ToolResult:
+        """Check an action, and return the question that asks to confirm exactly that."""
+        ...
+
+    async def execute(self, person: str, action: OpenRoom | CastVote, key: str) -> ToolResult:
+        """Carry out a confirmed action, at most once per `key`."""
+        ...

@@ -1,0 +1,1 @@
+"""A written conversation with a twin, played for a reader to grade."""

@@ -1,0 +1,206 @@
+"""Projects, rooms and the inbox for a twin's chat tools, built on the same functions as the HTTP routes."""
+
+import asyncio
+from collections.abc import Mapping, Sequence
+from textwrap import shorten
+
+from actors.chat.tool_schemas import CastVote, OpenRoom, Recommend
+from actors.chat.workspace import OwnBallotReport, PageLink, ToolResult
+from memory.journal.registry import Project
+from negotiation.config import RoomRequest
+from negotiation.people.submissions import Submission
+from negotiation.publication import Reader
+from parley.errors import RequestError
+from parley.identity import derive_id, new_transaction, parse_owner, room_address
+from parley.log import bind_scope
+from parley.records import EpisodeKind, Evidence
+from serving.api.dependencies import Replica
+from serving.api.room_setup import configure_room
+from serving.api.room_view import RoomView
+from serving.composition import Adapters
+from serving.routes.notifications import list_notifications
+from serving.routes.recommendations import rank_options
+from serving.routes.room_submissions import build_ballot_paper, load_room_to_vote, submit
+from serving.routes.rooms import load_own_room
+from serving.schemas.notifications import NotificationOut
+from serving.schemas.recommendations import Recommendation, RecommendationIn
+from serving.workers.hosts import start_room
+from serving.workers.recounts import read_stream
+
+_MAX_ROOMS, _MAX_LABELS, _MAX_PARTICIPANTS, _MAX_NOTIFICATIONS = 20, 16, 24, 50
+
+
+class ChatWorkspace:
+    """Implements `Workspace`."""
+
+    def __init__(self, adapters: Adapters) -> None:
+        self._journal, self._registry = adapters.journal, adapters.registry
+        self._replica = Replica(adapters.settings, adapters, listens=False)
+
+    async def list_targets(self, person: str) -> Sequence[Mapping[str, object]]:
+        """Describe the person's projects and their latest 20 rooms."""
+        projects = [
+            {"project": each.id, "title": each.title, "with": await self._name_others(person, each)}
+            for each in await self._registry.list_person_projects(person)
+        ]
+        return [*projects, *map(_describe_target, await self._load_rooms(person))]
+
+    async def report_room(self, person: str, room: str | None) -> OwnBallotReport:
+        """Report on a room, by default the newest with a verdict."""
+        if room is None:
+            if not (views := await self._load_rooms(person)):
+                raise RequestError("You have not been part of a decision yet.", 404, "Open a room.")
+            latest = next((each for each in views if each.history.completed_rounds), views[0])
+            room = latest.history.get_config().proposal.room
+        view = await self._load_room(person, room)
+        state = view.build_state()
+        summary = state.verdict and state.verdict.summary
+        outcome = " ".join([summary.decision, *summary.why]) if summary else "There is no result yet."
+        if state.phase == "recount":
+            outcome += " It is being counted again."
+        ballots = [each for each in state.ballots if each.person == person][-1:]
+        return OwnBallotReport(
+            _cite_room(f"“{state.question}”\n{outcome}", view),
+            {state.labels[each.option]: each for ballot in ballots for each in ballot.stances},
+            voted_in_person=any(each.own for each in ballots),
+        )
+
+    async def list_waiting(self, person: str) -> Sequence[ToolResult]:
+        """List one notification per room or invitation: what needs a reply, and then what is unread."""
+        inbox = (await list_notifications(person, self._replica, _MAX_NOTIFICATIONS)).notifications
+        waiting: dict[str, NotificationOut] = {}
+        for each in [*filter(_needs_reply, inbox), *(each for each in inbox if not each.read)]:
+            waiting.setdefault(each.room_id or each.project, each)
+        return [await self._describe_notification(person, each) for each in waiting.values()]
+
+    async def recommend(self, person: str, tool: Recommend) -> Sequence[ToolResult]:
+        """Rank options, best first, without storing the ranking."""
+        project = (await self._find_project(person, tool.project)).id if tool.project else None
+        body = RecommendationIn.model_construct(
+            person=person, project=project, context=tool.question, options=list(tool.options) or None
+        )
+        ranking = await rank_options(body, self._replica, is_preview=True)
+        return [_describe_advice(each) for each in ranking.recommendations]
+
+    async def preview(self, person: str, action: OpenRoom | CastVote) -> ToolResult:
+        """Check an action, and return the question that asks to confirm exactly that."""
+        if isinstance(action, OpenRoom):
+            project = await self._find_group(person, action.project)
+            return ToolResult(f"Shall I open a room and ask everybody in “{project.title}”: “{action.question}”")
+        view = await self._load_room(person, action.room)
+        await self._parse_vote(person, action)
+        text = f"Shall I cast your vote {_describe_vote(action, view)}\nIt replaces any earlier vote of yours there."
+        return _cite_room(text, view)
+
+    async def execute(self, person: str, action: OpenRoom | CastVote, key: str) -> ToolResult:
+        """Carry out a confirmed action, at most once per `key`."""
+        name = derive_id("chat action", person, key).hex
+        if isinstance(action, OpenRoom):
+            await self._open_room(person, action, room := name[:16])
+            return _cite_room(f"I've opened the room: “{action.question}”", await self._load_room(person, room))
+        view = await self._load_room(person, action.room)
+        await submit(await self._parse_vote(person, action), view.history, self._replica, name=name)
+        return _cite_room(f"I've cast your vote {_describe_vote(action, view)}", view)
+
+    async def _open_room(self, person: str, action: OpenRoom, room: str) -> None:
+        with bind_scope(room=room):
+            if not await self._journal.head(room_address(room)):
+                project = await self._find_group(person, action.project)
+                await self._replica.limiter.spend(person, "rooms")
+                request = RoomRequest(
+                    project=project.id,
+                    question=action.question,
+                    participants=project.members,
+                    expected=len(project.members),
+                )
+                config = (await configure_room(room, request, self._replica)).model_copy(update={"opened_by": person})
+                await self._journal.append([config.to_event()], new_transaction())
+            await asyncio.to_thread(start_room, self._replica.settings, room)
+
+    async def _parse_vote(self, person: str, action: CastVote) -> Submission:
+        paper = build_ballot_paper(await load_room_to_vote(person, action.room, self._replica))
+        if action.against:
+            return paper.parse_vote(person, None, {action.option: 0})
+        return paper.parse_vote(person, action.option, {})
+
+    async def _find_project(self, person: str, id: str) -> Project:
+        for project in await self._registry.list_person_projects(person):
+            if project.id == id:
+                return project
+        raise RequestError("You are in no such project. Create or join one first.", 404, "See your projects.")
+
+    async def _find_group(self, person: str, id: str) -> Project:
+        project = await self._find_project(person, id)
+        if not 1 < len(project.members) <= _MAX_PARTICIPANTS:
+            problem = f"I can ask a project of 2 to {_MAX_PARTICIPANTS} members. Please ask on the project's page."
+            raise RequestError(problem, 422, "Invite people, or choose the participants.")
+        return project
+
+    async def _name_others(self, person: str, project: Project) -> list[str]:
+        people = await self._registry.list_people([*project.members[:_MAX_PARTICIPANTS]])
+        return [each.name for each in people if each.uid != person]
+
+    async def _load_rooms(self, person: str) -> list[RoomView]:
+        streams = await self._journal.list_person_rooms(person, _MAX_ROOMS)
+        return [RoomView(events) for each in streams if (events := await read_stream(self._journal, each))]
+
+    async def _load_room(self, person: str, room: str) -> RoomView:
+        """Hide even the open ballots of others: an answer is stored, and they may withdraw their consent later."""
+        try:
+            view = await load_own_room(person, room, self._replica)
+            await self._find_project(person, view.history.get_config().proposal.project)
+        except RequestError:
+            raise RequestError("You take part in no such room.", 404, "See your projects.") from None
+        return RoomView(view.episodes, Reader(person, insider=True))
+
+    async def _describe_notification(self, person: str, notification: NotificationOut) -> ToolResult:
+        text = f"{notification.heading if _needs_reply(notification) else 'Unread'}: “{notification.title}”"
+        if notification.room_id is None:
+            link = PageLink(label=notification.title, fragment=notification.link)
+            return ToolResult(f"{text} {notification.text}", link=link)
+        view = RoomView(await read_stream(self._journal, room_address(notification.room_id)))
+        questions = (each.text for each in view.history.list_open_questions(person))
+        return _cite_room(" ".join([text, *questions, notification.text]), view)
+
+
+def _needs_reply(notification: NotificationOut) -> bool:
+    return notification.kind in ("question", "deadline") or notification.room_id is None
+
+
+def _describe_target(view: RoomView) -> dict[str, object]:
+    state = view.build_state()
+    return {
+        "room": state.room_id,
+        "in project": state.project,
+        "asked": f"{view.episodes[0].occurred_at:%Y-%m-%d}",
+        "question": shorten(state.question, 300),
+        "options": [each.label for issue in state.issues for each in issue.candidates[:_MAX_LABELS]],
+        "result": state.winner,
+    }
+
+
+def _cite_room(text: str, view: RoomView) -> ToolResult:
+    """Cite the latest verdict, or else the opening, so that erasing or redacting the room erases the answer."""
+    event = next((each for each in reversed(view.episodes) if each.kind is EpisodeKind.VERDICT), view.episodes[0])
+    question = view.history.get_config().proposal.question
+    evidence = Evidence(
+        id=str(event.id), source="verdict", quote=f"Room: {question}", whose="record", valid_from=event.occurred_at
+    )
+    link = PageLink(label=shorten(question, 60, placeholder="…"), fragment=f"#/rooms/{parse_owner(event.stream)}")
+    return ToolResult(text, (evidence,), link)
+
+
+def _describe_vote(action: CastVote, view: RoomView) -> str:
+    state = view.build_state()
+    labels = state.labels | {each.id: each.label for issue in state.issues for each in issue.candidates}
+    return (
+        f"{'against' if action.against else 'for'} “{labels.get(action.option, action.option)}” in “{state.question}”"
+    )
+
+
+def _describe_advice(advice: Recommendation) -> ToolResult:
+    verdict = "ruled out" if advice.status == "violated" else f"{advice.score:.2g} of 5"
+    reasons = f" ({'; '.join(advice.reasons)})" if advice.reasons else ""
+    doubts = f" To check: {' '.join(advice.unknowns)}" if advice.status == "unknown" else ""
+    context = (Evidence(id=each.source, source="context", quote=each.quote, whose="record") for each in advice.context)
+    return ToolResult(f"{advice.option}: {verdict}{reasons}.{doubts}", (*advice.evidence, *context))

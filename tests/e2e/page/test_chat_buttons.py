@@ -1,0 +1,53 @@
+"""Every suggestion and button of the chat, offline, in a real browser."""
+
+import yaml
+from playwright.sync_api import expect
+
+from scenarios.benchmarks.chat.runner import HELEN, ConversationFile
+from tests.e2e.page.tab import Tab
+from tests.e2e.server import ApiClient, RunningServer
+
+
+def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    client.create_project("page-tools", client.create_person("hester"), client.create_person("marius"))
+    files = ConversationFile.model_validate(yaml.safe_load(HELEN.read_text())).people["helen"].files
+    calendar = files["calendar.ics"].replace("20261201", "20260505")
+    client.upload("hester", {"notes.md": files["notes.md"], "calendar.ics": calendar})
+    page = tab.page
+    page.goto(server.url)
+    page.evaluate("sessionStorage.setItem('person', 'hester')")
+
+    def use(first: str, *buttons: str, gives: str, fields: dict[str, str] | None = None) -> None:
+        tab.press(first)
+        for label, text in (fields or {}).items():
+            page.get_by_role("dialog").get_by_label(label).first.fill(text)
+        for name in buttons:
+            tab.press(name)
+        expect(page.locator(".answer:last-child:not([aria-busy]) .answer-text")).to_contain_text(gives)
+
+    for suggestion, text in {
+        "What do you know about me?": "walnut",
+        "What do I like?": "Thai",
+        "Am I free on Saturday?": "Yes",
+    }.items():
+        page.goto(f"{server.url}/#/chat")
+        use(suggestion, gives=text)
+    use("What is waiting?", gives="Nothing is waiting")
+    use("Search", "Find", fields={"Search for": "sister Clare"}, gives="Bristol")
+    use("Check my calendar", "Check", fields={"Day": "2027-01-02"}, gives="Dentist")
+    use("Recommend", "Ask for advice", fields={"What are you choosing?": "What should I cook tonight?"}, gives="Thai")
+    use("Ask a group", "Continue", fields={"Question": "Thai curry or walnut salad?"}, gives="Shall I open")
+    use("Confirm", gives="I've opened")
+    client.wait_for_verdict(client.api.list_rooms("page-tools")[0].room_id)
+    use("Explain a decision", "Explain", gives="ruled out")
+    use("Vote", "Next", "Continue", gives="Shall I cast")
+    page.reload()
+    tab.expect_text("Shall I cast")
+    tab.check_layout("chat-tools", 2400)
+    use("Cancel", gives="leave it")
+
+    page.goto(f"{server.url}/#/advice")
+    tab.type("What are you choosing?", "Dinner on Friday")
+    page.get_by_role("combobox", name="Project").select_option("page-tools")
+    tab.press("Ask for advice")
+    expect(page.get_by_role("heading", name="Thai")).to_be_visible()

@@ -1,0 +1,53 @@
+"""The chat's tools against real rooms, called directly as the page's buttons do."""
+
+from typing import Any
+
+from actors.chat.toolbox import NOTHING_TO_CONFIRM
+from tests.e2e.server import ApiClient, assert_problem, wait_for
+
+QUESTION = "Dinner: peanut satay, pizza or sushi?"
+
+
+def use(client: ApiClient, person: str, name: str, **arguments: object) -> dict[str, Any]:
+    return client.ask(person, "I love buttons.", session_id="tools", tool={"name": name, "arguments": arguments})
+
+
+def test_a_room_is_opened_explained_voted_in_and_erased(client: ApiClient) -> None:
+    ines, jonas, outsider = (client.create_person(f"{name}-tools") for name in ("ines", "jonas", "kai"))
+    client.create_project("chat-tools", ines, jonas)
+    client.ask(ines, "I'm allergic to peanuts. I love pizza.")
+    client.ask(jonas, "I hate raw fish.")
+
+    proposed = use(client, ines, "open_room", project="chat-tools", question=QUESTION)["proposed"]
+    confirm = {"name": "confirm", "arguments": {"id": proposed["id"]}}
+    assert_problem(client.chat(ines, "Yes", session_id="tools", asker=jonas, tool=confirm), 403)
+    client.ask(ines, "yes", session_id="tools", asker=jonas)
+    assert client.api.list_rooms("chat-tools") == []
+    opened = client.ask(ines, "yes", session_id="tools")
+    assert use(client, ines, "confirm", id=proposed["id"])["answer"] == NOTHING_TO_CONFIRM
+    [room] = [each.room_id for each in client.api.list_rooms("chat-tools")]
+    assert opened["links"][0]["fragment"] == f"#/rooms/{room}"
+
+    client.wait_for_verdict(room)
+    wait_for(lambda: QUESTION in use(client, jonas, "list_waiting")["answer"], "the inbox has the room")
+    explained = use(client, ines, "explain_decision")["answer"]
+    assert 'satay": ruled out (Allergic to peanut' in explained and "raw fish" not in explained
+    assert "no such room" in use(client, outsider, "explain_decision", room=room)["answer"]
+    assert not use(client, outsider, "open_room", project="chat-tools", question=QUESTION)["proposed"]
+    assert not use(client, ines, "cast_vote", room=room, option="tacos")["proposed"]
+
+    stale, _ = (use(client, ines, "cast_vote", room=room, option=each)["proposed"] for each in ("pizza", "sushi"))
+    assert use(client, ines, "confirm", id=stale["id"])["answer"] == NOTHING_TO_CONFIRM
+    use(client, ines, "confirm", id=use(client, ines, "cast_vote", room=room, option="sushi")["proposed"]["id"])
+    wait_for(lambda: client.room(room)["count"] > 1, "the vote is counted")
+    assert '"sushi": 5 of 5' in use(client, ines, "explain_decision", room=room)["answer"]
+    assert "buttons" not in str(client.profile(ines))
+
+    client.http.delete(f"/rooms/{room}").raise_for_status()
+    assert "satay" not in client.http.get(f"/twin/{jonas}/sessions/tools").text
+
+
+def test_an_invalid_tool_call_is_refused(client: ApiClient) -> None:
+    person, period = client.create_person("lio-tools"), {"first_day": "2026-01-01", "last_day": "2027-01-01"}
+    for tool in ({"name": "erase"}, {"name": "check_calendar", "arguments": period}):
+        assert_problem(client.chat(person, "Go", tool=tool), 422)
