@@ -76,7 +76,7 @@ def test_a_person_signs_in_and_admits_a_program_of_the_same_provider(deployment:
 def test_a_person_who_asks_for_roles_as_scopes_gets_none(deployment: Deployment, tab: Tab) -> None:
     request_scope(tab, "openid operate plan:bbq")
     deployment.sign_in(tab, "eve")
-    tab.expect_text("Meet your twin")
+    tab.expect_text("Start here")
     token = tab.page.evaluate("sessionStorage.token")
     assert jwt.decode(token, options={"verify_signature": False})["scope"] == "operate plan:bbq"
     with (eve := ApiClient.at(deployment.url, token)).http:
