@@ -50,6 +50,7 @@ docker:
     - --env PARLEY_AUTH__AUDIENCE
     - --env PARLEY_SERVE__HOST
     - --env PARLEY_SERVE__HOSTS
+    - --env PARLEY_SECRET_KEY
     - --env OPENAI_API_KEY
     - --env OPENAI_BASE_URL
 

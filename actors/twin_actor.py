@@ -28,6 +28,10 @@ from parley.text.times import parse_times
 class TwinFactory(Protocol):
     """Creates twins that share one process's connections, stores and LLM client."""
 
+    async def refresh(self) -> bool:
+        """Return whether the LLM has changed since the last call, so that loaded twins are outdated."""
+        ...
+
     async def wake(self, person: str) -> Twin:
         """Restore a person's twin from the journal and take its lease.
 
@@ -52,6 +56,7 @@ class _Slot:
 
     twin: AsyncLazy[Twin]
     active_calls: int = 0
+    is_outdated: bool = False
     idle_timer: asyncio.TimerHandle | None = None
 
 
@@ -76,6 +81,8 @@ class TwinActor:
         Raises:
             Fenced: The twin has moved to another host, so the caller must look it up again.
         """
+        if await (await self._factory()).refresh():
+            self._retire_twins()
         slot = self._enter(person)
         try:
             with bind_scope(twin=person), log_unexpected_errors("twin"), span(f"twin.{method}", traceparent):
@@ -96,6 +103,13 @@ class TwinActor:
         """Count the twins in this host."""
         return len(self._slots)
 
+    def _retire_twins(self) -> None:
+        """Evict each twin as soon as it is idle. Replacing a busy one would fence off its calls."""
+        for person, slot in list(self._slots.items()):
+            slot.is_outdated = True
+            if not slot.active_calls:
+                self._evict(person, slot)
+
     def _enter(self, person: str) -> _Slot:
         if person not in self._slots:
             self._slots[person] = _Slot(AsyncLazy(partial(self._wake, person)))
@@ -113,7 +127,7 @@ class TwinActor:
         slot.active_calls -= 1
         if slot.active_calls or self._slots.get(person) is not slot:
             return
-        if slot.twin.value is None:
+        if slot.twin.value is None or slot.is_outdated:
             self._evict(person, slot)
             return
         slot.idle_timer = asyncio.get_running_loop().call_later(self._idle_s, self._evict, person, slot)

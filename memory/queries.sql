@@ -699,6 +699,12 @@ FROM event e
 WHERE e.stream = %(stream)s AND e.kind = ANY(%(kinds)s::text[])
 ORDER BY e.version;
 
+-- name: events_of_kinds_or_keys
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
+FROM event e
+WHERE e.stream = %(stream)s AND (e.kind = ANY(%(kinds)s::text[]) OR e.key = ANY(%(keys)s::text[]))
+ORDER BY e.version;
+
 -- name: busy_of_calendar
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e

@@ -11,6 +11,7 @@ EXTRAS = {
         "google-auth-httplib2",
         "google-auth-oauthlib",
         "httplib2",
+        "oauthlib",
     ),
     "plots": ("matplotlib",),
     "s3": ("boto3",),

@@ -16,7 +16,7 @@ from actors.directory import Directory, get_twin_hosts, list_host_names
 from actors.matching.fallback import build_matcher
 from actors.moves.fallback import build_policy
 from actors.stores_host import Stores
-from actors.tracing import TracedModel, start_tracing
+from actors.tracing import start_tracing
 from actors.twin import Twin
 from graph import embedded_falkordb
 from ingestion.extraction.fallback import build_extractor
@@ -41,12 +41,12 @@ from parley.errors import Fenced
 from parley.fallback import LanguageJob
 from parley.liveness import AsyncLazy
 from parley.llm.jobs import JobModel
-from parley.llm.metered import CachedModel, MeteredModel
-from parley.llm.openai_model import OpenAIModel
+from parley.llm.metered import CachedModel
 from parley.log import configure
 from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings
 from parley.text.caches import start_cache_sweeper
+from serving.llm_connection import ActiveLlm
 from serving.runtime.embedded_servers import graph_folder, postgres_source
 
 if TYPE_CHECKING:  # These imports take about 5 s, and only the store host needs them.
@@ -74,32 +74,23 @@ class Adapters:
     ledger: ModelLedger
 
     @cached_property
-    def model(self) -> ChatModel | None:
-        """The configured LLM with usage metering and the daily budget, or None offline.
-
-        It is shared by all jobs of a process, so that they share one circuit breaker.
-        """
-        if not self.settings.has_model:
-            return None
-        return MeteredModel(
-            TracedModel(OpenAIModel.from_settings(self.settings), self.settings.model.name),
-            self.ledger,
-            self.settings.model.tokens_per_day,
-        )
+    def llm(self) -> ActiveLlm:
+        """The LLM in use, which can change while the server runs."""
+        return ActiveLlm(self.settings, self.postgres)
 
     @property
     def abilities(self) -> ModelAbilities:
         """The stored results of the LLM's ability tests."""
-        return ModelAbilities(self.postgres, self.settings)
+        return ModelAbilities(self.postgres, self.llm.settings)
 
     def model_for(self, job: LanguageJob, *, cached: bool = True) -> ChatModel | None:
         """Return the model for a job, or None offline. It refuses a job whose ability test it failed.
 
         With `cached`, a repeated request gets the stored response.
         """
-        if self.model is None:
+        if (model := self.llm.model) is None:
             return None
-        model = CachedModel(self.model, self.ledger, self.settings.model.name) if cached else self.model
+        model = CachedModel(model, self.ledger, self.llm.settings.model.name) if cached else model
         return JobModel(model, job, self.abilities.load)
 
     async def close(self) -> None:
@@ -196,13 +187,21 @@ async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, Gra
     return recall, graph, embedder
 
 
-@dataclass(frozen=True)
 class HostedTwinFactory:
     """Loads and releases the twins of the host actor named `host`. Implements `TwinFactory`."""
 
-    host: str
-    adapters: Adapters
-    shared: TwinDependencies
+    def __init__(self, host: str, adapters: Adapters) -> None:
+        self.host, self.adapters = host, adapters
+        self.shared, self._llm_settings = _build_twin_dependencies(adapters), adapters.llm.settings
+
+    async def refresh(self) -> bool:
+        """Follow a change of the LLM, and return whether there was one."""
+        llm = self.adapters.llm
+        await llm.refresh()
+        if llm.settings is self._llm_settings:
+            return False
+        self.shared, self._llm_settings = _build_twin_dependencies(self.adapters), llm.settings
+        return True
 
     async def wake(self, person: str) -> Twin:
         """Load a person's twin and acquire its lease.
@@ -228,9 +227,13 @@ async def open_twin_factory(settings: Settings, host: str) -> HostedTwinFactory:
         SyncError: Postgres is unavailable.
         ServerFailed: An embedded server did not start.
     """
-    adapters = await open_adapters(settings)
+    return HostedTwinFactory(host, await open_adapters(settings))
+
+
+def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
+    settings = adapters.settings
     stores = Stores(settings, build_stores)
-    dependencies = TwinDependencies(
+    return TwinDependencies(
         journal=adapters.journal,
         leases=adapters.leases,
         snapshots=PostgresSnapshots(adapters.postgres),
@@ -250,7 +253,6 @@ async def open_twin_factory(settings: Settings, host: str) -> HostedTwinFactory:
         open_workspace=AsyncLazy(partial(_open_workspace, adapters)),
         match_timeout_s=settings.room.answer_s * 2 / 3,
     )
-    return HostedTwinFactory(host, adapters, dependencies)
 
 
 async def _open_workspace(adapters: Adapters) -> Workspace:

@@ -1,22 +1,26 @@
 """`parley doctor`: check the installation, the stores, the server and the LLM."""
 
+import asyncio
 import importlib.metadata
 import shutil
 import sys
 from collections.abc import AsyncIterator, Iterator
-from contextlib import AsyncExitStack
+from contextlib import AsyncExitStack, suppress
 from dataclasses import dataclass
 from typing import Literal
 
 import httpx
+from pydantic import SecretStr
 from rich.console import Console
 from rich.markup import escape
 
 from memory import embedded_postgres
 from memory.model_abilities import ModelAbilities
 from memory.postgres import Postgres
+from parley.errors import LlmError, LlmTruncated, RequestError, SyncError
 from parley.extras import EXTRAS, format_install_hint, has_extra
-from parley.processes import make_private
+from parley.ports import ChatMessage
+from parley.processes import ServerFailed, make_private
 from parley.settings import Settings
 from serving.downloads import list_required_extras
 from serving.runtime.embedded_servers import list_embedded_servers, postgres_folder, postgres_source
@@ -26,6 +30,11 @@ from serving.runtime.record import find_server, find_supervisor
 type _Check = tuple[bool, str, str]
 """Whether the check passed, its name, and the result or the advice."""
 
+_ADVICE_BY_STATUS = {
+    401: "Enter a valid API key. A stored key is never sent to a new address.",
+    404: "Check the model's name and the address, which usually ends in /v1.",
+    429: "Check your account's credit and rate limits.",
+}
 _KEY_PACKAGES = ("ray", "autogen-agentchat", "mem0ai", "graphiti-core", "psycopg", "onnxruntime", "pypdf")
 
 
@@ -38,6 +47,9 @@ class DoctorFinding:
     detail: str
 
 
+_OFFLINE = DoctorFinding("ok", "language model", "none, so Parley runs in offline mode")
+
+
 async def run_checks(settings: Settings, *, quiet: bool = False) -> list[DoctorFinding]:
     """Run all checks and store which language jobs the configured LLM can do.
 
@@ -46,27 +58,88 @@ async def run_checks(settings: Settings, *, quiet: bool = False) -> list[DoctorF
     """
     findings: list[DoctorFinding] = []
 
-    def record(check: _Check) -> bool:
-        usable, name, detail = check
-        status = "failed" if not usable else "weak" if detail.startswith("weak: ") else "ok"
-        findings.append(finding := DoctorFinding(status, name, detail.removeprefix("weak: ")))
-        colour = {"ok": "green", "weak": "yellow", "failed": "red"}[status]
-        line = f"[{colour}]{status:6}[/] {name}: {escape(finding.detail)}"
+    def record(finding: DoctorFinding) -> None:
+        findings.append(finding)
+        colour = {"ok": "green", "weak": "yellow", "failed": "red"}[finding.status]
+        line = f"[{colour}]{finding.status:6}[/] {finding.name}: {escape(finding.detail)}"
         Console(highlight=False, soft_wrap=True, quiet=quiet).print(line)
-        return usable
 
     for check in (
         *_check_packages(),
         *_check_extras(settings),
         *_check_stores(settings),
         *_check_server(settings),
-        *_check_optional_features(settings),
+        *_check_optional_features(),
     ):
-        record(check)
-    if settings.has_model and all([record(check) async for check in _check_protocol(settings)]):
-        async for check in _check_abilities(settings):
-            record(check)
+        record(_build_finding(check))
+    try:
+        async for finding in _check_active_llm(settings):
+            record(finding)
+    except (SyncError, ServerFailed) as error:
+        record(DoctorFinding("failed", "language model", f"not checked, because Postgres is unavailable: {error}"))
     return findings
+
+
+async def check_llm(settings: Settings, postgres: Postgres) -> AsyncIterator[DoctorFinding]:
+    """Check the LLM's protocol and, if that works, test and store its abilities."""
+    is_usable = True
+    async for check in _check_protocol(settings):
+        is_usable &= check[0]
+        yield _build_finding(check, settings.openai_api_key)
+    if is_usable:
+        async for check in _check_abilities(settings, postgres):
+            yield _build_finding(check, settings.openai_api_key)
+
+
+async def require_response(settings: Settings) -> None:
+    """Send the LLM one short request.
+
+    Raises:
+        RequestError: It failed (409). The endpoint's own message is left out, because it may repeat the key.
+    """
+    from parley.llm.openai_endpoint import OpenAIEndpoint, list_endpoints
+
+    endpoint = await asyncio.to_thread(OpenAIEndpoint, list_endpoints(settings)[0])  # The first import is slow.
+    try:
+        with suppress(LlmTruncated):
+            await endpoint.complete([ChatMessage(role="user", content="Reply with the word OK.")], None)
+    except LlmError as error:
+        if isinstance(status := error.context.get("status"), int):
+            advice = _ADVICE_BY_STATUS.get(status, "Check the address, the model's name and the API key.")
+            raise RequestError(f"The provider answered with HTTP {status}.", 409, advice) from None
+        advice = "Check that it is running, and that Parley's server can reach it."
+        raise RequestError("No LLM answered at this address.", 409, advice) from None
+    finally:
+        await endpoint.close()
+
+
+def _build_finding(check: _Check, key: SecretStr | None = None) -> DoctorFinding:
+    usable, name, detail = check
+    if not usable:
+        return DoctorFinding("failed", name, detail.replace(key.get_secret_value(), "[key]") if key else detail)
+    return DoctorFinding("weak" if detail.startswith("weak: ") else "ok", name, detail.removeprefix("weak: "))
+
+
+async def _check_active_llm(settings: Settings) -> AsyncIterator[DoctorFinding]:
+    from serving.llm_connection import ActiveLlm
+
+    if not (settings.has_model or settings.stores.postgres_url or (postgres_folder(settings) / "data").exists()):
+        yield _OFFLINE
+        return
+    async with AsyncExitStack() as stack:
+        make_private(settings.folder)
+        stack.callback(_stop_unused_postgres, settings)
+        postgres = await stack.enter_async_context(Postgres(postgres_source(settings), connections=2))
+        llm = ActiveLlm(settings, postgres)
+        await llm.refresh()
+        if llm.is_unreadable:
+            yield DoctorFinding("failed", "language model", "the encryption key has changed; connect it again")
+        elif llm.name is None:
+            yield _OFFLINE
+        else:
+            yield DoctorFinding("ok", "language model", f"{llm.name} at {llm.settings.openai_base_url or 'OpenAI'}")
+            async for finding in check_llm(llm.settings, postgres):
+                yield finding
 
 
 def _check_packages() -> Iterator[_Check]:
@@ -136,15 +209,11 @@ async def _check_protocol(settings: Settings) -> AsyncIterator[_Check]:
         await endpoint.close()
 
 
-async def _check_abilities(settings: Settings) -> AsyncIterator[_Check]:
+async def _check_abilities(settings: Settings, postgres: Postgres) -> AsyncIterator[_Check]:
     from parley.llm.openai_model import OpenAIModel
     from serving.abilities import check_abilities
 
     async with AsyncExitStack() as stack:
-        make_private(settings.folder)
-        stack.callback(_stop_unused_postgres, settings)
-        postgres = await Postgres(postgres_source(settings), connections=2).open()
-        stack.push_async_callback(postgres.close)
         # An open circuit breaker would make a slow model look like an outage.
         main_model = settings.model.model_copy(update={"smaller": None, "breaker_failures": sys.maxsize})
         model = OpenAIModel.from_settings(settings.model_copy(update={"model": main_model}))
@@ -158,9 +227,7 @@ def _stop_unused_postgres(settings: Settings) -> None:
         embedded_postgres.stop(postgres_folder(settings))
 
 
-def _check_optional_features(settings: Settings) -> Iterator[_Check]:
-    model = f"{settings.model.name} at {settings.openai_base_url or 'OpenAI'}"
-    yield True, "language model", model if settings.has_model else "none, so Parley runs in offline mode"
+def _check_optional_features() -> Iterator[_Check]:
     java = shutil.which("java") and shutil.which("mvn")
     yield (
         True,

@@ -6,6 +6,8 @@ from typing import Any
 
 from ingestion.connectors.base import Connector
 from parley.errors import RequestError
+from parley.extras import EXTRAS, format_install_hint, has_extra
+from parley.settings import Settings
 
 
 @dataclass(frozen=True)
@@ -66,3 +68,23 @@ def validate_connection(
         secret={key: value for key, value in config.items() if key in definition.secrets},
         every_s=every_s or definition.every_s,
     )
+
+
+def list_setup_steps(kind: str, settings: Settings) -> list[str]:
+    """List what the operator must do before a kind of source can be connected. No SDK is imported."""
+    extra = kind.replace("_", "-")
+    steps = [format_install_hint(extra)] if extra in EXTRAS and not has_extra(extra) else []
+    if kind == "google_calendar" and not (settings.google.client_id and settings.google.client_secret):
+        steps += [
+            "In the Google Cloud console, enable the Calendar API and create an OAuth client for a web application.",
+            "Add the address of Parley's page as its redirect URI.",
+            "Set PARLEY_GOOGLE__CLIENT_ID and PARLEY_GOOGLE__CLIENT_SECRET.",
+        ]
+    elif kind == "telegram" and not (settings.telegram.api_id and settings.telegram.api_hash):
+        steps += [
+            "Create an application at my.telegram.org.",
+            "Set PARLEY_TELEGRAM__API_ID and PARLEY_TELEGRAM__API_HASH.",
+        ]
+    elif kind == "twitter" and not settings.twitter.bearer_token:
+        steps += ["Create a project with read access at developer.x.com.", "Set PARLEY_TWITTER__BEARER_TOKEN."]
+    return [*steps, "Restart Parley."] if steps else []

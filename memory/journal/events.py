@@ -131,6 +131,28 @@ class PostgresJournal:
 
         return await self._postgres.run(work)
 
+    async def revise(
+        self,
+        stream: str,
+        kinds: Sequence[EpisodeKind],
+        keys: Sequence[str],
+        decide: Callable[[Sequence[Episode]], Sequence[Draft]],
+        transaction_id: str,
+    ) -> None:
+        """Like `reconcile`, but `decide` gets the result of `read_selection`."""
+        writer = _EventWriter(transaction_id, self._clock.now())
+
+        async def work(connection: Connection) -> None:
+            await _lock_streams(connection, [stream], transaction_id)
+            if drafts := decide(await _fetch_selection(stream, kinds, keys, connection)):
+                await writer.append(connection, _DraftBatch.from_drafts(drafts))
+
+        await self._postgres.run(work)
+
+    async def read_selection(self, stream: str, kinds: Sequence[EpisodeKind], keys: Sequence[str]) -> list[Episode]:
+        """Return the events that have one of these kinds or keys, oldest first."""
+        return await self._postgres.run_autocommit(partial(_fetch_selection, stream, kinds, keys))
+
     async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[Episode]:
         """Return up to `limit` events with a version above `after`, oldest first."""
         return await self._query_events("events_after", stream=stream, after=after, limit=limit)
@@ -336,6 +358,13 @@ async def _find_busy_items(connection: Connection, stream: str, selection: ItemS
         rows = await connection.execute(_BUSY_OF_SERIES, {"stream": stream, "series": list(selection.series)})
         items |= {str(item) for (item,) in await rows.fetchall()}
     return items
+
+
+async def _fetch_selection(
+    stream: str, kinds: Sequence[EpisodeKind], keys: Sequence[str], connection: Connection
+) -> list[Episode]:
+    parameters = {"stream": stream, "kinds": [kind.value for kind in kinds], "keys": list(keys)}
+    return await _fetch_events(connection, "events_of_kinds_or_keys", parameters)
 
 
 async def _fetch_by_key(connection: Connection, names: list[_EventKey]) -> dict[_EventKey, Episode]:

@@ -328,6 +328,14 @@ class ConnectionOut(Model):
     """Why the last poll failed, and what to do."""
 
 
+class ConnectorOut(Model):
+    """A kind of remote source."""
+
+    kind: str
+    setup: list[str]
+    """What the operator must still do. Empty if the connector is ready."""
+
+
 class ContentPart(Model):
     """One part of a message. Images, audio and files are ignored."""
 
@@ -523,6 +531,14 @@ class FileStatus(Model):
     """Why it was read offline although an LLM is configured."""
 
 
+class FindingOut(Model):
+    """One result of `parley doctor`. `weak` means usable with limits."""
+
+    status: Literal["ok", "weak", "failed"]
+    name: str
+    detail: str
+
+
 class GoldenFact(Model):
     """A test case: given only `question`, the twin must find the person's words in `said`."""
 
@@ -545,6 +561,13 @@ class GoldenFactResult(Model):
     answer: str
     abstained: bool
     """The answer cites none of the person's own words."""
+
+
+class GoogleConsentOut(Model):
+    """Send the person to `url`, and keep `ticket` until they return. It is valid for 15 minutes."""
+
+    url: str
+    ticket: str
 
 
 class Health(Model):
@@ -705,6 +728,19 @@ class LinkOut(Model):
     expires_at: datetime
 
 
+class LlmOut(Model):
+    """The LLM in use. Its key is never returned."""
+
+    source: Literal["environment", "stored", "unreadable", "none"]
+    """`unreadable`: the server's encryption key has changed, so it runs offline."""
+    base_url: str | None
+    """Only for a stored connection."""
+    name: str | None
+    has_key: bool
+    price_read: float | None
+    price_written: float | None
+
+
 class LoggedDisclosure(Model):
     """What a twin disclosed in one room, over all of its rounds."""
 
@@ -745,6 +781,15 @@ class MemberBrief(Model):
     wants: list[BriefEntry] = Field(default_factory=list)
     available: bool = True
     fallback: parley.fallback.Fallback | None = None
+
+
+class ModeOut(Model):
+    """Whether an LLM is in use."""
+
+    model: str | None
+    """Null in offline mode."""
+    abilities: dict[str, bool]
+    """Whether it passed the ability test of each tested job."""
 
 
 class ModelUsage(Model):
@@ -1279,6 +1324,25 @@ class Relationship(Model):
     type: Literal["relationship"] = "relationship"
     relation: str
     name: str | None = None
+
+
+class RereadingOut(Model):
+    """The imports that no LLM has read yet, and an estimate for reading them."""
+
+    model: str | None
+    """The LLM that would read them; null in offline mode."""
+    files: int
+    running: bool
+    progress: float
+    """The share of the text imported offline that has been read again, 0 to 1."""
+    input_tokens: int
+    output_tokens: int
+    cost: float | None
+    """In US dollars; null if the model's prices are unknown."""
+    tokens_left_today: int
+    """Reading stops when the person's daily budget is spent."""
+    error: str | None
+    """Why a file was not finished."""
 
 
 class RoomOut(Model):

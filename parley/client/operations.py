@@ -252,6 +252,60 @@ class Operations:
         With `erase=true` the data is erased too, even if the source was disconnected earlier.
         """
 
+    @operation("GET", "/people/{uid}/connectors")
+    def list_connectors(self, uid: str) -> list[models.ConnectorOut]:
+        """List the kinds of source that a person can connect, and what the server lacks for each."""
+
+    @operation("POST", "/people/{uid}/google-consent")
+    def start_google_consent(
+        self, uid: str, *, redirect_uri: str, calendar: str = NOT_GIVEN
+    ) -> models.GoogleConsentOut:
+        """Get the URL at which a person allows read access to their Google Calendar."""
+
+    @operation("PUT", "/people/{uid}/google-consent")
+    def complete_google_consent(self, uid: str, *, ticket: str, state: str, code: str) -> models.ConnectionOut:
+        """Redeem Google's authorization code and connect the calendar. Tokens never leave the server."""
+
+    @operation("GET", "/mode")
+    def get_mode(self) -> models.ModeOut:
+        """Get the name of the LLM in use, and which jobs it can do."""
+
+    @operation("GET", "/settings/llm")
+    def get_llm(self) -> models.LlmOut:
+        """Get the LLM in use, without its key."""
+
+    @operation("PUT", "/settings/llm")
+    def connect_llm(
+        self,
+        *,
+        base_url: str,
+        name: str,
+        api_key: str | None = NOT_GIVEN,
+        price_read: float | None = NOT_GIVEN,
+        price_written: float | None = NOT_GIVEN,
+    ) -> models.LlmOut:
+        """Use an LLM from now on, without a restart. Nothing changes unless it answers a short request."""
+
+    @operation("DELETE", "/settings/llm")
+    def disconnect_llm(self) -> None:
+        """Delete the stored connection and its key, and return to offline mode."""
+
+    @operation("POST", "/settings/llm/checks")
+    def run_llm_checks(self) -> list[models.FindingOut]:
+        """Run the LLM checks of `parley doctor`, which can take minutes. A job whose test fails then runs offline."""
+
+    @operation("GET", "/people/{uid}/rereading")
+    def get_rereading(self, uid: str) -> models.RereadingOut:
+        """Get the cost and progress of reading offline imports again. This sends nothing to the LLM."""
+
+    @operation("POST", "/people/{uid}/rereading")
+    def start_rereading(self, uid: str) -> models.RereadingOut:
+        """Start or continue reading offline imports with the LLM. Corrections stay, and nothing forgotten returns."""
+
+    @operation("DELETE", "/people/{uid}/rereading")
+    def pause_rereading(self, uid: str) -> None:
+        """Pause after the current document or batch of messages."""
+
     @operation("POST", "/twin/{uid}/chat", query=["stream"], fixed={"stream": False})
     def chat(
         self,

@@ -81,6 +81,9 @@ class Settings(BaseSettings):
         description="Address at which people open Parley, for links: https://parley.example",
     )
     token: SecretStr | None = Field(None, description="Bearer token used by the `parley` command")
+    secret_key: SecretStr | None = Field(
+        None, min_length=32, description="Encrypts the LLM key entered on the page; empty: a key in the state folder"
+    )
     openai_api_key: SecretStr | None = Field(
         None, validation_alias=AliasChoices("OPENAI_API_KEY"), description="API key of the LLM endpoint"
     )

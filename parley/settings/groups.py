@@ -44,7 +44,7 @@ class S3Settings(SettingsGroup):
 
 
 class ModelSettings(SettingsGroup):
-    """The LLM. Without OPENAI_API_KEY or OPENAI_BASE_URL, Parley runs in offline mode."""
+    """The LLM. Without OPENAI_API_KEY or OPENAI_BASE_URL, the operator can connect one on the page."""
 
     name: str = Field("gpt-4o-mini", description="Model name")
     smaller: str | None = Field(None, description="Model to fall back to when the first fails")
@@ -52,8 +52,8 @@ class ModelSettings(SettingsGroup):
     retries: int = Field(2, ge=0, le=10, description="Retries after the first attempt, with backoff")
     breaker_failures: int = Field(5, ge=1, description="Consecutive failures that open the circuit breaker")
     breaker_rest_s: float = Field(30.0, gt=0, description="Circuit breaker cooldown in seconds")
-    price_read: float = Field(0.15, ge=0, description="Price per million input tokens, for /metrics")
-    price_written: float = Field(0.6, ge=0, description="Price per million output tokens, for /metrics")
+    price_read: float = Field(0.15, ge=0, description="US dollars per million input tokens")
+    price_written: float = Field(0.6, ge=0, description="US dollars per million output tokens")
     tokens_per_answer: int = Field(400, ge=16, description="Maximum output tokens; ten times as many for JSON")
     at_once: int = Field(4, ge=1, description="Has no effect; accepted so that existing settings stay valid")
     evidence_tokens: int = Field(
@@ -210,10 +210,13 @@ class TelegramSettings(SettingsGroup):
 
 
 class GoogleSettings(SettingsGroup):
-    """The Google Calendar connector. You supply an OAuth client, and each user a refresh token."""
+    """The Google Calendar connector. You supply an OAuth client, and each user gives consent on the page."""
 
     calendar_url: str = Field(
         "https://www.googleapis.com/calendar/v3/", pattern=_URL_PATTERN, description="API base URL"
+    )
+    consent_url: str = Field(
+        "https://accounts.google.com/o/oauth2/v2/auth", pattern=_URL_PATTERN, description="OAuth authorization endpoint"
     )
     token_url: str = Field(
         "https://oauth2.googleapis.com/token", pattern=_URL_PATTERN, description="OAuth token endpoint"

@@ -2,6 +2,7 @@
 
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from functools import partial
 from typing import Annotated
 
@@ -17,7 +18,7 @@ from memory.feedback import FeedbackStore
 from memory.quotas import Quotas
 from negotiation.parsing.fallback import build_parser
 from negotiation.parsing.interface import QuestionParser
-from parley.errors import RequestError
+from parley.errors import RequestError, SyncError
 from parley.identity import UID_PATTERN
 from parley.liveness import CachedCall
 from parley.records import Draft
@@ -31,6 +32,7 @@ from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.project_context import ProjectContextService
 from serving.workers.hosts import erase
 
+_REFRESH_TIMEOUT_S = 1.0
 _PROBE_UID = "healthz?"  # Not a valid ID, so it matches nobody.
 
 
@@ -97,9 +99,11 @@ class Replica:
 
 
 async def get_replica(request: HTTPConnection) -> Replica:
-    """Return the replica serving this request. Async, so that FastAPI does not use a thread."""
+    """Return the replica serving this request, with the LLM that is connected now."""
     replica = request.app.state.replica
     assert isinstance(replica, Replica)
+    with suppress(SyncError, TimeoutError):  # Routes report an outage themselves, and some work without Postgres.
+        await asyncio.wait_for(replica.adapters.llm.refresh(), _REFRESH_TIMEOUT_S)
     return replica
 
 

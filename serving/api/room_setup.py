@@ -118,5 +118,5 @@ async def _load_environment(room: str, request: RoomRequest, replica: Replica) -
         answer_s=replica.settings.room.answer_s,
         speeches=replica.settings.room.speeches,
         debate_tokens=replica.settings.room.debate_tokens,
-        model=replica.settings.model.name if replica.settings.has_model else None,
+        model=replica.adapters.llm.name,
     )

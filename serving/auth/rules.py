@@ -62,6 +62,10 @@ PUBLIC = _token_rule("anybody", lambda _: True)
 SIGNED_IN = _token_rule("any signed-in caller, for their own data", lambda caller: caller != ANONYMOUS)
 ANY_PERSON = _token_rule("a person", lambda caller: caller.person is not None)
 OPERATOR = _token_rule("an operator", lambda caller: caller.operator)
+OPERATOR_IN_PERSON = _token_rule(
+    "a person with the operator role", lambda caller: caller.operator and caller.person is not None
+)
+"""For settings that expose personal data, which a monitoring program's token must not reach."""
 LOCAL_OWNER = _token_rule("the owner of a server without sign-in", lambda caller: caller.owner)
 
 

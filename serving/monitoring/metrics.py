@@ -78,7 +78,7 @@ async def _collect_workers(replica: Replica, store: MetricsStore) -> AsyncIterat
 
 async def _collect_usage(replica: Replica, store: MetricsStore) -> AsyncIterator[Metric]:
     """Yield usage metrics. LLM usage is a daily gauge, because an erasure can reduce it."""
-    usage, model = await store.get_usage(replica.adapters.clock.now()), replica.settings.model
+    usage, model = await store.get_usage(replica.adapters.clock.now()), replica.adapters.llm.settings.model
     yield _build_gauge("people", "People who have a twin", usage.people)
     yield _build_gauge("projects", "Projects", usage.projects)
     yield _build_gauge("rooms_open", "Rooms that are being counted", usage.open_rooms)

@@ -46,8 +46,8 @@ async def get_health(replica: ReplicaDep) -> Health:
     if lag is None:  # Without Postgres nothing can be stored.
         unavailable = ", ".join(name for name, is_up in available.items() if not is_up)
         raise SyncError(f"No answer from: {unavailable}", retryable=True)
-    model = replica.settings.model.name if replica.settings.has_model else "composed"
-    abilities = await _probe(adapters.abilities.load()) if replica.settings.has_model else None
+    model = adapters.llm.name or "composed"
+    abilities = await _probe(adapters.abilities.load()) if adapters.llm.name else None
     is_lagging = lag.attempts > 0 or lag.oldest_s > _MAX_LAG_S
     return Health(
         status="ok" if all(available.values()) and not is_lagging else "degraded",

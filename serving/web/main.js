@@ -10,7 +10,6 @@ import { askView } from "./invitations/ask.js";
 import { joinView } from "./invitations/join.js";
 import { Problem } from "./lib/api.js";
 import { fill, h, navigate } from "./lib/dom.js";
-import { describeMode } from "./lib/fallbacks.js";
 import { actions, button, personBadge, toast } from "./lib/widgets.js";
 import { confirmEmailView, unsubscribeView } from "./notifications/email.js";
 import { inboxView, renderBadge } from "./notifications/inbox.js";
@@ -19,9 +18,12 @@ import { sharingView } from "./privacy/sharing.js";
 import { projectView } from "./projects/project.js";
 import { projectListView } from "./projects/projects.js";
 import { roomView } from "./room/room.js";
+import { watchMode } from "./settings/mode.js";
+import { settingsView } from "./settings/settings.js";
 import { adviceView } from "./twin/advice.js";
 import { profileView } from "./twin/profile.js";
 import { chatView } from "./twin/chat.js";
+import { completeGoogleConsent } from "./twin/connectors.js";
 import { firstRunView } from "./twin/first-run.js";
 import { sourcesView } from "./twin/sources.js";
 
@@ -42,6 +44,7 @@ const VIEWS = new Map([
   ["inbox", { draw: inboxView, under: "inbox" }],
   ["confirm-email", { draw: confirmEmailView, isPublic: true }],
   ["unsubscribe", { draw: unsubscribeView, isPublic: true }],
+  ["settings", { draw: settingsView, isPublic: true }],
   ["account", { draw: accountView, under: "account" }],
 ]);
 
@@ -83,6 +86,7 @@ function renderError(error) {
 async function route() {
   viewController?.abort();
   const { signal } = (viewController = new AbortController());
+  watchMode(signal);
   main.setAttribute("aria-busy", "true");
   const children = await renderView(signal).catch(renderError);
   if (signal.aborted) return;
@@ -101,5 +105,4 @@ addEventListener("unhandledrejection", (event) => {
   if (error.status === 401 && isSignedIn()) navigate();
 });
 addEventListener("hashchange", route);
-describeMode().then((mode) => fill(document.getElementById("mode"), mode));
-completeSignIn().finally(route);
+completeGoogleConsent().then(completeSignIn).finally(route);

@@ -173,6 +173,7 @@ class HostedRoomFactory:
             Fenced: The room was deleted.
         """
         adapters, twins = await self._connect()
+        await adapters.llm.refresh()
         opening = await adapters.journal.find(room_address(room), "charter")
         if opening is None:  # The config is written before a room is started
             raise Fenced(f"the room {room} was deleted")

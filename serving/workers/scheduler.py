@@ -10,6 +10,7 @@ from memory.jobs import Job, JobHandler, JobRunner, RetryJob
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.uploads import READ_FILE_TASK
+from memory.llm.rereading import REREAD_TASK, RereadingStore
 from memory.monitoring.clock_jumps import ClockJumpMonitor
 from memory.monitoring.metrics import MetricsStore
 from memory.subscriptions.webhooks import WebhookStore
@@ -61,7 +62,7 @@ class Scheduler:
 
     async def _work(self, held: Callable[[], Awaitable[bool]]) -> None:
         await self._adapters.documents.enqueue_orphaned_files()
-        handlers: dict[str, JobHandler] = dict.fromkeys((READ_FILE_TASK, *PERIODIC_TASKS), self._handle)
+        handlers: dict[str, JobHandler] = dict.fromkeys((READ_FILE_TASK, REREAD_TASK, *PERIODIC_TASKS), self._handle)
         nightly: dict[str, str] = dict.fromkeys(
             (EXTRACT_ENTITIES_TASK, TRIM, SUMMARISE), self._adapters.settings.ingestion.nightly
         )
@@ -115,6 +116,9 @@ class Scheduler:
         if job.task == POLL_TASK:
             connection = ConnectionKey.model_validate(job.args)
             person, source, name = connection.person, connection.kind, connection.name
+        elif job.task == REREAD_TASK:
+            await RereadingStore(self._adapters.postgres).skip_next(job.args["person"], outcome.reason)
+            return  # The person sees the reason, and can continue.
         await self._adapters.documents.dead_letter_job(
             task=job.task,
             args=job.args,

@@ -20,6 +20,7 @@ from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.registry import Person
 from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
+from memory.llm.rereading import REREAD_TASK, RereadingStore
 from parley.errors import TwinError
 from parley.identity import new_transaction
 from parley.log import bind_scope
@@ -27,6 +28,7 @@ from parley.settings import Settings
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.ingestion_composition import build_ingestion_stores, extractor, load_connectors
 from serving.monitoring.reconciler import reconcile
+from serving.rereading.job import reread_next
 from serving.workers.nightly_jobs import RECONCILE, SUMMARISE, TRIM, SessionSummariser
 
 log = logging.getLogger(__name__)
@@ -104,7 +106,9 @@ class _WorkerContext:
         return self._loop.run_until_complete(self._run(task, args))
 
     async def _run(self, task: str, args: dict[str, Any]) -> JobOutcome:
-        return await TASKS[task](await self._connect(), args)
+        adapters = await self._connect()
+        await adapters.llm.refresh()
+        return await TASKS[task](adapters, args)
 
     def preview(self, person: Person, name: str, data: bytes) -> tuple[str, FileContents] | RejectedInputError:
         stores = build_ingestion_stores(self._loop.run_until_complete(self._connect()))
@@ -120,8 +124,14 @@ class _WorkerContext:
 
 
 async def _read_file(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
-    stores = build_ingestion_stores(adapters, adapters.model_for("extract"))
-    return await IngestionPipeline(stores).import_file(FileKey.model_validate(args))
+    file, model = FileKey.model_validate(args), adapters.model_for("extract")
+    await RereadingStore(adapters.postgres).record_import_mode(file, had_llm=model is not None)
+    return await IngestionPipeline(build_ingestion_stores(adapters, model)).import_file(file)
+
+
+async def _reread(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
+    await reread_next(adapters, args["person"], adapters.model_for("extract"))
+    return DONE
 
 
 async def _find_names(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
@@ -156,6 +166,7 @@ async def _summarise(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
 TASKS: dict[str, Callable[[Adapters, dict[str, Any]], Awaitable[JobOutcome]]] = {
     READ_FILE_TASK: _read_file,
     EXTRACT_ENTITIES_TASK: _find_names,
+    REREAD_TASK: _reread,
     POLL_TASK: _poll,
     TRIM: _trim,
     RECONCILE: reconcile,

@@ -11,6 +11,7 @@ import pytest
 
 from parley.processes import find_free_port
 from tests.e2e.server import JULY, SINGLE_PROCESS, ApiClient, RunningServer, running_server, start_server, wait_for
+from tests.fakes.google_api import Calendar, google_api, google_environment
 from tests.fakes.http_server import Answer, HttpServer, Request
 from tests.mail import MailServer
 
@@ -32,7 +33,10 @@ def mail() -> Iterator[MailServer]:
 @pytest.fixture(scope="session")
 def server(tmp_path_factory: pytest.TempPathFactory, mail: MailServer) -> Iterator[RunningServer]:
     settings = MINIMAL_RAY | SHORT_TWIN_IDLE | NO_ENTITIES | mail.env
-    with running_server(tmp_path_factory.mktemp("server"), **settings) as server:
+    with (
+        google_api({"primary": Calendar("Main")}) as google,
+        running_server(tmp_path_factory.mktemp("server"), **settings, **google_environment(google)) as server,
+    ):
         yield server
 
 

@@ -21,6 +21,7 @@ def test_a_running_server_stops_using_a_model_that_fails_every_job(tmp_path: Pat
 
             client = ApiClient.at(server.url)
             files = {"ana": {"a.md": "I love sushi. I am allergic to peanuts."}, "ben": {"b.md": "I hate sushi."}}
+            assert client.http.delete("/settings/llm").status_code == 409  # The environment has precedence.
             people = client.create_group("dinner", files)
             for uid in people:
                 client.opt_in(uid, "dinner")  # a twin with a secret ballot does not speak in the debate

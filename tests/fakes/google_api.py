@@ -1,15 +1,18 @@
-"""A local fake of Google's OAuth token endpoint and Calendar `events.list`.
+"""A local fake of Google's OAuth endpoints and Calendar `events.list`.
 
 Like the real API, it rejects sync tokens with time bounds, ties page tokens to their query and applies the `fields`
 mask. `rejections` are the responses to the first requests, with None for a normal one.
 """
 
+import base64
+import hashlib
 import json
 import re
+import secrets
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any, cast
-from urllib.parse import unquote
+from urllib.parse import unquote, urlencode
 
 from tests.fakes.http_server import Answer, HttpServer, Request
 
@@ -31,10 +34,13 @@ class Calendar:
 
 def google_api(calendars: dict[str, Calendar], rejections: Iterable[Answer | None] = ()) -> HttpServer:
     waiting = iter(rejections)
+    grants: dict[str, dict[str, str]] = {}
 
     def answer(request: Request) -> Answer | None:
         if (request.method, request.path) == ("POST", "/token"):
-            return _token(request.form)
+            return _redeem(request.form, grants) if "code" in request.form else _token(request.form)
+        if request.path == "/consent":
+            return _consent(request.query, grants)
         if request.headers.get("authorization") != f"Bearer {ACCESS}":
             return _error(401, "authError")
         match request.path.split("/")[1:]:
@@ -51,6 +57,38 @@ def google_api(calendars: dict[str, Calendar], rejections: Iterable[Answer | Non
 
 def error_response(status: int, reason: str) -> Answer:
     return _error(status, reason)
+
+
+def google_environment(server: HttpServer) -> dict[str, str]:
+    return {
+        "PARLEY_GOOGLE__CLIENT_ID": CLIENT,
+        "PARLEY_GOOGLE__CLIENT_SECRET": SECRET,
+        "PARLEY_GOOGLE__CONSENT_URL": f"{server.base_url}/consent",
+        "PARLEY_GOOGLE__TOKEN_URL": f"{server.base_url}/token",
+        "PARLEY_GOOGLE__CALENDAR_URL": f"{server.base_url}/calendar/v3/",
+        "OAUTHLIB_INSECURE_TRANSPORT": "1",
+    }
+
+
+def _consent(query: dict[str, str], grants: dict[str, dict[str, str]]) -> Answer | None:
+    """Play a user who agrees at once."""
+    required = {"client_id": CLIENT, "response_type": "code", "code_challenge_method": "S256", "access_type": "offline"}
+    if not required.items() <= query.items():
+        return None
+    grants[code := secrets.token_hex()] = query
+    result = urlencode({"state": query["state"], "code": code})
+    return Answer(302, headers={"location": f"{query['redirect_uri']}?{result}"})
+
+
+def _redeem(form: dict[str, str], grants: dict[str, dict[str, str]]) -> Answer:
+    if (form["client_id"], form["client_secret"]) != (CLIENT, SECRET):
+        return _json({"error": "invalid_client"}, 401)
+    grant = grants.pop(form["code"], {})
+    challenge = base64.urlsafe_b64encode(hashlib.sha256(form["code_verifier"].encode()).digest()).decode().rstrip("=")
+    if (grant.get("code_challenge"), grant.get("redirect_uri")) != (challenge, form["redirect_uri"]):
+        return _json({"error": "invalid_grant"}, 400)
+    tokens = {"access_token": ACCESS, "refresh_token": REFRESH}
+    return _json(tokens | {"expires_in": 3599, "token_type": "Bearer", "scope": grant["scope"]})
 
 
 def _token(form: dict[str, str]) -> Answer:

@@ -51,7 +51,7 @@ async def test_an_outage_is_not_recorded_as_inability(tmp_path: Path, fresh_data
     with ModelEndpoint([]) as endpoint:
         given = {"state": tmp_path, "openai_base_url": endpoint.base_url, "stores": {"postgres_url": fresh_database}}
     adapters = await open_adapters(Settings.model_validate(given | {"model": {"retries": 0}}))
-    assert [ran async for ran, _, _ in check_abilities(adapters.model, adapters.abilities)] == [False] * 5
+    assert [ran async for ran, _, _ in check_abilities(adapters.llm.model, adapters.abilities)] == [False] * 5
     assert await adapters.abilities.load() == {}
     await adapters.close()
 

@@ -89,7 +89,7 @@ async def complete_chat(
         may_edit = x_openwebui_chat_id and message.asker in (None, uid)  # without an ID, two chats can look alike
         replaced = await find_replaced_events(uid, message.session_id, body.messages, replica) if may_edit else ()
         stored = (uid, message.session_id, await store_message(uid, message, replica, replaced), replica)
-        if body.stream and replica.settings.has_model:
+        if body.stream and replica.adapters.llm.name:
             return EventStream(builder.stream(stream_answer(*stored), usage=usage))
         answer = await fetch_answer(*stored)
     return (

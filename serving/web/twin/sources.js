@@ -1,18 +1,12 @@
 // The sources view: uploads and connectors, with their progress.
 
-import { del, get, path, poll, post, put, upload } from "../lib/api.js";
+import { del, get, path, poll, post, upload } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
-import { actions, button, checkbox, confirmErasure, field, input, openFormDialog, quietButton, select, showErasureResult, submitButton, tag, toast } from "../lib/widgets.js";
+import { checkbox, confirmErasure, field, input, openFormDialog, quietButton, select, showErasureResult, submitButton, tag, toast } from "../lib/widgets.js";
 import { capitalise, formatList, formatNumber, formatTime, joinParts, pluralise } from "../lib/format.js";
+import { renderRereading } from "../settings/rereading.js";
+import { CONNECTORS, renderConnectors } from "./connectors.js";
 
-/** The connector kinds. `secret` is the credential's field name and label. */
-const CONNECTORS = {
-  website: { title: "Website", nameLabel: "Address", example: "your own site, with https in front" },
-  google_calendar: { title: "Google Calendar", nameLabel: "Calendar", example: "primary", secret: ["refresh_token", "Refresh token"] },
-  telegram: { title: "Telegram group", nameLabel: "Group", example: "@name", secret: ["session", "Your own Telethon session, if you have one"] },
-  linkedin: { title: "LinkedIn", nameLabel: "Address of your profile" },
-  twitter: { title: "X (Twitter)", nameLabel: "Handle", example: "name" },
-};
 const STATES = { queued: ["waiting"], reading: ["reading", "fair"], ingested: ["read", "good"], set_aside: ["not read", "bad"] };
 const PAGE_SIZE = 20;
 
@@ -32,15 +26,15 @@ export async function sourcesView({ me, id, signal }) {
       uploads.length === PAGE_SIZE && h("a", { href: `#/sources/${offset + PAGE_SIZE}` }, "Older files"),
     ]);
   };
-  const [projects] = await Promise.all([get(path`people/${me.uid}/projects`), load()]);
+  const [projects, connectors, rereading] = await Promise.all([get(path`people/${me.uid}/projects`), get(path`people/${me.uid}/connectors`), renderRereading(me, signal), load()]);
   poll(load, () => (busy ? 1 : 10), signal);
   return [
     h("h1", "What your twin reads"),
     h("p.lead", "Preferences are learned only from what you wrote yourself. Nobody else sees a file unless you share it with a project."),
     h(".columns",
-      h(".stack", renderDropZone(me, projects, load), files),
+      h(".stack", rereading, renderDropZone(me, projects, load), files),
       h("aside.stack",
-        h(".card.stack", h("h2.kicker", "Connect a source"), actions(Object.keys(CONNECTORS).map((kind) => button(CONNECTORS[kind].title, () => openConnectDialog(me, kind, load))))),
+        h(".card.stack", h("h2.kicker", "Connect a source"), renderConnectors(me, connectors, load)),
         connected)),
   ];
 }
@@ -91,19 +85,6 @@ function renderFile({ name, state, source, items, done, found, owned, reason, wa
     h(".spread", h("div", h("b", name), h("small", joinParts(capitalise(source.replaceAll("_", " ")), contents, ...left_out))), tag(...STATES[state])),
     state === "reading" && h("progress", { max: items || null, value: done < items ? done : null, "aria-label": `Reading ${name}` }),
     h("p.error", reason ?? warning));
-}
-
-function openConnectDialog(me, kind, reload) {
-  const { title, nameLabel, example, secret } = CONNECTORS[kind];
-  const save = async (data) => {
-    const wanted = data.get("secret") ? { [secret[0]]: data.get("secret"), ...(kind === "telegram" && { mine: true }) } : {};
-    await put(path`people/${me.uid}/sources/${kind}/${data.get("name").trim()}`, { wanted });
-    await reload();
-  };
-  openFormDialog(`Connect: ${title}`, save,
-    field(nameLabel, input("name", { required: true, placeholder: example, autocapitalize: "none" })),
-    secret && field(secret[1], input("secret", { type: "password" }), "Stored separately and never shown again."),
-    submitButton("Connect"));
 }
 
 function renderConnection(me, { kind, name, polled_at, reason }, reload) {

@@ -33,6 +33,11 @@ class Factory:
     places: dict[str, str] = field(default_factory=dict)
     woken: list[str] = field(default_factory=list)
     released: asyncio.Queue[str] = field(default_factory=asyncio.Queue)
+    has_changed: bool = False
+
+    async def refresh(self) -> bool:
+        has_changed, self.has_changed = self.has_changed, False
+        return has_changed
 
     def host(self, **ray: float) -> TwinActor:
         async def opened(*_: object) -> Any:
@@ -98,3 +103,17 @@ async def test_directory_finds_a_moved_twin() -> None:
     await other.sleep("ana")
     places["ana"] = "b"
     assert (await one.ask("ana", VoteError, "where"), await one.count_awake()) == ("b", 1)
+
+
+async def test_a_new_llm_reloads_each_twin_once_it_is_idle() -> None:
+    host, done = (factory := Factory()).host(), asyncio.Event()
+    working = asyncio.create_task(host.ask("ana", "where", (done,)))
+    while "ana" not in factory.woken:
+        await host.ask("ben", "where", ())
+        await asyncio.sleep(0)
+    factory.has_changed = True
+    await host.ask("ben", "where", ())
+    assert (await factory.released.get(), factory.woken.count("ben"), await host.count_awake()) == ("ben", 2, 2)
+    done.set()
+    await working
+    assert await factory.released.get() == "ana"

@@ -1,0 +1,120 @@
+"""The LLM in use: the one in the environment, or else the one that the operator connected on the page.
+
+Every process calls `refresh` before a unit of work, and trusts its last lookup for `_MAX_AGE_S`. A change waits that
+long before it returns, so later work sees it without any message between processes.
+"""
+
+import asyncio
+import logging
+import math
+import time
+
+from cryptography.fernet import InvalidToken
+from pydantic import Field, SecretStr
+
+from actors.tracing import TracedModel
+from memory.llm.connection import load_connection, save_connection
+from memory.model_ledger import ModelLedger
+from memory.postgres import Postgres
+from parley.errors import RequestError
+from parley.llm.metered import MeteredModel
+from parley.llm.openai_model import OpenAIModel
+from parley.ports import ChatModel
+from parley.records import Value
+from parley.settings import ModelSettings, Settings
+from serving.auth.encryption import build_cipher
+
+log = logging.getLogger(__name__)
+
+_MAX_AGE_S = 1.0
+_PURPOSE = "llm-connection"
+
+
+class LlmConnection(Value):
+    """An endpoint, its key, and the fields of `ModelSettings` that the page can set."""
+
+    base_url: str
+    api_key: str | None = Field(default=None, repr=False)
+    name: str
+    price_read: float | None = None
+    price_written: float | None = None
+
+    def apply(self, environment: Settings) -> Settings:
+        """Return settings that use this LLM. PARLEY_MODEL__* variables keep their values."""
+        unset = ModelSettings.model_fields.keys() - environment.model.model_fields_set
+        model = environment.model.model_copy(update=self.model_dump(include=unset, exclude_none=True))
+        key = SecretStr(self.api_key) if self.api_key else None
+        return environment.model_copy(update={"openai_base_url": self.base_url, "openai_api_key": key, "model": model})
+
+
+class ActiveLlm:
+    """One process's view of the LLM. Its coroutines raise `SyncError` if Postgres fails.
+
+    Attributes:
+        settings: The settings with the stored connection applied; a new object after each change. Use them only for
+            the chat model, so that its key reaches no other endpoint.
+    """
+
+    def __init__(self, environment: Settings, postgres: Postgres) -> None:
+        self.settings = self._environment = environment
+        self._postgres = postgres
+        self._encrypted: str | None = None
+        self._model: ChatModel | None = None
+        self._checked_at = -math.inf
+
+    @property
+    def name(self) -> str | None:
+        """The model's name, or None offline."""
+        return self.settings.model.name if self.settings.has_model else None
+
+    @property
+    def prices(self) -> tuple[float, float] | None:
+        """The prices per million input and output tokens, if known. The defaults fit only the default model."""
+        model = self.settings.model
+        is_default = model.name == ModelSettings.model_fields["name"].default
+        is_known = is_default or {"price_read", "price_written"} <= model.model_fields_set
+        return (model.price_read, model.price_written) if self.name and is_known else None
+
+    @property
+    def is_unreadable(self) -> bool:
+        """Whether the stored connection was encrypted with another key."""
+        return self._encrypted is not None and not self.settings.has_model
+
+    @property
+    def model(self) -> ChatModel | None:
+        """The metered client, or None offline. All jobs share it, and thus one circuit breaker."""
+        if self._model is None and self.name:
+            traced = TracedModel(OpenAIModel.from_settings(self.settings), self.name)
+            ledger = ModelLedger(self._postgres, self.settings.clock)
+            self._model = MeteredModel(traced, ledger, self.settings.model.tokens_per_day)
+        return self._model
+
+    async def refresh(self) -> None:
+        """Pick up a change of the stored connection."""
+        started = time.monotonic()
+        if self._environment.has_model or started - self._checked_at < _MAX_AGE_S:
+            return
+        encrypted = await load_connection(self._postgres)
+        if started < self._checked_at:  # A later lookup finished first.
+            return
+        self._checked_at = started
+        if encrypted != self._encrypted:
+            self.settings = self._decrypt(encrypted) if encrypted else self._environment
+            self._encrypted, self._model = encrypted, None
+
+    async def save(self, connection: LlmConnection | None) -> None:
+        """Replace the stored connection, or delete it with None."""
+        await save_connection(self._postgres, self._encrypt(connection) if connection else None)
+        await asyncio.sleep(_MAX_AGE_S * 1.1)  # Timers may fire slightly early.
+        await self.refresh()
+
+    def _encrypt(self, connection: LlmConnection) -> str:
+        return build_cipher(self._environment, _PURPOSE).encrypt(connection.model_dump_json().encode()).decode()
+
+    def _decrypt(self, encrypted: str) -> Settings:
+        try:
+            data = build_cipher(self._environment, _PURPOSE).decrypt(encrypted)
+        except (InvalidToken, RequestError):
+            log.warning("the LLM connection was encrypted with another key; connect it again in the settings")
+            return self._environment
+        return LlmConnection.model_validate_json(data).apply(self._environment)

@@ -1,0 +1,24 @@
+"""Estimate the tokens of reading files again, from the length of their text. The ratios are rules of thumb."""
+
+import json
+import math
+from collections.abc import Sequence
+
+from ingestion.extraction.llm import MAX_BATCH_CHARS, SYSTEM_PROMPT
+from ingestion.extraction.schema import ExtractionResponse
+from memory.llm.rereading import OfflineFile
+
+_CHARS_PER_TOKEN = 4
+_CONTEXT_CHARS_PER_ITEM = 150  # Its markup, and the messages that it replies to.
+_PROFILE_CHARS = 2_000
+_OUTPUT_PER_TEXT_CHAR = 0.5
+_OUTPUT_CHARS_PER_REQUEST = 400
+
+
+def estimate_tokens(files: Sequence[OfflineFile]) -> tuple[int, int]:
+    """Return the expected input and output tokens for the unread text, without reasoning and retries."""
+    sizes = [file.unread_chars + file.unread_items * _CONTEXT_CHARS_PER_ITEM for file in files]
+    requests = sum(math.ceil(size / MAX_BATCH_CHARS) for size in sizes)
+    overhead = len(SYSTEM_PROMPT) + len(json.dumps(ExtractionResponse.model_json_schema())) + _PROFILE_CHARS
+    output = sum(file.unread_chars for file in files) * _OUTPUT_PER_TEXT_CHAR + requests * _OUTPUT_CHARS_PER_REQUEST
+    return (sum(sizes) + requests * overhead) // _CHARS_PER_TOKEN, int(output) // _CHARS_PER_TOKEN

@@ -1,0 +1,115 @@
+"""One step of rereading: a document or a batch of items. Each step queues the next, and is safe to repeat."""
+
+from collections.abc import Iterator, Sequence
+
+from actors.profile.corrections import fingerprint_statements
+from actors.profile.fold import ProfileFold
+from ingestion.events.drafts import UploadContext, build_draft, build_preference_draft
+from ingestion.events.versions import hash_parts
+from ingestion.extraction.fallback import build_extractor
+from memory.llm.rereading import QueuedFile, RereadingStore
+from parley.errors import LlmError, SyncError
+from parley.extraction import Author, Extraction
+from parley.identity import project_address, twin_address
+from parley.log import bind_scope
+from parley.ports import ChatModel
+from parley.profile.entries import Statement
+from parley.records import Draft, Episode, EpisodeKind
+from serving.composition import Adapters
+from serving.rereading.merge import StatementMerger
+from serving.rereading.texts import StoredText, rebuild_texts
+
+_PROFILE_KINDS = (
+    EpisodeKind.DOCUMENT,
+    EpisodeKind.PREFERENCE,
+    EpisodeKind.CORRECTION,
+    EpisodeKind.RETRACTED,
+    EpisodeKind.CONSENT,
+)
+
+
+async def reread_next(adapters: Adapters, uid: str, model: ChatModel | None) -> None:
+    """Run the person's next step, if there is one. If the LLM fails, the file keeps its entries and its position.
+
+    Raises:
+        SyncError: Postgres failed, or the text changed while it was being read. Retry.
+    """
+    store = RereadingStore(adapters.postgres)
+    if (file := await store.find_next(uid)) is None:
+        return
+    if model is None:
+        await store.finish(uid, file, "the LLM was disconnected")
+        return
+    author = Author.model_validate(dict(await adapters.registry.get_person(uid)), extra="ignore")
+    try:
+        with bind_scope(twin=uid, transaction=file.transaction_id):
+            async with adapters.postgres.hold_lock(f"extract/{uid}"):
+                version = await _Step(adapters, author, file).run(await store.list_keys(uid, file), model)
+    except LlmError as error:
+        await store.finish(uid, file, str(error))
+    else:
+        await (store.advance(uid, file, version) if version > file.version else store.finish(uid, file))
+
+
+class _Step:
+    """Writes under the import's transaction ID, so that erasure treats the new events as part of the upload."""
+
+    def __init__(self, adapters: Adapters, author: Author, file: QueuedFile) -> None:
+        self._journal, self._now, self._author, self._file = adapters.journal, adapters.clock.now(), author, file
+        self._upload = UploadContext.model_validate(dict(file) | {"person": author, "size": 0}, extra="ignore")
+
+    async def run(self, keys: Sequence[str], model: ChatModel) -> int:
+        """Read the events with these keys, and return the version of the last."""
+        stream = twin_address(self._author.uid)
+        events = await self._journal.read_selection(stream, _PROFILE_KINDS, keys)
+        fold, texts = self._rebuild(events)
+        if texts:
+            own = {id for id, each in fold.statements.items() if any(text.contains(each) for text in texts)}
+            known = fold.build_profile_without(own).current
+            extraction = await build_extractor(model).extract([text.source for text in texts], self._author, known)
+            if extraction.fallback:
+                raise LlmError(extraction.fallback.reason)
+            await self._journal.revise(
+                stream,
+                _PROFILE_KINDS,
+                keys,
+                lambda current: list(self._plan(current, texts, extraction)),
+                self._file.transaction_id,
+            )
+        return max((each.version for each in events if each.kind not in _PROFILE_KINDS), default=0)
+
+    def _rebuild(self, events: Sequence[Episode]) -> tuple[ProfileFold, list[StoredText]]:
+        fold = ProfileFold(self._author.uid, self._author.name, self._author.timezone)
+        fold.read(each for each in events if each.kind in _PROFILE_KINDS)
+        return fold, rebuild_texts(events, self._file, self._upload, fold)
+
+    def _plan(self, events: Sequence[Episode], sent: Sequence[StoredText], extraction: Extraction) -> Iterator[Draft]:
+        """Merge with the journal as it is now: the person may have changed it while the LLM was reading."""
+        fold, texts = self._rebuild(events)
+        if texts != sent:
+            raise SyncError("part of the text was forgotten or erased while it was being read", retryable=True)
+        merger = StatementMerger(fold, events)
+        for index, text in enumerate(texts):
+            found = (text.locate(each) for each in extraction.statements if each.source == index)
+            added, retracted = merger.merge(text, found)
+            for statement in added:
+                yield from self._build_drafts(statement, text)
+            if retracted:
+                item = f"reread:{hash_parts(*retracted)}"
+                payload = {"item": item, "ids": retracted}
+                yield build_draft(self._author, EpisodeKind.RETRACTED, f"retracted:{item}", self._now, payload)
+
+    def _build_drafts(self, statement: Statement, text: StoredText) -> Iterator[Draft]:
+        assert statement.span is not None
+        place = f"{self._file.sha256}:reread:{statement.span.start}"
+        draft = build_preference_draft(self._upload, statement, statement.span, place, text.version)
+        yield draft
+        if statement.private and self._file.project:  # The project has a copy of the sentence.
+            withheld = sorted(fingerprint_statements([statement]))
+            yield Draft(
+                stream=project_address(self._file.project),
+                kind=EpisodeKind.CORRECTION,
+                key=f"correction:{draft.id}",
+                occurred_at=self._now,
+                payload={"person": self._author.uid, "entry": str(draft.id), "withheld": withheld},
+            )

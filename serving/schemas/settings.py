@@ -1,0 +1,109 @@
+"""Schemas for the LLM connection, rereading and connector set-up."""
+
+from typing import Annotated, Literal
+
+from pydantic import ConfigDict, Field, HttpUrl, field_validator
+
+from serving.schemas.base import Schema
+
+_Price = Annotated[float, Field(ge=0, le=1_000_000)]
+_Token = Annotated[str, Field(max_length=4096, pattern=r"^[!-~]+$")]
+
+
+class LlmIn(Schema):
+    """An OpenAI-compatible chat model."""
+
+    model_config = ConfigDict(
+        str_strip_whitespace=True,
+        json_schema_extra={"examples": [{"base_url": "http://127.0.0.1:9/v1", "name": "my-model"}]},
+    )
+
+    base_url: HttpUrl
+    name: str = Field(min_length=1, max_length=200, pattern=r"^[ -~]+$", description="The model's name.")
+    api_key: _Token | None = Field(
+        None, repr=False, description="If omitted, the stored key is kept, but only if `base_url` is unchanged."
+    )
+    price_read: _Price | None = Field(None, description="US dollars per million input tokens.")
+    price_written: _Price | None = Field(None, description="US dollars per million output tokens.")
+
+    @field_validator("base_url")
+    @classmethod
+    def _reject_credentials(cls, url: HttpUrl) -> HttpUrl:
+        if url.username or url.password or url.query or url.fragment:
+            raise ValueError("use an address without a login, a query or a fragment")
+        return url
+
+
+class LlmOut(Schema):
+    """The LLM in use. Its key is never returned."""
+
+    source: Literal["environment", "stored", "unreadable", "none"] = Field(
+        description="`unreadable`: the server's encryption key has changed, so it runs offline."
+    )
+    base_url: str | None = Field(description="Only for a stored connection.")
+    name: str | None
+    has_key: bool
+    price_read: float | None
+    price_written: float | None
+
+
+class ModeOut(Schema):
+    """Whether an LLM is in use."""
+
+    model: str | None = Field(description="Null in offline mode.")
+    abilities: dict[str, bool] = Field(description="Whether it passed the ability test of each tested job.")
+
+
+class FindingOut(Schema):
+    """One result of `parley doctor`. `weak` means usable with limits."""
+
+    status: Literal["ok", "weak", "failed"]
+    name: str
+    detail: str
+
+
+class RereadingOut(Schema):
+    """The imports that no LLM has read yet, and an estimate for reading them."""
+
+    model: str | None = Field(description="The LLM that would read them; null in offline mode.")
+    files: int
+    running: bool
+    progress: float = Field(description="The share of the text imported offline that has been read again, 0 to 1.")
+    input_tokens: int
+    output_tokens: int
+    cost: float | None = Field(description="In US dollars; null if the model's prices are unknown.")
+    tokens_left_today: int = Field(description="Reading stops when the person's daily budget is spent.")
+    error: str | None = Field(description="Why a file was not finished.")
+
+
+class ConnectorOut(Schema):
+    """A kind of remote source."""
+
+    kind: str
+    setup: list[str] = Field(description="What the operator must still do. Empty if the connector is ready.")
+
+
+class GoogleConsentIn(Schema):
+    """The calendar to connect, and a redirect URI that is registered with the OAuth client."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"redirect_uri": "https://parley.example/"}]})
+
+    redirect_uri: HttpUrl
+    calendar: _Token = "primary"
+
+
+class GoogleConsentOut(Schema):
+    """Send the person to `url`, and keep `ticket` until they return. It is valid for 15 minutes."""
+
+    url: str
+    ticket: str
+
+
+class GoogleCodeIn(Schema):
+    """The ticket, and the parameters that Google added to the redirect URI."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"ticket": "gAAAA", "state": "Xq3", "code": "4/0Ab"}]})
+
+    ticket: _Token
+    state: _Token
+    code: _Token

@@ -1,0 +1,76 @@
+// The dialogs that connect a remote source, and the return from Google's consent screen.
+
+import { Problem, path, post, put } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { actions, button, field, input, openDialog, openFormDialog, submitButton, toast } from "../lib/widgets.js";
+
+/** The connector kinds. `exportHint` says how to get the same data as a file. */
+export const CONNECTORS = {
+  website: { title: "Website", nameLabel: "Address", example: "your own site, with https in front" },
+  google_calendar: { title: "Google Calendar", exportHint: "In Google Calendar, open Settings, then Import & export, and choose Export." },
+  telegram: { title: "Telegram group", nameLabel: "Group", example: "@name", exportHint: "In Telegram Desktop, open the group’s menu, choose Export chat history, and select JSON." },
+  linkedin: { title: "LinkedIn", nameLabel: "Address of your profile", exportHint: "LinkedIn usually refuses crawlers, but offers a copy of your data under Settings, Data privacy." },
+  twitter: { title: "X (Twitter)", nameLabel: "Handle", example: "name", exportHint: "On X, open Settings, then Your account, and download an archive of your data." },
+};
+const PENDING_CONSENT = "google-consent";
+const getRedirectUri = () => location.origin + location.pathname;
+
+/** `connectors` is the response of GET /people/{uid}/connectors. */
+export const renderConnectors = (me, connectors, reload) =>
+  actions(Object.entries(CONNECTORS).map(([kind, { title }]) => button(title, () => {
+    const { setup } = connectors.find((each) => each.kind === kind);
+    if (setup.length) return explainSetup(me, kind, setup);
+    return kind === "google_calendar" ? openGoogleDialog(me) : openConnectDialog(me, kind, reload);
+  })));
+
+const renderExportHint = (kind) => CONNECTORS[kind].exportHint && h("p", `You can upload a file instead. ${CONNECTORS[kind].exportHint}`);
+
+const explainSetup = (me, kind, steps) =>
+  openDialog(`${CONNECTORS[kind].title} is not set up on this server`,
+    h(".stack",
+      renderExportHint(kind),
+      h("details", { open: me.operator },
+        h("summary", "How the operator sets it up"),
+        h("ol.stack",
+          steps.map((step, index) => h("li", `${index + 1}. ${step}`)),
+          kind === "google_calendar" && h("li", "The redirect URI is ", h("code", getRedirectUri()))))));
+
+function openConnectDialog(me, kind, reload) {
+  const { title, nameLabel, example } = CONNECTORS[kind];
+  const save = async (data) => {
+    const wanted = data.get("session") ? { session: data.get("session"), mine: true } : {};
+    await put(path`people/${me.uid}/sources/${kind}/${data.get("name").trim()}`, { wanted });
+    await reload();
+  };
+  openFormDialog(`Connect: ${title}`, save,
+    field(nameLabel, input("name", { required: true, placeholder: example, autocapitalize: "none" })),
+    kind === "telegram" && field("Telegram session", input("session", { type: "password", required: !me.owner }),
+      "A string session from the Telethon library. It gives this server full access to your account, and is never shown again."),
+    renderExportHint(kind),
+    submitButton("Connect"));
+}
+
+function openGoogleDialog(me) {
+  const start = async (data) => {
+    const endpoint = path`people/${me.uid}/google-consent`;
+    const { url, ticket } = await post(endpoint, { redirect_uri: getRedirectUri(), calendar: data.get("calendar").trim() || "primary" });
+    sessionStorage.setItem(PENDING_CONSENT, JSON.stringify({ endpoint, ticket, state: new URL(url).searchParams.get("state") }));
+    location.assign(url);
+  };
+  openFormDialog("Connect: Google Calendar", start,
+    h("p", "Google will ask whether Parley may view your events. Parley cannot change them."),
+    field("Calendar ID", input("calendar", { autocapitalize: "none" }), "Leave it empty for your main calendar."),
+    submitButton("Continue with Google"));
+}
+
+/** If this tab is returning from Google, connect the calendar. Any other `state` is left to the sign-in. */
+export async function completeGoogleConsent() {
+  const params = new URLSearchParams(location.search);
+  const { endpoint, ticket, state } = JSON.parse(sessionStorage.getItem(PENDING_CONSENT)) ?? {};
+  if (params.get("state") !== state) return;
+  sessionStorage.removeItem(PENDING_CONSENT);
+  history.replaceState(null, "", `${getRedirectUri()}#/sources`);
+  if (!params.has("code")) throw new Problem({ detail: "The calendar was not connected, because access was not allowed." });
+  await put(endpoint, { ticket, state, code: params.get("code") });
+  toast("Google Calendar is connected.");
+}

@@ -1,0 +1,60 @@
+"""The settings and the connectors in a real browser. The LLM's answers are scripted."""
+
+from playwright.sync_api import expect
+
+from tests.e2e.page.tab import Tab
+from tests.e2e.server import ApiClient, RunningServer
+from tests.e2e.test_llm_settings import KEY, OPERA, reply
+from tests.fakes.model_endpoint import ModelEndpoint
+
+
+def open_as(tab: Tab, url: str, uid: str) -> None:
+    tab.page.add_init_script(f"localStorage.setItem('person', '{uid}')")
+    tab.page.goto(url)
+
+
+def test_the_operator_connects_an_llm(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    client.upload(uid := client.create_person("operating"), {"notes.md": OPERA})
+    open_as(tab, server.url, uid)
+    tab.expect_text("Offline mode: no LLM is connected")
+    tab.follow("Settings")
+    tab.page.get_by_role("combobox", name="Provider").select_option("Gemini")
+    expect(tab.page.get_by_label("Model name")).to_have_value("gemini-2.5-flash")
+    tab.check_layout("settings")
+    with ModelEndpoint(reply) as endpoint:
+        try:
+            for label, text in {"Address": endpoint.base_url, "Model name": "tiny", "API key": KEY}.items():
+                tab.type(label, text)
+            tab.press("Connect and test")
+            tab.expect_text("This job stays offline")
+            expect(tab.page.get_by_label("API key")).to_have_value("")
+            tab.expect_text("at an unknown price")
+            tab.press("Read again")
+            tab.expect_text("Reading stopped: the model failed the ability test")
+            tab.check_layout("settings-tested")
+
+            client.http.put("/settings/llm", json={"base_url": endpoint.base_url, "name": "large"}).raise_for_status()
+            tab.press("Continue reading")
+            tab.follow("See what your twin learned")
+            tab.expect_text("LLM: large, not tested yet")
+            tab.follow("Settings")
+            tab.press("Disconnect")
+            tab.press("Go offline")
+            tab.expect_text("Offline mode: no LLM is connected")
+        finally:
+            client.http.delete("/settings/llm").raise_for_status()
+
+
+def test_connectors_ask_for_consent_or_explain_themselves(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    open_as(tab, f"{server.url}/#/sources", uid := client.create_person("connecting"))
+    tab.press("Telegram group")
+    tab.expect_text("Export chat history")
+    tab.expect_text("PARLEY_TELEGRAM__API_ID")
+    tab.check_layout("connector-setup")
+    tab.press("Close")
+    tab.press("Google Calendar")
+    tab.press("Continue with Google")
+    expect(tab.item("primary")).to_contain_text("last checked")
+    assert tab.page.url == f"{server.url}/#/sources"
+    assert client.http.get(f"/people/{uid}/ingestion").json()["connections"][0]["reason"] is None
+    client.http.delete(f"/people/{uid}/sources/google_calendar/primary").raise_for_status()

@@ -1,0 +1,24 @@
+"""What Google's consent flow refuses, against a local server that implements its protocol."""
+
+import httpx
+
+from tests.e2e.server import ApiClient, assert_problem
+from tests.fakes.google_api import REFRESH
+
+
+def test_a_code_works_once_and_only_with_its_own_ticket(client: ApiClient) -> None:
+    own, foreign = (f"/people/{client.create_person(uid)}/google-consent" for uid in ("consenting", "intruding"))
+
+    def consent() -> dict[str, str]:
+        started = client.http.post(own, json={"redirect_uri": "https://parley.example/"}).json()
+        location = httpx.get(started["url"], trust_env=False).headers["location"]
+        return {"ticket": started["ticket"], **httpx.URL(location).params}
+
+    first, second = consent(), consent()
+    assert_problem(client.http.put(foreign, json=first), 409)
+    assert_problem(client.http.put(own, json=first | {"state": second["state"]}), 409)
+    assert_problem(client.http.put(own, json=first | {"ticket": "forged"}), 409)
+    assert_problem(client.http.put(own, json=first | {"code": second["code"]}), 422)  # PKCE
+    assert REFRESH not in client.http.put(own, json=first).raise_for_status().text
+    assert_problem(client.http.put(own, json=first), 422)
+    client.http.delete("/people/consenting/sources/google_calendar/primary").raise_for_status()

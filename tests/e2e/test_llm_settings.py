@@ -1,0 +1,70 @@
+"""Connecting an LLM to a running server. Its answers are scripted."""
+
+from collections.abc import Iterator
+
+import pytest
+
+from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, wait_for
+from tests.fakes.extraction import answer_extraction, claim
+from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Request
+
+KEY, OPERA = "sk-never-shown-again", "Für die Oper würde ich meilenweit laufen."
+
+
+def reply(request: Request) -> ChatReply:
+    return ChatReply(answer_extraction(request.prompt, [claim("like", OPERA, "opera")]), unchecked=True)
+
+
+@pytest.fixture
+def endpoint(client: ApiClient) -> Iterator[ModelEndpoint]:
+    with ModelEndpoint(reply) as endpoint:
+        yield endpoint
+        client.http.delete("/settings/llm").raise_for_status()
+
+
+def test_every_process_follows_the_connection(client: ApiClient, endpoint: ModelEndpoint) -> None:
+    notes = {"ada": {"a.md": f"{OPERA}\n\nI love liquorice."}, "bo": {"b.md": "I love pizza."}}
+    ada, bo = client.create_group("connected", notes)
+    [erased] = [each for each in client.profile(ada)["entries"] if "liquorice" in str(each["value"])]
+    client.http.delete(f"/twin/{ada}/memories/{erased['id']}").raise_for_status()
+    assert_problem(client.http.post(url := f"/people/{ada}/rereading"), 409)
+
+    body = {"base_url": endpoint.base_url, "name": "scripted", "price_read": 1, "price_written": 1}
+    client.http.put("/settings/llm", json=body).raise_for_status()
+    estimate = client.http.get(url).json()
+    assert (estimate["files"], estimate["cost"]) == (1, (estimate["input_tokens"] + estimate["output_tokens"]) / 1e6)
+    assert_accepted(client.http.post(url))
+    wait_for(lambda: client.http.get(url).json()["progress"] == 1, "the file is read again")
+    [prompt] = [each.prompt for each in endpoint.requests if OPERA in each.prompt]
+    assert "liquorice" not in prompt and 0.7 < estimate["input_tokens"] / (len(prompt) / 4) < 1.5
+    assert [each["value"]["subject"] for each in client.profile(ada)["entries"]] == ["opera"]
+
+    client.upload(ada, {"later.md": "The shed is green."})
+    assert client.http.get(url).json()["files"] == 0
+    room = client.decide("connected", "What shall we eat: sushi or pizza?", [ada, bo])
+    assert {"parse", "match"} <= {each["job"] for each in room["verdict"]["fallbacks"]}  # The script only extracts.
+
+    client.wait_for_projections()
+    client.http.delete("/settings/llm").raise_for_status()
+    client.ask(bo, "Do you like trombones?")
+    assert not [each for each in endpoint.requests if "trombones" in each.prompt]
+
+
+def test_the_key_goes_only_to_its_url(server: RunningServer, client: ApiClient, endpoint: ModelEndpoint) -> None:
+    body = {"base_url": endpoint.base_url, "name": "first"}
+    responses = [client.http.put("/settings/llm", json=body | each) for each in ({"api_key": KEY}, {"name": "second"})]
+    assert {(each.body["model"], each.headers["authorization"]) for each in endpoint.requests} == {
+        (name, f"Bearer {KEY}") for name in ("first", "second")
+    }
+    with ModelEndpoint(lambda _: ErrorReply(401, f"Incorrect key {KEY}")) as other:
+        responses.append(client.http.put("/settings/llm", json=body | {"base_url": other.base_url}))
+    assert "API key" in assert_problem(responses[-1], 409)["what_to_do"]
+    assert other.requests and KEY not in str(other.requests)
+    assert client.http.get("/mode").json()["model"] == "second"
+
+    endpoint.script = other.script
+    responses.append(client.http.post("/settings/llm/checks"))
+    assert {each["status"] for each in responses[-1].json()} == {"failed"}
+    responses += [client.http.get("/settings/llm"), client.http.put("/settings/llm", json={"api_key": f"{KEY} é"})]
+    logs = [path.read_text(errors="replace") for path in server.state.glob("*.log*")]
+    assert not [text for text in (*logs, *(each.text for each in responses)) if KEY in text]

@@ -1,0 +1,151 @@
+"""Reading offline imports again, on real stores. All LLM answers here are scripted."""
+
+from collections.abc import AsyncIterator
+from dataclasses import dataclass
+from typing import Any
+
+import pytest
+import pytest_asyncio
+
+from actors.chat.project_context import search_shared_documents
+from actors.twin import Twin
+from ingestion.pipeline import IngestionPipeline
+from memory.llm.rereading import RereadingStore
+from parley.disclosure import DisclosureChange
+from parley.errors import LlmError, SyncError
+from parley.identity import new_transaction, project_address
+from parley.profile.entries import Change, ProfileEntry
+from serving.ingestion_composition import build_ingestion_stores
+from serving.rereading.job import reread_next
+from tests.fakes.extraction import ScriptedExtraction, claim
+from tests.integration.test_llm_import import build_file, receive
+from tests.integration.twin_fixtures import TwinHarness, open_harness
+
+SUSHI, JAZZ, OPERA = "I love sushi.", "I love jazz.", "Für die Oper würde ich meilenweit laufen."
+FINDS_OPERA = claim("like", OPERA, "opera")
+both_forms = pytest.mark.parametrize("form", ["note", "export"])
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def harness(
+    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
+) -> AsyncIterator[TwinHarness]:
+    async with open_harness(tmp_path_factory.mktemp("rereading"), fresh_database, falkordb_socket) as harness:
+        yield harness
+
+
+@dataclass
+class Owner:
+    harness: TwinHarness
+    uid: str
+    twin: Twin
+    store: RereadingStore
+
+    async def import_offline(self, form: str, *texts: str, project: str | None = None) -> None:
+        place = await receive(self.harness, self.uid, build_file(form, self.uid, *texts), project)
+        await IngestionPipeline(build_ingestion_stores(self.harness.adapters)).import_file(place)
+
+    async def reread(self, model: ScriptedExtraction) -> str:
+        await self.store.start(self.uid, await self.store.list_files(self.uid))
+        while await self.store.find_next(self.uid):
+            await reread_next(self.harness.adapters, self.uid, model)
+        return "\n".join(model.prompts)
+
+    async def list_subjects(self) -> list[str]:
+        return sorted(each.value.key.partition(":")[2] for each in (await self.twin.profile()).entries)
+
+    async def find(self, quote: str) -> ProfileEntry:
+        [entry] = [each for each in (await self.twin.profile()).entries if each.quote == quote]
+        return entry
+
+
+@pytest.fixture
+async def owner(harness: TwinHarness) -> Owner:
+    uid = await harness.person(f"p{new_transaction()[-12:]}")
+    return Owner(harness, uid, await harness.wake(uid), RereadingStore(harness.adapters.postgres))
+
+
+@both_forms
+async def test_replaces_offline_entries_but_keeps_a_missed_constraint(owner: Owner, form: str) -> None:
+    await owner.import_offline(form, OPERA, SUSHI, JAZZ, "I am vegan.")
+    diet = await owner.find("I am vegan.")
+    await owner.reread(ScriptedExtraction([FINDS_OPERA, claim("like", SUSHI, "raw fish")]))
+    keys = {each.value.key for each in (await owner.twin.profile()).entries}
+    assert keys == {diet.value.key, "preference:opera", "preference:raw fish"}
+    span = (await owner.find(SUSHI)).span
+    assert (
+        span
+        and (await owner.harness.adapters.originals.read_text(span.document))[span.start : span.end] == SUSHI.encode()
+    )
+    assert await owner.reread(ScriptedExtraction()) == ""
+    await owner.harness.project_everything()
+
+
+@both_forms
+@pytest.mark.parametrize("change", ["not_me", "not_any_more", "private", "weaker"])
+async def test_another_wording_does_not_undo_a_correction(owner: Owner, form: str, change: Change) -> None:
+    await owner.import_offline(form, SUSHI, OPERA)
+    before = await owner.twin.correct((await owner.find(SUSHI)).id, change, new_transaction())
+    prompt = await owner.reread(ScriptedExtraction([FINDS_OPERA, claim("like", SUSHI, "raw fish")]))
+    assert {*(await owner.twin.profile()).entries} == {*before.entries, await owner.find(OPERA)}
+    assert (SUSHI in prompt) == (change != "not_me")
+
+
+async def test_a_decision_made_while_the_llm_reads_is_kept(owner: Owner) -> None:
+    await owner.import_offline("note", SUSHI)
+    change = DisclosureChange(project="club", entries={(await owner.find(SUSHI)).id: "unused"})
+
+    class Interrupted(ScriptedExtraction):
+        async def complete(self, *args: Any, **kwargs: Any) -> str:
+            await owner.twin.change_disclosure(change, new_transaction())
+            return await super().complete(*args, **kwargs)
+
+    await owner.reread(Interrupted([claim("like", SUSHI, "raw fish")]))
+    assert await owner.list_subjects() == ["sushi"]
+
+
+async def test_continues_after_an_outage(owner: Owner, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("memory.llm.rereading.ITEMS_PER_STEP", 1)
+    await owner.import_offline("export", OPERA, SUSHI)
+    await owner.reread(ScriptedExtraction([FINDS_OPERA], LlmError("it is down")))
+    [file] = await owner.store.list_files(owner.uid)
+    assert (file.read_chars, file.unread_chars, file.error) == (len(OPERA), len(SUSHI), "it is down")
+    assert await owner.list_subjects() == ["opera", "sushi"]
+    assert OPERA not in await owner.reread(ScriptedExtraction([claim("like", SUSHI, "raw fish")]))
+    assert await owner.list_subjects() == ["opera", "raw fish"]
+
+
+async def test_a_repeated_step_adds_no_duplicate(owner: Owner, monkeypatch: pytest.MonkeyPatch) -> None:
+    async def crash(*_: object) -> None:
+        raise SyncError("the worker was lost")
+
+    await owner.import_offline("note", OPERA)
+    with monkeypatch.context() as broken:
+        broken.setattr(RereadingStore, "advance", crash)
+        with pytest.raises(SyncError):
+            await owner.reread(ScriptedExtraction([FINDS_OPERA]))
+    await owner.reread(ScriptedExtraction([claim("like", OPERA, "musical theatre")]))
+    assert await owner.list_subjects() == ["opera"]
+
+
+async def test_overlapping_exports_are_read_once_and_later_edits_apply(owner: Owner) -> None:
+    await owner.import_offline("export", OPERA)
+    await owner.import_offline("export", OPERA, "Hello.")
+    assert (await owner.reread(ScriptedExtraction([FINDS_OPERA]))).count(OPERA) == 1
+    await owner.import_offline("export", JAZZ)
+    assert await owner.list_subjects() == ["jazz"]
+
+
+async def test_a_long_document_is_rebuilt_from_its_chunks(owner: Owner) -> None:
+    lines = [f"Café {number} " + "öffnet später " * 30 + "als früher." for number in range(16)]
+    await owner.import_offline("note", *lines)
+    assert (await owner.harness.adapters.journal.count_by_kind(f"twin/{owner.uid}"))["chunk"] > 1
+    assert "\n\n".join(lines) in await owner.reread(ScriptedExtraction())
+
+
+async def test_a_sentence_found_to_be_private_is_withheld_from_the_project(owner: Owner) -> None:
+    project = await owner.harness.project("choir", owner.uid)
+    await owner.import_offline("note", JAZZ, OPERA, project=project)
+    await owner.reread(ScriptedExtraction([FINDS_OPERA | {"private": True}]))
+    events = await owner.harness.adapters.journal.read(project_address(project))
+    assert [each.quote for each in search_shared_documents(events, "Oper", 5)] == [JAZZ]
