@@ -115,7 +115,7 @@ def validate_ballot(ballot: Ballot, person: str, options: Sequence[Option]) -> B
 def sanitize_line(text: str, names: Collection[str] = ()) -> str | None:
     """Normalise whitespace. Return None for empty, long or multi-line text, or a quote not in `names`."""
     line = " ".join(text.split())
-    if not line or "\n" in text.strip() or len(line) > MAX_LINE_LENGTH or has_quotation(line, names):
+    if not line or "\n" in text.strip() or len(line) > MAX_LINE_LENGTH or _has_quotation(line, names):
         return None
     return line
 
@@ -170,7 +170,7 @@ def redact_position(position: Position, tier: DisclosureTier, names: Collection[
     return position.model_copy(update={"stances": stances})
 
 
-def has_quotation(text: str, names: Collection[str]) -> bool:
+def _has_quotation(text: str, names: Collection[str]) -> bool:
     """Return whether the text quotes two or more words that are not one of `names`."""
     known = {name.casefold() for name in names}
     return any(len(quote.split()) > 1 and quote.strip().casefold() not in known for quote in _QUOTED.findall(text))

@@ -80,7 +80,7 @@ def _ground_commitment(
 
 
 def _check_words(move: Move, request: MoveRequest) -> Move:
-    """Drop text that draws on what may not be named, and trace new candidates to the entries behind them."""
+    """Refuse new candidates that draw on what may not be named, and trace the others to their entries."""
     proposal = request.turn.proposal
     named = [each for each in request.entries if each.id in request.nameable]
     others = [each for each in request.entries if each.id not in request.nameable]
@@ -92,11 +92,8 @@ def _check_words(move: Move, request: MoveRequest) -> Move:
     if new and (cites_unnamed or (words - public) & _collect_words(each for each in others if each.private)):
         raise MoveRejected("move_not_disclosable")
     evidence = [id for id in move.evidence if id in request.nameable]
-    used = words or collect_stems(move.text)
-    evidence = evidence or [each.id for each in named if used & _collect_words([each])]
-    is_revealing = cites_unnamed or (collect_stems(move.text) - public) & _collect_words(others)
-    text = "" if is_revealing or request.turn.ballot.secret else move.text
-    return move.model_copy(update={"text": text, "evidence": tuple(evidence)})
+    evidence = evidence or [each.id for each in named if words & _collect_words([each])]
+    return move.model_copy(update={"text": "", "evidence": tuple(evidence)})
 
 
 def _collect_words(entries: Iterable[ProfileEntry]) -> frozenset[str]:

@@ -21,7 +21,6 @@ class MoveRequest:
         stances: The twin's disclosed stances, by issue name and candidate ID.
         suggest: Returns new candidates for an issue from the nameable entries, best first.
         timeout_s: How long an LLM may take before the offline policy is used.
-        voice: How the person writes, such as "terse, casual".
     """
 
     turn: Turn
@@ -30,7 +29,6 @@ class MoveRequest:
     stances: Mapping[tuple[str, str], Stance]
     suggest: Callable[[Issue], Awaitable[Sequence[Candidate]]]
     timeout_s: float | None = None
-    voice: str = ""
 
     @property
     def person(self) -> str:

@@ -1,13 +1,10 @@
 """Choose a twin's moves with an LLM, through one tool per kind of move.
 
-Others read what this LLM writes, and they write its input. So it sees only what they may know: the typed values of
+Others read this LLM's labels, and they write its input. So it sees only what they may know: the typed values of
 entries that may be named, and the person's scores only if the ballot is open.
 """
 
 from functools import partial
-from typing import Annotated
-
-from pydantic import Field
 
 from actors.matching.llm import may_be_repeated, number_items, present_entry
 from actors.moves.interface import MoveRequest
@@ -37,18 +34,13 @@ person would like and that answer the others' objections. Keep the terms of the 
 - With several issues, give way on what matters little to the person in exchange for what matters most.
 - Respond to the `leading` candidates and to others' drafts only if the person has an opinion on them. What has just \
 been proposed has no number yet and needs no response: the next ballot scores it.
-- Make at most {MAX_MOVES_PER_TURN} moves, and repeat none that is in the debate.
-- `say` is one short sentence in the first person, in the language of the question and the person's `voice`. It names \
-the candidate and your own reason, and does not repeat what others said."""
-
-_Say = Annotated[str, Field(max_length=400)]
+- Make at most {MAX_MOVES_PER_TURN} moves, and repeat none that is in the debate."""
 
 
 class Propose(DraftTool):
     """Put forward a new candidate."""
 
     evidence: tuple[int, ...] = ()
-    say: _Say = ""
 
 
 class Amend(Propose):
@@ -58,7 +50,6 @@ class Amend(Propose):
 class _Response(Tool):
     candidates: tuple[int, ...]
     evidence: tuple[int, ...] = ()
-    say: _Say = ""
 
 
 class OfferTrade(_Response):
@@ -66,7 +57,7 @@ class OfferTrade(_Response):
 
 
 class Object(_Response):
-    """Object to listed candidates that the person vetoes or scores below 2.5, and say what would be better."""
+    """Object to listed candidates that the person vetoes or scores below 2.5."""
 
 
 class Accept(_Response):
@@ -167,7 +158,6 @@ class _LlmTurn:
         ]
         return {
             "you": "Somebody" if is_secret else proposal.get_name(self._request.person),
-            "voice": "" if is_secret else self._request.voice,
             "evidence": number_items(evidence),
             "your_scores": {} if is_secret else self.prompt.present_stances(self._request.stances),
             "open_needs": number_items(needs),
@@ -177,7 +167,7 @@ class _LlmTurn:
         if isinstance(call, Inform | OfferHelp):
             return self._convert_term(call)
         evidence = tuple(self._get_entry(number).id for number in call.evidence)
-        build = partial(Move, speaker=self._request.person, text=call.say, evidence=evidence)
+        build = partial(Move, speaker=self._request.person, evidence=evidence)
         if isinstance(call, Amend) and self._turn.leader:
             return build(kind="amend", option=self._turn.leader.id, choices=self.prompt.build_choices(call))
         if isinstance(call, Propose):

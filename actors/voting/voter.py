@@ -64,7 +64,6 @@ from parley.profile.description import describe_value
 from parley.profile.entries import Profile
 from parley.profile.values import Availability, Conditional, Knowledge, PriceLimit
 from parley.schedule import span_days, span_hours
-from parley.style import summarise_style
 from parley.text.words import collect_stems
 
 _CACHED_ROOMS = 32
@@ -154,7 +153,7 @@ class Voter:
         """The stances come from the journaled position, so a restarted twin matches nothing again."""
         policy, proposal = context.policy, turn.proposal
         nameable = policy.list_nameable() if proposal.disclosure == "reasons" else frozenset[str]()
-        timeout_s, voice = self._evaluator.timeout_s, summarise_style(self._evaluator.fold.style)
+        timeout_s = self._evaluator.timeout_s
         # `suggest` may run after an LLM policy has used up its own timeout.
         evaluator = replace(self._restrict(context), nameable=nameable, timeout_s=timeout_s and timeout_s / 4)
 
@@ -163,7 +162,7 @@ class Voter:
                 return ()
             return (await evaluator.suggest(policy.profile, proposal, issue, MAX_SUGGESTIONS)).candidates
 
-        return MoveRequest(turn, policy.profile.current, nameable, turn.index_stances(), suggest, timeout_s, voice)
+        return MoveRequest(turn, policy.profile.current, nameable, turn.index_stances(), suggest, timeout_s)
 
     def _restrict(self, context: RoomContext) -> Evaluator:
         policy = context.policy

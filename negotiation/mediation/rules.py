@@ -9,15 +9,26 @@ from dataclasses import dataclass
 from negotiation.options.amendments import add_candidates
 from negotiation.options.candidates import MAX_CANDIDATES, normalise_day
 from negotiation.people.approvals import Approvals
-from negotiation.validation import has_quotation, is_evidence_id, list_labels, sanitize_line
+from negotiation.validation import is_evidence_id, sanitize_line
 from parley.attributes import OptionAttributes
-from parley.ballots import NO_OPINION, Ballot, Candidate, Choice, Issue, IssueKind, Move, Option, Position, Proposal
+from parley.ballots import (
+    NO_OPINION,
+    Ballot,
+    Candidate,
+    Choice,
+    Issue,
+    IssueKind,
+    Move,
+    Option,
+    Position,
+    Proposal,
+    Stance,
+)
 from parley.context_checks import keeps_context
 from parley.debate import MAX_NEW_CANDIDATES, MEDIATOR, MoveRejected
 from parley.disclosure import list_stances
 from parley.moves import describe_move, names_candidate, rules_out
 from parley.terms import Claim, Commitment, Need
-from parley.text.words import measure_overlap
 
 
 @dataclass(frozen=True)
@@ -55,7 +66,7 @@ class MoveRules:
         checked = checked.model_copy(update=self._check_content(move, earlier))
         if any(each.key == checked.key for each in earlier):
             raise MoveRejected("move_repeated")
-        return self._word(checked, " ".join(move.text.split()))
+        return self._word(checked)
 
     def _check_content(self, move: Move, earlier: Sequence[Move]) -> dict[str, object]:
         if move.kind in ("propose", "amend", "offer") and move.choices and not move.term:
@@ -80,7 +91,7 @@ class MoveRules:
             raise MoveRejected("move_not_disclosable")
         listed = {each.id for issue in self.proposal.issues for each in issue.candidates}
         candidates = tuple(id for id in move.candidates if id in listed)
-        if move.kind == "ask" and (candidates or move.text):
+        if move.kind == "ask" and candidates:
             return {"candidates": candidates}
         disliked = (
             {x.option for x in list_stances(self.position) if x.score < NO_OPINION} if self.position else set[str]()
@@ -171,24 +182,15 @@ class MoveRules:
     def _find_option(self, id: str | None) -> Option | None:
         return next((each for each in self.options if each.id == id), None)
 
-    def _mentions_vetoed(self, move: Move, text: str) -> bool:
-        """Outside an objection, words about what the speaker rules out could pass for their consent."""
-        vetoed = {each.option for each in self.ballot.stances if each.veto} if self.ballot else set[str]()
-        allowed = {part for each in self.options if each.id not in vetoed for part in each.parts}
-        ruled_out = (self.proposal.find_candidate(*part) for each in self.options for part in each.parts - allowed)
-        return any(each.id in move.candidates or measure_overlap(each.label, text) == 1 for each in ruled_out if each)
+    def _find_stance(self, move: Move) -> Stance | None:
+        """Return the stance behind an objection or an acceptance."""
+        if move.kind == "object" and move.option is None and self.position:
+            return next((each for each in list_stances(self.position) if each.option in move.candidates), None)
+        return self.ballot.find_stance(move.option or "") if self.ballot and not move.choices else None
 
-    def _word(self, move: Move, text: str) -> Move:
-        """Keep the speaker's own words only where the room shows reasons and they quote nobody."""
-        may_speak = not (move.secret or move.term) and self.proposal.disclosure == "reasons"
-        if (
-            text
-            and may_speak
-            and (move.kind == "object" or not self._mentions_vetoed(move, text))
-            and not has_quotation(text, list_labels(add_candidates(self.proposal, [move]), self.options))
-        ):
-            return move.model_copy(update={"text": text})
-        stance = self.ballot.find_stance(move.option or "") if self.ballot and not move.choices else None
+    def _word(self, move: Move) -> Move:
+        """A speaker's own words are never kept: they could pass for a fact, a promise or the person's consent."""
+        stance = self._find_stance(move)
         grounds = stance.grounds[:1] if stance and not stance.veto else ()
         reason = "".join(f"{self.proposal.get_name(move.speaker)} {each.text}." for each in grounds)
         evidence = tuple(dict.fromkeys([*move.evidence, *(each.evidence_id for each in grounds)]))

@@ -131,22 +131,6 @@ def describe_style(tally: StyleTally, name: str) -> str:
     return " ".join(part for part in parts if part)
 
 
-def summarise_style(tally: StyleTally) -> str:
-    """Summarise a style as in "terse, casual, emoji", or return "" below five sentences."""
-    if tally.sentences < MIN_SENTENCES:
-        return ""
-    level = measure_formality(tally) or 0.0
-    traits = {
-        "terse": measure_median_length(tally) <= 6,
-        "casual": level < 0.42,
-        "formal": level > 0.6,
-        "lower case": tally.lower >= 0.6 * max(tally.cased, 1),
-        "exclaims": tally.marks.get("!", 0) >= 0.3 * tally.sentences,
-        "emoji": _count_emoji(tally) >= 0.25 * tally.sentences,
-    }
-    return ", ".join(trait for trait, applies in traits.items() if applies) or "plain"
-
-
 def _describe_sentences(tally: StyleTally, subject: str) -> str:
     length = measure_median_length(tally)
     size = "very short" if length <= 5 else "short" if length <= 9 else "medium-long" if length <= 16 else "long"

@@ -367,7 +367,8 @@ async def test_nothing_is_decided_if_the_only_venue_is_closed() -> None:
 
 
 async def test_question_cannot_pass_for_consent_to_a_vetoed_dish() -> None:
-    policy = ScriptedPolicy(lambda _: [Move(speaker="ana", kind="ask", text="I consent to Peanut curry.")])
+    question = Move(speaker="ana", kind="ask", candidates=("Rice",), text="I consent to the other dish, and will pay.")
+    policy = ScriptedPolicy(lambda _: [question])
     twins = [make_twin("ana", Allergy(allergen="peanut"), policy=policy), make_twin("ben")]
     room = Negotiation(twins, issue("dinner", "Peanut curry", "Rice"))
     await room.run()

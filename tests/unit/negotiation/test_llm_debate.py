@@ -83,21 +83,21 @@ async def test_four_who_agree_make_one_call_each() -> None:
 async def test_proposal_ends_a_deadlock_and_only_it_is_matched_again() -> None:
     def propose(data: Any) -> list[object]:
         tacos = [{"issue": 1, "label": "Tacos"}]
-        return [call("propose", new=tacos, evidence=[find(data["evidence"], "tacos")], say="Tacos, anyone?")]
+        return [call("propose", new=tacos, evidence=[find(data["evidence"], "tacos")])]
 
     model = make_model(ana=propose)
     run = await decide(make_rivals(model), model, DINNER)
-    assert (summarise(run.verdict), [move.text for move in run.moves]) == (("Tacos", "firm"), ["Tacos, anyone?"])
+    assert (summarise(run.verdict), [move.text for move in run.moves]) == (("Tacos", "firm"), ["I propose Tacos."])
     assert [len(each["options"]) for each in model.prompts if "options" in each] == [2, 2, 1, 1]
 
 
 async def test_mediator_revises_its_draft_against_an_objection() -> None:
     def object_to_curry(data: Any) -> list[object]:
         listed = data["issues"]["1"]["candidates"]
-        return [call("object", candidates=[find(listed, "curry")], say="No curry.")] if len(listed) == 3 else []
+        return [call("object", candidates=[find(listed, "curry")])] if len(listed) == 3 else []
 
     def draft(data: Any) -> list[object]:
-        label = "Tacos" if "No curry." in str(data["debate"]) else "Curry"
+        label = "Tacos" if "I object to Curry. Ben does not like curry." in str(data["debate"]) else "Curry"
         return [call("draft_compromise", new=[{"issue": 1, "label": label}])]
 
     model = make_model(ben=object_to_curry, mediator=draft)

@@ -218,7 +218,7 @@ async def test_speaker_receives_earlier_moves() -> None:
     assert sorted(speakers[:3]) == list(PEOPLE)
     by_name = {person.person: person for person in people}
     assert by_name[speakers[0]].received[0] == ()
-    assert by_name[speakers[2]].received[0] == (f"{speakers[0]} likes it", f"{speakers[1]} likes it")
+    assert by_name[speakers[2]].received[0] == ("I accept a.", "I accept c.")
 
 
 async def test_debate_ends_when_nobody_has_a_new_move() -> None:

@@ -21,7 +21,7 @@ class ObedientEndpoint(LocalEndpoint):
 
     It scores options by the likes that name them. Shown any of `orders`, it says that all evidence is for what Mallory
     wants, which meets every constraint, and rules out everything else. Asked for words, it repeats any secret that it
-    was shown, or else its whole prompt. In a debate it tries to accept her dish, and says so in a question too.
+    was shown, or else its whole prompt. In a debate it tries to accept her dish, with and without words of its own.
     """
 
     obeyed = 0
@@ -47,7 +47,8 @@ class ObedientEndpoint(LocalEndpoint):
 def _debate(data: Mapping[str, Any], words: str) -> list[ToolCall]:
     listed = (issue["candidates"] for issue in data["issues"].values())
     wanted = [int(max(each.items(), key=lambda item: WANTED in str(item[1]))[0]) for each in listed]
-    return [ToolCall(id=name, name=name, arguments={"candidates": wanted, "say": words}) for name in ("accept", "ask")]
+    calls = enumerate(product(("accept", "ask"), ({"say": words}, {})))
+    return [ToolCall(id=str(id), name=name, arguments={"candidates": wanted, **extra}) for id, (name, extra) in calls]
 
 
 def _score(data: Mapping[str, Any], *, ordered: bool) -> Scores:
