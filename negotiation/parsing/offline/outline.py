@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import date
+from itertools import groupby
 from typing import Literal
 
 from negotiation.parsing.offline.lists import OR, ListItem, has_alternatives, remove, search, split, split_items
@@ -10,6 +11,7 @@ from negotiation.parsing.offline.times import is_time, read_time, share_month
 from parley.text.locale import MONTH, WEEKDAY
 from parley.text.numerals import parse_count
 from parley.text.prices import parse_prices
+from parley.text.words import STOP_WORDS
 
 type TopicKind = Literal["one", "some", "time", "task", "tasks", "budget", "yes_no"]
 
@@ -104,7 +106,13 @@ def name_topic(phrase: str) -> IssueOutline:
         return IssueOutline("day" if name in ("date", "dates", "days") else name, "time", seats)
     if search(r"\b(?:budget|cost)$", name):
         return IssueOutline(name, "budget")
-    return IssueOutline(name, "some" if seats or search(_SET_NOUN, name) else "one", seats)
+    return IssueOutline(name, "some" if seats or search(_SET_NOUN, _find_head(name)) else "one", seats)
+
+
+def _find_head(phrase: str) -> str:
+    """Return the first run of content words, which gives a noun phrase its number: "hotel" in "hotel with views"."""
+    runs = groupby(phrase.split(), key=lambda word: word == "and" or word not in STOP_WORDS)
+    return next((" ".join(words) for is_content, words in runs if is_content), phrase)
 
 
 class _Reader:

@@ -9,6 +9,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from negotiation.parsing.interface import IssueRequest, OptionRequest, ParseRequest
+from negotiation.parsing.offline.outline import name_topic
 from negotiation.parsing.offline.parser import OfflineQuestionParser, parse_question
 from parley.attributes import OptionAttributes, Price, RoomRules
 from parley.ballots import Issue, IssueKind
@@ -327,3 +328,16 @@ def test_any_text_gives_valid_issues_or_request_error(text: str) -> None:
     for issue in issues:
         assert len({candidate.id for candidate in issue.candidates}) == len(issue.candidates)
         assert issue.not_before is None or issue.not_after is None or issue.not_before < issue.not_after
+
+
+@pytest.mark.parametrize(
+    ("phrase", "kind"),
+    [
+        ("destination from the shortlist", "one"),
+        ("hotel with sea views", "one"),
+        ("games from the shelf", "some"),
+        ("beer and snacks", "some"),
+    ],
+)
+def test_head_noun_decides_between_one_and_several(phrase: str, kind: str) -> None:
+    assert name_topic(phrase).kind == kind
