@@ -17,8 +17,9 @@ from actors.voting.evaluation import Evaluation, Evaluator, StanceBuilder, build
 from actors.voting.voter import MAX_SUGGESTIONS
 from parley.attributes import ConstraintCheck
 from parley.ballots import Candidate, Choice, Issue, IssueKind, Option, Proposal, Stance
+from parley.candidates import derive_candidate_id
 from parley.context import ContextCheck, ProjectContext, describe_checks
-from parley.context_checks import add_facts, check_choices
+from parley.context_checks import add_facts, check_choices, keeps_context
 from parley.fallback import Fallback
 from parley.identity import derive_id
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision, RatedOption
@@ -28,6 +29,7 @@ from parley.records import Episode, Evidence, Value
 ISSUE_NAME = "choice"
 
 MAX_PRIVATE_IDEAS = 3
+_CACHED_ISSUES = 32
 
 
 class RecommendationRequest(Value):
@@ -234,7 +236,8 @@ class PrivateAdviser:
     """
 
     def __init__(self, evaluator: Evaluator) -> None:
-        self._evaluator = replace(evaluator, for_owner=True, predictor=None)
+        self._evaluator = replace(evaluator, for_owner=True, predictor=None, load_namespace=None)
+        self._ideas: dict[tuple[object, ...], tuple[Candidate, ...]] = {}
 
     async def suggest(
         self, policy: DisclosurePolicy, asked: Proposal, filled: Proposal
@@ -252,12 +255,28 @@ class PrivateAdviser:
         if all(entry.id in nameable or entry.value.is_hard for entry in profile.current):
             return {}
         listed = {issue.name: issue for issue in filled.issues}
-        evaluator, ideas = replace(self._evaluator, load_namespace=None), dict[str, tuple[Candidate, ...]]()
+        ideas = dict[str, tuple[Candidate, ...]]()
         for issue in asked.open_issues:
             if issue.kind in (IssueKind.CHOICE, IssueKind.SUBSET) and issue.concerns(profile.person):
-                found = await evaluator.suggest(profile, asked, listed.get(issue.name, issue), MAX_PRIVATE_IDEAS)
-                ideas[issue.name] = tuple(Candidate(id=each.id, label=each.label) for each in found.candidates)
+                current = listed.get(issue.name, issue)
+                taken = {id for each in current.candidates for id in (each.id, derive_candidate_id(each.label))}
+                ideas[issue.name] = tuple(
+                    Candidate(id=each.id, label=each.label)
+                    for each in await self._load_ideas(profile, asked, current)
+                    if each.id not in taken and keeps_context(filled, [Choice(issue=issue.name, candidates=(each,))])
+                )
         return ideas
+
+    async def _load_ideas(self, profile: Profile, asked: Proposal, issue: Issue) -> tuple[Candidate, ...]:
+        """Ask once: an LLM would word its ideas differently by the time that the person approves one."""
+        key = (asked.id, issue.name, *(entry.id for entry in profile.current))
+        if key not in self._ideas:
+            found = await self._evaluator.suggest(profile, asked, issue, MAX_PRIVATE_IDEAS)
+            if found.fallback:
+                return found.candidates
+            self._ideas = dict([*self._ideas.items()][-_CACHED_ISSUES:])
+            return self._ideas.setdefault(key, found.candidates)
+        return self._ideas[key]
 
     async def find_conflicts(self, policy: DisclosurePolicy, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
         """Return the hard constraints that were withheld from the room and that its winner may violate."""
@@ -271,6 +290,6 @@ class PrivateAdviser:
         )
         decided = proposal.close(issue.model_copy(update={"candidates": candidates}) for issue, candidates in own)
         profile = policy.profile.model_copy(update={"entries": tuple(unused.values())})
-        evaluation = await replace(self._evaluator, load_namespace=None).evaluate(profile, decided)
+        evaluation = await self._evaluator.evaluate(profile, decided)
         checks = (check for each in evaluation.assessments.values() for check in each.checks if check.status != "met")
         return [unused[id] for id in dict.fromkeys(check.evidence_id for check in checks) if id in unused]

@@ -14,6 +14,7 @@ from negotiation.people.approvals import derive_question_id
 from negotiation.people.submissions import NO, YES, BallotPaper, Submission, has_confirmed_context
 from negotiation.understanding import Understanding, describe_understanding
 from parley.ballots import Ballot, IssueKind, Proposal
+from parley.candidates import derive_candidate_id
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
 from parley.identity import derive_id, new_transaction, twin_address
@@ -117,6 +118,7 @@ async def _ask_to_propose(person: str, history: RoomHistory, replica: Replica) -
     if record is None or not (proposal := _open_deadlocked_issues(history, record)).open_issues or history.is_cancelled:
         return []
     ideas = await replica.twin(person).suggest_privately(proposal, history.build_proposal(record))
+    listed = {derive_candidate_id(x.label) for each in history.get_config().proposal.issues for x in each.candidates}
     return [
         Question(
             id=derive_id("question", person, issue, candidate.id).hex[:16],
@@ -130,6 +132,7 @@ async def _ask_to_propose(person: str, history: RoomHistory, replica: Replica) -
         )
         for issue, candidates in ideas.items()
         for candidate in candidates
+        if candidate.id not in listed  # such as one that the debate found to be closed
     ]
 
 

@@ -82,6 +82,10 @@ class OfflineMatcher:
         ]
         cosines = await self._similarity.compare([value.subject for value, _ in liked], [issue, request.question])
         topics = find_issue_topics(issue, request.question)
+        if (
+            request.for_owner and not topics
+        ):  # A guess from the listed options will do, since the person vets each idea.
+            topics = categorise_terms(x for each in request.options for x in read_label(each.candidate.label).terms)
         ranked = sorted(
             (-value.score - cosine / 2, value.subject)
             for (value, quote), cosine in zip(liked, (float(row.max()) for row in cosines), strict=True)
