@@ -230,11 +230,13 @@ ORDER BY version;
 -- name: list_decisions
 SELECT v.id::text, v.payload,
        ARRAY(SELECT DISTINCT b.payload ->> 'person' FROM event b
-             WHERE b.stream = e.stream AND b.kind = 'ballot' AND b.payload ? 'secret')
+             WHERE b.stream = e.stream AND b.kind = 'ballot' AND b.payload ? 'secret'),
+       jsonb_path_query_array(e.payload, '$.proposal.issues[0].plan.items[*].label')
 FROM event e,
      LATERAL (SELECT id, payload FROM event WHERE stream = e.stream AND kind = 'verdict' ORDER BY version DESC LIMIT 1) v
 WHERE e.key = 'charter' AND e.payload -> 'proposal' ->> 'project' = %(project)s AND e.stream <> 'room/' || %(room)s
   AND v.payload ->> 'winner' IS NOT NULL
+  AND (e.payload #> '{proposal,issues,0,plan}' IS NULL OR v.payload #>> '{winner,choices,0,candidates,0,id}' = 'yes')
   AND e.recorded_at <= ALL(SELECT recorded_at FROM event WHERE stream = 'room/' || %(room)s AND key = 'charter')
 ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s;
 

@@ -1,5 +1,6 @@
 """Each twin's response to a plan, as far as one reader may see it."""
 
+from collections import Counter
 from collections.abc import Sequence
 from typing import Literal
 
@@ -41,7 +42,9 @@ class PlanReview(Plan):
     title: str
     status: PlanStatus = "in_review"
     responses: tuple[TwinResponse, ...] = ()
-    blocked: tuple[PublishedObjection, ...] = Field(default=(), description="The items that secret ballots rule out.")
+    blocked: tuple[PublishedObjection, ...] = Field(
+        default=(), description="The items that stop the plan for people with secret ballots."
+    )
     explanation: str = Field(default="", description="The room's verdict, which cites the project's context.")
 
 
@@ -58,13 +61,13 @@ def build_review(history: RoomHistory, record: RoundRecord, published: Published
         person: x for each in history.rounds[: record.number] for person, x in each.read(Position, "position:").items()
     }
     ballots, yes = record.read(Ballot, "ballot:sealed:"), next((x.id for x in record.options if x.label == "yes"), "")
-    responses, blocked = list[TwinResponse](), set[str]()
+    responses, secret = list[TwinResponse](), list[tuple[str, ObjectionKind]]()
     for person in proposal.participants if ballots else ():
         ballot, position = ballots.get(person), positions.get(person)
         stance = ballot.find_stance(yes) if ballot else None
         objections = [x for x in published.disclose(position).objections if _stands(x, stance)] if position else []
         if ballot and not published.is_visible(person):
-            blocked.update(each.candidate for each in objections if each.kind == "violated")
+            secret.extend({(each.candidate, each.kind) for each in _list_decisive(stance, objections)})
             responses.append(TwinResponse(person=person, response="secret"))
             continue
         responses.append(
@@ -75,12 +78,13 @@ def build_review(history: RoomHistory, record: RoundRecord, published: Published
                 asked=any(each.person == person for each in verdict.questions),
             )
         )
-    anonymous = (PublishedObjection(item=x.id, label=x.label, kind="violated") for x in plan.items if x.id in blocked)
+    status = _find_status(verdict, responses)
+    is_unexplained = status == "needs_revision" and all(x.response not in ("accept_if", "reject") for x in responses)
     return review.model_copy(
         update={
-            "status": _find_status(verdict, responses) if history.is_settled else "in_review",
+            "status": status if history.is_settled else "in_review",
             "responses": tuple(responses),
-            "blocked": tuple(anonymous),
+            "blocked": _publish_secret(Counter(secret), plan, is_unexplained=is_unexplained),
             "explanation": _explain(verdict),
         }
     )
@@ -98,12 +102,35 @@ def _stands(objection: Objection, stance: Stance | None) -> bool:
     return bool(stance.veto) or (objection.kind != "violated" and objection.evidence_id in stance.unknown_constraints)
 
 
-def _classify(ballot: Ballot, stance: Stance | None, objections: Sequence[Objection], plan: Plan) -> ResponseKind:
-    """`stance` is None if the project's context took the plan off the ballot."""
+def _list_decisive(stance: Stance | None, objections: Sequence[Objection]) -> list[Objection]:
     decisive = [each for each in objections if each.kind in ("violated", "unavailable")]
     if stance and not decisive and not stance.veto and stance.score < NO_OPINION:
-        decisive = [each for each in objections if each.kind == "dislike"]
-    if decisive:
+        return [each for each in objections if each.kind == "dislike"]
+    return decisive
+
+
+def _publish_secret(
+    counts: Counter[tuple[str, ObjectionKind]], plan: Plan, *, is_unexplained: bool
+) -> tuple[PublishedObjection, ...]:
+    """Return the impossible items. If nothing else says why the plan failed, return the one that most people dislike.
+
+    That is what the winner of a secret vote on "Which item should go?" would reveal.
+    """
+    found = [
+        PublishedObjection(item=item.id, label=item.label, kind=kind)
+        for item in plan.items
+        for id, kind in sorted(counts)
+        if id == item.id
+    ]
+    impossible = tuple(each for each in found if each.kind != "dislike")
+    if found and is_unexplained and not impossible:
+        return (max(found, key=lambda each: counts[each.item, each.kind]),)
+    return impossible
+
+
+def _classify(ballot: Ballot, stance: Stance | None, objections: Sequence[Objection], plan: Plan) -> ResponseKind:
+    """`stance` is None if the project's context took the plan off the ballot."""
+    if decisive := _list_decisive(stance, objections):
         leaves_nothing = len({each.candidate for each in decisive}) == len(plan.items) > 1
         return "accept_if" if all(each.suggestion for each in decisive) and not leaves_nothing else "reject"
     if stance and (stance.veto or (ballot.own and ballot.choice != stance.option)):

@@ -53,8 +53,9 @@ class ProjectContextService:
 
 
 def _cite_verdict(verdict: StoredVerdict) -> ContextSource:
-    """Cite only the question and the result, which every member may read."""
+    """Cite only the question, a plan's items and the result, which every member may read."""
     winner = Option.model_validate(verdict.payload["winner"])
     result = "; ".join(f"{each.issue}: {each.label}" for each in winner.choices) if winner.choices[1:] else winner.label
-    text = f"{verdict.payload['question'][:300]}{VERDICT_SEPARATOR}{result}"
+    items = f" ({'; '.join(each[:60] for each in verdict.plan_items)})" if verdict.plan_items else ""
+    text = f"{verdict.payload['question'][:300]}{items}{VERDICT_SEPARATOR}{result}"
     return ContextSource(source=verdict.id, origin="verdict", quote=text)

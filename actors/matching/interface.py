@@ -34,6 +34,7 @@ class MatchRequest(Value):
         timezone: The time zone of the options.
         group_size: How many people share a group price.
         for_owner: The person asks for themselves, and nobody else sees the result. False in rooms.
+        is_one_plan: The options are the items of one plan, and so do not compete.
         nameable: The IDs of the entries that a suggestion for a room may draw on.
         project_rules: Quotes from the project's context that suggestions should keep.
         proposed: The labels that other twins have suggested.
@@ -48,6 +49,7 @@ class MatchRequest(Value):
     timezone: str = "UTC"
     group_size: int = 1
     for_owner: bool = False
+    is_one_plan: bool = False
     nameable: frozenset[str] = frozenset()
     project_rules: tuple[str, ...] = ()
     proposed: tuple[str, ...] = ()

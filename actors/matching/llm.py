@@ -288,7 +288,8 @@ class _Matching:
 
     async def run(self) -> MatchResult:
         options = dict(enumerate(self._request.options))
-        alone = [index for index, option in options.items() if not self._request.for_owner and _is_long(option)]
+        are_rivals = not (self._request.for_owner or self._request.is_one_plan)
+        alone = [index for index, option in options.items() if are_rivals and _is_long(option)]
         together = batched((index for index in options if index not in alone), BATCH_SIZE)
         await _gather(map(self._score, [*together, *batched(alone, 1)]))
         assessments = await _gather(self._assess(index, option) for index, option in options.items())

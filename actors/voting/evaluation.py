@@ -312,7 +312,9 @@ class Evaluator:
         options, people = list(dict.fromkeys([*informed, *informed.values()])), len(proposal.participants)
         request = await self._build_request(profile, proposal, options)
         timeout_s = self.timeout_s and self.timeout_s * plan.time_factor
-        result = await self.matcher.match(request.model_copy(update={"question": "", "timeout_s": timeout_s}))
+        result = await self.matcher.match(
+            request.model_copy(update={"question": "", "timeout_s": timeout_s, "is_one_plan": True})
+        )
         total = plans.assess_total(plan, profile, people)
         found, uses = dict(zip(options, result.assessments, strict=True)) | total, ()
         if self.guard is not None:

@@ -19,11 +19,12 @@ class ProjectNote(Value):
 
 
 class StoredVerdict(NamedTuple):
-    """A room's latest verdict event, and the people who cast a secret ballot in the room."""
+    """A room's latest verdict event, the people who cast a secret ballot, and the labels of its plan's items."""
 
     id: str
     payload: dict[str, Any]
     secret: list[str]
+    plan_items: list[str]
 
 
 class ContextStore:
@@ -43,7 +44,10 @@ class ContextStore:
         ]
 
     async def list_decisions(self, project: str, before_room: str, limit: int) -> list[StoredVerdict]:
-        """List the latest verdicts with a winner, oldest first, leaving out `before_room` and later rooms."""
+        """List the latest verdicts with a winner, oldest first, leaving out `before_room` and later rooms.
+
+        A rejected plan is no decision: "no" to one draft of "Nice" does not rule out Nice.
+        """
         rows = await self._postgres.fetch_all("list_decisions", project=project, room=before_room, limit=limit)
         return [StoredVerdict(*row) for row in reversed(rows)]
 

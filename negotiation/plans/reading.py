@@ -75,14 +75,17 @@ async def _read_text(
     fallback = None
     if model and request.question:
         try:
-            return await asyncio.to_thread(_verify, await read_with_llm(model, request, previous), request), None
+            reading = await read_with_llm(model, request, previous)
+            return await asyncio.to_thread(_verify, reading, request, previous or Plan()), None
         except LlmError as error:
             fallback = Fallback(job="parse", reason=str(error))
     return await asyncio.to_thread(read_offline, request, previous, dates), fallback
 
 
-def _verify(reading: PlanReading, request: ParseRequest) -> PlanReading:
-    """Restore the prices and dates that are plainly written in an item."""
+def _verify(reading: PlanReading, request: ParseRequest, previous: Plan) -> PlanReading:
+    """Restore the prices and dates that are plainly written in an item. A revision need not repeat a stay's length."""
+    stays = (f"{x.nights} nights" for item in previous.items for x in item.attributes.prices if x.nights)
+    request = request.model_copy(update={"question": "\n".join([request.question, *stays])})
     groups = (reading.items, [reading.dates], [reading.total])
     issues = tuple(Issue(name="plan", candidates=tuple(filter(None, each))) for each in groups)
     parsed = ParsedQuestion(issues=issues, timezone=request.timezone, parsed_by="model", rejected=reading.rejected)

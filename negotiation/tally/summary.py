@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import islice
 
+from negotiation.options.amendments import list_amendable
 from negotiation.options.assignment import list_tasks, sum_hours
 from negotiation.options.candidates import list_over_budget
 from negotiation.options.opinions import Opinions
@@ -62,6 +63,9 @@ def _explain_winner(inputs: TallyInput, verdict: Verdict, winner: Option) -> Ite
     yield _cite_context(verdict, "not_applied")
     yield _describe_support(inputs, winner)
     yield _describe_ruled_out(inputs, verdict)
+    is_tie = verdict.outcome == "tied" or verdict.certificate.turn_taking
+    if is_tie and inputs.config.negotiates and list_amendable(inputs.config.proposal):
+        yield "A twin that has a private idea asks its person, in this room, before proposing it."
 
 
 def _explain_no_winner(inputs: TallyInput, verdict: Verdict) -> Iterator[str]:
@@ -69,6 +73,8 @@ def _explain_no_winner(inputs: TallyInput, verdict: Verdict) -> Iterator[str]:
         yield "The tasks do not fit into what people can take on."
     elif verdict.outcome in ("all_vetoed", "no_candidates"):
         yield _describe_claim(inputs, verdict, None) or _describe_ruled_out(inputs, verdict)
+    elif verdict.outcome == "no_opinion":
+        yield _describe_claim(inputs, verdict, None) or _cite_context(verdict, "not_applied")
     elif verdict.outcome == "no_quorum" and inputs.absences:
         yield f"No answer came from {inputs.config.format_names(each.person for each in inputs.absences)}."
     yield verdict.remedy.text if verdict.remedy else _NEXT_STEPS.get(verdict.outcome, "")
@@ -118,6 +124,8 @@ def _describe_vote(inputs: TallyInput, verdict: Verdict, winner: Option) -> str:
         return TURN_TAKING
     if verdict.outcome == "tied":
         return "The vote could not separate the best options."
+    if inputs.proposal.plan and winner.label == "no":
+        return "The plan needs changes."
     if kinds == {IssueKind.ASSIGNMENT}:
         return "This split weighs what each person likes and is good at against their workload."
     if kinds == {IssueKind.SUBSET}:

@@ -841,7 +841,7 @@ class PlanReview(Model):
     status: Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"] = "in_review"
     responses: list[TwinResponse] = Field(default_factory=list)
     blocked: list[PublishedObjection] = Field(default_factory=list)
-    """The items that secret ballots rule out."""
+    """The items that stop the plan for people with secret ballots."""
     explanation: str = ""
     """The room's verdict, which cites the project's context."""
 

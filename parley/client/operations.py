@@ -442,6 +442,7 @@ class Operations:
         price: parley.attributes.Price | None = NOT_GIVEN,
         participants: Sequence[str] = NOT_GIVEN,
         revises: str | None = NOT_GIVEN,
+        deadline_s: float | None = NOT_GIVEN,
     ) -> models.PlanReview:
         """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
 

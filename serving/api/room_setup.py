@@ -71,7 +71,8 @@ async def _configure_proposal(
 ) -> RoomConfig:
     previous = None if parsed.intent == "proposal" else await _find_latest_plan(request.project, replica)
     if parsed.intent != "feedback":
-        plan = PlanRequest(title=parsed.title or "The proposal", text=split_proposal(request.question)[1])
+        title = parsed.title or (previous.issues[0].name if previous else "The proposal")
+        plan = PlanRequest(title=title, text=split_proposal(request.question)[1])
         return await configure_plan(environment.room, request, plan, previous, replica)
     if previous is None:
         raise RequestError("The project has no recent proposal to ask about.", 400, "Submit one: POST /plans.")

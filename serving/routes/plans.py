@@ -59,7 +59,9 @@ async def _configure(body: PlanIn, replica: Replica, room: str) -> RoomConfig:
     members = (await replica.adapters.registry.get_project(body.project)).members
     previous = await load_plan_proposal(body.revises, body.project, replica) if body.revises else None
     people = body.participants or [each for each in members if previous is None or each in previous.participants]
-    request = RoomRequest(project=body.project, question=body.title, participants=tuple(people))
+    request = RoomRequest(
+        project=body.project, question=body.title, participants=tuple(people), deadline_s=body.deadline_s
+    )
     plan = PlanRequest.model_validate(body.model_dump(include=set(PlanRequest.model_fields), exclude_none=True))
     return await configure_plan(room, request, plan, previous, replica)
 

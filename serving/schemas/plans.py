@@ -48,6 +48,9 @@ class PlanIn(Schema):
         [], max_length=24, description="Defaults to those of the revised plan, or else to all members."
     )
     revises: RoomId | None = Field(None, description="The `room_id` of the previous version.")
+    deadline_s: float | None = Field(
+        None, gt=0, le=3600, description="Time limit in seconds. Twins that miss it count as absent."
+    )
 
     @model_validator(mode="after")
     def _require_content(self) -> Self:

@@ -108,5 +108,5 @@ def _describe_result(state: RoomState) -> str:
             lines += (
                 f"- {x.label} [{x.kind}] {x.reason and x.reason + '. '}{x.change}".strip() for x in each.objections
             )
-        lines += (f"Not possible for somebody: {each.label}" for each in review.blocked)
+        lines += (f"Somebody objects to: {each.label} [{each.kind}]" for each in review.blocked)
     return "\n".join(lines)

@@ -157,3 +157,38 @@ async def test_a_brief_has_only_named_entries_on_the_topic(group: Group) -> None
     assert [each.description for each in brief.wants] == ["Loves jazz"]
     await group.allow("ben", open_ballot=False)
     assert (await ben.brief(PROJECT, "A concert")).wants == ()
+
+
+async def test_one_secret_dislike_is_shown_only_if_nothing_else_explains_the_failure() -> None:
+    group = await Group.create(ana="I hate museums. I hate bowling.", ben="I am allergic to peanuts.")
+    lost = await submit(group, "Hiking, museums, bowling")
+    assert (lost.status, [(x.label, x.kind, x.reason) for x in lost.blocked]) == (
+        "needs_revision",
+        [("museums", "dislike", "")],
+    )
+    assert "won" not in lost.explanation
+    assert (await submit(group, "Chicken satay, museums, bowling")).blocked == ()
+
+
+async def test_a_closure_that_a_secret_voter_knows_reaches_the_planner(group: Group) -> None:
+    await add_entry(group, "ana", Knowledge(subject="Lido", text="has asbestos", available=False))
+    await group.allow("ana", open_ballot=False)
+    review = await submit(group, "Hiking, Lido, €20 each")
+    assert [(x.label, x.kind, x.reason) for x in review.blocked] == [("Lido", "unavailable", "")]
+
+
+async def test_long_items_are_scored_in_one_call() -> None:
+    group = await Group.create(ana="", ben="I hate jazz.")
+    world, model = group.world, ScriptedModel({"links": [{"option": 3, "evidence": 1, "weight": -1}]})
+    world.dependencies = replace(world.dependencies, matcher=build_matcher(model, world.dependencies.embedder))
+    group.twins["ben"] = await world.twin("ben")
+    facts = ["in the old town, a short walk from the station and the river"]
+    review = await submit(group, "", items=[{"label": x, "facts": facts} for x in ("Hotel", "Market", "Blue Note")])
+    assert [each.label for each in review.responses[1].objections] == ["Blue Note"]
+
+
+async def test_a_revision_keeps_the_length_of_a_stay(group: Group) -> None:
+    hotel = TOTAL | {"label": "Hotel", "nights": 2, "sentences": [1]}
+    first = await submit(group, "Hotel for two nights, €30 a head.", {"items": [hotel]})
+    second = await submit(group, "As before.", {"kept": ["item-1"], "background": [1]}, revises=first.room_id)
+    assert second.items[0].attributes.prices[0].nights == 2
