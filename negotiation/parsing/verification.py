@@ -13,7 +13,7 @@ from negotiation.parsing.offline.times import find_written_date
 from parley.attributes import Price
 from parley.ballots import Candidate
 from parley.schedule import Interval
-from parley.text.numerals import digitise_numbers, parse_count
+from parley.text.numerals import digitise_counts, digitise_numbers
 from parley.text.prices import parse_prices
 from parley.text.words import split_words
 
@@ -55,7 +55,8 @@ def restore_written_values(parsed: ParsedQuestion, request: ParseRequest) -> Par
 
 def _verify_nights(price: Price, source: str) -> Price:
     """An invented number of nights could make any stay look cheap."""
-    is_valid = price.nights is None or price.nights in map(parse_count, split_words(digitise_numbers(source.lower())))
+    words = split_words(digitise_counts(digitise_numbers(source.lower())))
+    is_valid = price.nights is None or str(price.nights) in words
     return price if is_valid else price.model_copy(update={"nights": None})
 
 
