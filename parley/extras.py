@@ -11,6 +11,7 @@ EXTRAS = {
         "google-auth-httplib2",
         "google-auth-oauthlib",
         "httplib2",
+        "oauthlib",
     ),
     "ocr": ("pi-heif", "pillow"),
     "plots": ("matplotlib",),

@@ -41,6 +41,9 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "names_found": PersonalRows(exported=False),
     "confidence": PersonalRows(),
     "invitation": PersonalRows(),
+    "invitation_link": PersonalRows(secrets=("secret",)),
+    "browser_session": PersonalRows(secrets=("id",)),
+    "server_operator": PersonalRows(),
     "project_planner": PersonalRows("admitted_by = %(person)s OR planner = 'person:' || %(person)s"),
     "project_member": PersonalRows(),
     "model_usage": PersonalRows(),
@@ -66,5 +69,6 @@ INDIRECTLY_ERASED_TABLES = {
 
 IMPERSONAL_TABLES = frozenset(
     {"migration", "queue_migration", "embedding_model", "model_ability", "tombstone", "request_count", "routine"}
+    | {"llm_connection"}
     | {"message_receipt", "procrastinate_events", "procrastinate_periodic_defers", "procrastinate_workers"}
 )

@@ -60,10 +60,16 @@ class AuthSettingsOut(Model):
     required: bool
     """If false, any request from the server's machine has full access."""
     issuer: str | None
-    """The token issuer. `local` means that `parley token` issues them."""
+    """The token issuer. `local` means built-in sign-in and `parley token`."""
     audience: str
     client_id: str | None
     """The web page's OAuth client ID, for the code flow with PKCE."""
+    has_session: bool = False
+    """The request has a valid cookie of built-in sign-in."""
+    needs_setup: bool = False
+    """The server is shared, but nobody has used a set-up link."""
+    sends_email: bool = False
+    """Sign-in links can be sent by e-mail."""
 
 
 class Availability(Model):
@@ -203,6 +209,10 @@ class ChatOut(Model):
     """The number of LLM results that failed a check, by reason."""
     importing: bool = False
     """An import of yours was still running."""
+    proposed: ProposedAction | None = None
+    """A room or vote that waits for confirmation."""
+    links: list[PageLink] = Field(default_factory=list)
+    """The rooms that the answer is about."""
     message_id: str
     answer: str
     cost: parley.cost.Cost | None = None
@@ -250,6 +260,10 @@ class Completion(Model):
     """The number of LLM results that failed a check, by reason."""
     importing: bool = False
     """An import of yours was still running."""
+    proposed: ProposedAction | None = None
+    """A room or vote that waits for confirmation."""
+    links: list[PageLink] = Field(default_factory=list)
+    """The rooms that the answer is about."""
     id: str
     created: int
     model: str
@@ -314,6 +328,14 @@ class ConnectionOut(Model):
     """Machine-readable cause of the last poll's failure."""
     reason: str | None
     """Why the last poll failed, and what to do."""
+
+
+class ConnectorOut(Model):
+    """A kind of remote source."""
+
+    kind: str
+    setup: list[str]
+    """What the operator must still do. Empty if the connector is ready."""
 
 
 class ContentPart(Model):
@@ -511,6 +533,14 @@ class FileStatus(Model):
     """Why it was read offline although an LLM is configured."""
 
 
+class FindingOut(Model):
+    """One result of `parley doctor`. `weak` means usable with limits."""
+
+    status: Literal["ok", "weak", "failed"]
+    name: str
+    detail: str
+
+
 class GoldenFact(Model):
     """A test case: given only `question`, the twin must find the person's words in `said`."""
 
@@ -533,6 +563,13 @@ class GoldenFactResult(Model):
     answer: str
     abstained: bool
     """The answer cites none of the person's own words."""
+
+
+class GoogleConsentOut(Model):
+    """Send the person to `url`, and keep `ticket` until they return. It is valid for 15 minutes."""
+
+    url: str
+    ticket: str
 
 
 class Health(Model):
@@ -592,6 +629,20 @@ class Invitation(Model):
     members: list[str]
 
 
+class InvitationOut(Model):
+    """All that the holder of a link sees before joining."""
+
+    project: str
+    title: str
+    invited_by: str
+    has_joined: bool
+    room: str | None = None
+    question: str | None = None
+    timezone: str | None = None
+    turnout: parley.outcomes.Turnout | None = None
+    ballot: list[BallotSection] = Field(default_factory=list)
+
+
 class IssueIn(Model):
     """One thing to decide, such as the day or the venue."""
 
@@ -624,7 +675,7 @@ class JoinedProject(Model):
     id: str
     title: str
     members: dict[str, str]
-    """Names by UID."""
+    """Names by UID, in the order in which they joined."""
     invited: list[str]
     """Pending invitations. Omit one in a PUT of the project to withdraw it."""
     confided: bool
@@ -669,6 +720,29 @@ class KnowledgeOutput(Model):
     currency: str | None = None
 
 
+class LinkOut(Model):
+    """An invitation link."""
+
+    url: str
+    qr_code: str
+    id: str
+    room: str | None
+    expires_at: datetime
+
+
+class LlmOut(Model):
+    """The LLM in use. Its key is never returned."""
+
+    source: Literal["environment", "stored", "unreadable", "none"]
+    """`unreadable`: the server's encryption key has changed, so it runs offline."""
+    base_url: str | None
+    """Only for a stored connection."""
+    name: str | None
+    has_key: bool
+    price_read: float | None
+    price_written: float | None
+
+
 class LoggedDisclosure(Model):
     """What a twin disclosed in one room, over all of its rounds."""
 
@@ -709,6 +783,15 @@ class MemberBrief(Model):
     wants: list[BriefEntry] = Field(default_factory=list)
     available: bool = True
     fallback: parley.fallback.Fallback | None = None
+
+
+class ModeOut(Model):
+    """Whether an LLM is in use."""
+
+    model: str | None
+    """Null in offline mode."""
+    abilities: dict[str, bool]
+    """Whether it passed the ability test of each tested job."""
 
 
 class ModelUsage(Model):
@@ -857,6 +940,14 @@ class OwnVeto(Model):
     evidence: parley.records.Evidence | None
 
 
+class PageLink(Model):
+    """A link to a view of the web page."""
+
+    label: str
+    fragment: str
+    """For example `#/rooms/ID`."""
+
+
 class Person(Model):
     """A person who has a twin.
 
@@ -904,7 +995,7 @@ class PlanReview(Model):
     status: Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"] = "in_review"
     responses: list[TwinResponse] = Field(default_factory=list)
     blocked: list[PublishedObjection] = Field(default_factory=list)
-    """The items that secret ballots rule out."""
+    """The items that stop the plan for people with secret ballots."""
     explanation: str = ""
     """The room's verdict, which cites the project's context."""
 
@@ -1106,6 +1197,14 @@ class ProposalStatus(Model):
     winner: str | None
 
 
+class ProposedAction(Model):
+    """A call of `open_room` or `cast_vote` that runs only if the next message confirms it."""
+
+    id: str
+    name: str
+    arguments: dict[str, Any]
+
+
 class PublishedObjection(Model):
     """What speaks against one item. `reason` and `change` are empty unless the person lets their twin name them."""
 
@@ -1116,6 +1215,13 @@ class PublishedObjection(Model):
     reason: str = ""
     change: str = ""
     """The smallest change that removes this objection."""
+
+
+class QuestionDraftOut(Model):
+    """How a question was understood. An open day lists the days that people would be offered."""
+
+    title: str
+    understanding: Understanding
 
 
 class RatingOut(Model):
@@ -1222,6 +1328,25 @@ class Relationship(Model):
     name: str | None = None
 
 
+class RereadingOut(Model):
+    """The imports that no LLM has read yet, and an estimate for reading them."""
+
+    model: str | None
+    """The LLM that would read them; null in offline mode."""
+    files: int
+    running: bool
+    progress: float
+    """The share of the text imported offline that has been read again, 0 to 1."""
+    input_tokens: int
+    output_tokens: int
+    cost: float | None
+    """In US dollars; null if the model's prices are unknown."""
+    tokens_left_today: int
+    """Reading stops when the person's daily budget is spent."""
+    error: str | None
+    """Why a file was not finished."""
+
+
 class RoomOut(Model):
     """An opened room, and how its question was understood."""
 
@@ -1326,6 +1451,20 @@ class RoundSummary(Model):
     changed: str
 
 
+class ScannableLink(Model):
+    """A link, and its QR code as a data URI."""
+
+    url: str
+    qr_code: str
+
+
+class SignInChoices(Model):
+    """The people whom a sign-in link can sign in: names by UID."""
+
+    is_setup: bool
+    people: dict[str, str]
+
+
 class Skill(Model):
     """How well the person can do something."""
 
@@ -1390,6 +1529,16 @@ class TextConstraint(Model):
     excludes: list[str] = Field(default_factory=list)
 
 
+class ToolIn(Model):
+    """A direct call of one of the twin's tools."""
+
+    name: str
+    """One of: search_memory, check_calendar, recommend, explain_decision, list_waiting, open_room, cast_vote,
+    confirm, cancel.
+    """
+    arguments: dict[str, str | list[str] | bool | None] = Field(default_factory=dict)
+
+
 class TurnOut(Model):
     """One message of a chat session."""
 
@@ -1399,6 +1548,8 @@ class TurnOut(Model):
     at: datetime
     evidence: list[parley.records.Evidence] = Field(default_factory=list)
     """What the twin's answer is based on."""
+    proposed: ProposedAction | None = None
+    links: list[PageLink] = Field(default_factory=list)
 
 
 class TwinAnswerOut(Model):

@@ -38,11 +38,65 @@ class Operations:
 
     @operation("GET", "/auth")
     def get_auth_settings(self) -> models.AuthSettingsOut:
-        """Get whether sign-in is required, and which issuer to use."""
+        """Get whether sign-in is required, and which issuer to use. It also renews a session cookie."""
 
     @operation("GET", "/me")
     def get_me(self) -> models.CallerOut:
         """Get your identity, roles, projects and invitations."""
+
+    @operation("POST", "/auth/register")
+    def register(self, *, token: str, name: str, timezone: str = NOT_GIVEN) -> models.Person:
+        """Create a new person with an invitation link, whatever their name, and set their cookie."""
+
+    @operation("POST", "/auth/session/preview")
+    def preview_sign_in(self, *, token: str) -> models.SignInChoices:
+        """Show whom a sign-in link is for, without using it up."""
+
+    @operation("POST", "/auth/session")
+    def sign_in(
+        self, *, token: str, person: str | None = NOT_GIVEN, name: str | None = NOT_GIVEN, timezone: str = NOT_GIVEN
+    ) -> models.Person:
+        """Use a sign-in link, and set the cookie."""
+
+    @operation("DELETE", "/auth/session")
+    def sign_out(self) -> None:
+        """End this browser's session."""
+
+    @operation("DELETE", "/people/{uid}/browser-sessions")
+    def sign_out_elsewhere(self, uid: str) -> None:
+        """End your sessions in all other browsers."""
+
+    @operation("POST", "/people/{uid}/sign-in-links")
+    def create_sign_in_link(self, uid: str) -> models.ScannableLink:
+        """Create a link that signs you in on another device."""
+
+    @operation("POST", "/auth/email")
+    def request_sign_in_email(self, *, address: str) -> None:
+        """Send a sign-in link to a confirmed address, without revealing whether it is known."""
+
+    @operation("POST", "/people/{uid}/question-drafts")
+    def preview_question(self, uid: str, *, question: str) -> models.QuestionDraftOut:
+        """Show how a question is understood, before there is a project for it."""
+
+    @operation("POST", "/projects/{id}/links")
+    def create_link(self, id: str, *, room: str | None = NOT_GIVEN, days: float = NOT_GIVEN) -> models.LinkOut:
+        """Create a link with which anybody can join the project. Only its opener may invite to a room."""
+
+    @operation("GET", "/projects/{id}/links")
+    def list_links(self, id: str) -> list[models.LinkOut]:
+        """List the working links to the project, and your own links to its rooms."""
+
+    @operation("DELETE", "/projects/{id}/links/{link}")
+    def revoke_link(self, id: str, link: str) -> None:
+        """Revoke a link. Those who have joined stay."""
+
+    @operation("POST", "/invitations/preview")
+    def preview_invitation(self, *, token: str) -> models.InvitationOut:
+        """Show what a link invites to. If you are signed in, your twin fills in the ballot for you alone."""
+
+    @operation("POST", "/people/{uid}/invitations")
+    def accept_invitation(self, uid: str, *, token: str) -> None:
+        """Join the project of a link, and take a seat in its room. Safe to repeat."""
 
     @operation("PUT", "/people/{uid}")
     def put_person(
@@ -198,6 +252,60 @@ class Operations:
         With `erase=true` the data is erased too, even if the source was disconnected earlier.
         """
 
+    @operation("GET", "/people/{uid}/connectors")
+    def list_connectors(self, uid: str) -> list[models.ConnectorOut]:
+        """List the kinds of source that a person can connect, and what the server lacks for each."""
+
+    @operation("POST", "/people/{uid}/google-consent")
+    def start_google_consent(
+        self, uid: str, *, redirect_uri: str, calendar: str = NOT_GIVEN
+    ) -> models.GoogleConsentOut:
+        """Get the URL at which a person allows read access to their Google Calendar."""
+
+    @operation("PUT", "/people/{uid}/google-consent")
+    def complete_google_consent(self, uid: str, *, ticket: str, state: str, code: str) -> models.ConnectionOut:
+        """Redeem Google's authorization code and connect the calendar. Tokens never leave the server."""
+
+    @operation("GET", "/mode")
+    def get_mode(self) -> models.ModeOut:
+        """Get the name of the LLM in use, and which jobs it can do."""
+
+    @operation("GET", "/settings/llm")
+    def get_llm(self) -> models.LlmOut:
+        """Get the LLM in use, without its key."""
+
+    @operation("PUT", "/settings/llm")
+    def connect_llm(
+        self,
+        *,
+        base_url: str,
+        name: str,
+        api_key: str | None = NOT_GIVEN,
+        price_read: float | None = NOT_GIVEN,
+        price_written: float | None = NOT_GIVEN,
+    ) -> models.LlmOut:
+        """Use an LLM from now on, without a restart. Nothing changes unless it answers a short request."""
+
+    @operation("DELETE", "/settings/llm")
+    def disconnect_llm(self) -> None:
+        """Delete the stored connection and its key, and return to offline mode."""
+
+    @operation("POST", "/settings/llm/checks")
+    def run_llm_checks(self) -> list[models.FindingOut]:
+        """Run the LLM checks of `parley doctor`, which can take minutes. A job whose test fails then runs offline."""
+
+    @operation("GET", "/people/{uid}/rereading")
+    def get_rereading(self, uid: str) -> models.RereadingOut:
+        """Get the cost and progress of reading offline imports again. This sends nothing to the LLM."""
+
+    @operation("POST", "/people/{uid}/rereading")
+    def start_rereading(self, uid: str) -> models.RereadingOut:
+        """Start or continue reading offline imports with the LLM. Corrections stay, and nothing forgotten returns."""
+
+    @operation("DELETE", "/people/{uid}/rereading")
+    def pause_rereading(self, uid: str) -> None:
+        """Pause after the current document or batch of messages."""
+
     @operation("POST", "/twin/{uid}/chat", query=["stream"], fixed={"stream": False})
     def chat(
         self,
@@ -208,6 +316,7 @@ class Operations:
         message_id: str | None = NOT_GIVEN,
         asker: str | None = NOT_GIVEN,
         project: str | None = NOT_GIVEN,
+        tool: models.ToolIn | None = NOT_GIVEN,
     ) -> models.ChatOut:
         """Send a message to a twin. The message is stored before the answer begins.
 
@@ -226,6 +335,7 @@ class Operations:
         message_id: str | None = NOT_GIVEN,
         asker: str | None = NOT_GIVEN,
         project: str | None = NOT_GIVEN,
+        tool: models.ToolIn | None = NOT_GIVEN,
     ) -> ServerEvent:
         """Send a message to a twin. The message is stored before the answer begins.
 
@@ -446,6 +556,7 @@ class Operations:
         price: parley.attributes.Price | None = NOT_GIVEN,
         participants: Sequence[str] = NOT_GIVEN,
         revises: str | None = NOT_GIVEN,
+        deadline_s: float | None = NOT_GIVEN,
     ) -> models.PlanReview:
         """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
 

@@ -2,6 +2,7 @@
 
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from functools import partial
 from typing import Annotated
 
@@ -11,11 +12,13 @@ from starlette.requests import HTTPConnection
 from actors.directory import Directory, TwinHandle
 from actors.stores_host import Stores
 from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
+from memory.accounts.links import LinkStore
+from memory.accounts.sessions import SessionStore
 from memory.feedback import FeedbackStore
 from memory.quotas import Quotas
 from negotiation.parsing.fallback import build_parser
 from negotiation.parsing.interface import QuestionParser
-from parley.errors import RequestError
+from parley.errors import RequestError, SyncError
 from parley.identity import UID_PATTERN
 from parley.liveness import CachedCall
 from parley.records import Draft
@@ -23,28 +26,36 @@ from parley.settings import Settings
 from serving.api.notifier import JournalNotifier
 from serving.api.sse import StreamSlots
 from serving.auth.rate_limits import RateLimiter
+from serving.auth.tokens import LOCAL_ISSUER
 from serving.composition import Adapters, build_directory, build_stores, open_adapters
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.project_context import ProjectContextService
 from serving.workers.hosts import erase
 
+_REFRESH_TIMEOUT_S = 1.0
 _PROBE_UID = "healthz?"  # Not a valid ID, so it matches nobody.
 
 
 class Replica:
-    """The state of one API process: its adapters, twin directory, rate limiter and notifier."""
+    """The state of one API process: its adapters, twin directory, rate limiter and notifier.
 
-    def __init__(self, settings: Settings, adapters: Adapters) -> None:
+    The notifier takes a Postgres connection, unless `listens` is false.
+    """
+
+    def __init__(self, settings: Settings, adapters: Adapters, *, listens: bool = True) -> None:
         self.settings, self.adapters = settings, adapters
         self.directory: Directory = build_directory(adapters)
         self.feedback = FeedbackStore(adapters.postgres)
+        self.sessions, self.links = SessionStore(adapters.postgres), LinkStore(adapters.postgres, adapters.clock)
         self.stores = Stores(settings, build_stores)
         probe = partial(self.stores.recall.list_memories, _PROBE_UID)
         self.probe_memories = probe if settings.mem0_api_key is None else CachedCall(probe, settings.mem0.probed_s)
         self.stream_slots = StreamSlots(settings.serve.requests // 2)  # Half is reserved for requests.
         self.limiter = RateLimiter(settings.limits, Quotas(adapters.streams))
         self.notifier = JournalNotifier()
-        self._notifier_task = asyncio.create_task(self.notifier.dispatch(adapters.journal.listen()))
+        self._notifier_task = (
+            asyncio.create_task(self.notifier.dispatch(adapters.journal.listen())) if listens else None
+        )
         self._executor = ThreadPoolExecutor(1, "chat-drafts")  # More threads would compete for the GIL.
 
     @classmethod
@@ -62,6 +73,11 @@ class Replica:
         """Access to the context of projects."""
         return ProjectContextService(self.adapters)
 
+    def require_built_in_sign_in(self) -> None:
+        """Raise RequestError (409) if the server has no sign-in, or uses an OpenID provider."""
+        if self.settings.auth.issuer != LOCAL_ISSUER:
+            raise RequestError("Built-in sign-in is off.", 409, "See GET /auth, or run `parley serve --share`.")
+
     def twin(self, person: str) -> TwinHandle:
         """Return a handle to the twin of the person with this UID."""
         return self.directory.twin(person)
@@ -76,15 +92,18 @@ class Replica:
 
     async def close(self) -> None:
         """Stop background work and close the connections."""
-        self._notifier_task.cancel()
+        if self._notifier_task:
+            self._notifier_task.cancel()
         self._executor.shutdown(wait=False)
         await self.adapters.close()
 
 
 async def get_replica(request: HTTPConnection) -> Replica:
-    """Return the replica serving this request. Async, so that FastAPI does not use a thread."""
+    """Return the replica serving this request, with the LLM that is connected now."""
     replica = request.app.state.replica
     assert isinstance(replica, Replica)
+    with suppress(SyncError, TimeoutError):  # Routes report an outage themselves, and some work without Postgres.
+        await asyncio.wait_for(replica.adapters.llm.refresh(), _REFRESH_TIMEOUT_S)
     return replica
 
 

@@ -71,7 +71,8 @@ async def _configure_proposal(
 ) -> RoomConfig:
     previous = None if parsed.intent == "proposal" else await _find_latest_plan(request.project, replica)
     if parsed.intent != "feedback":
-        plan = PlanRequest(title=parsed.title or "The proposal", text=split_proposal(request.question)[1])
+        title = parsed.title or (previous.issues[0].name if previous else "The proposal")
+        plan = PlanRequest(title=title, text=split_proposal(request.question)[1])
         return await configure_plan(environment.room, request, plan, previous, replica)
     if previous is None:
         raise RequestError("The project has no recent proposal to ask about.", 400, "Submit one: POST /plans.")
@@ -80,9 +81,8 @@ async def _configure_proposal(
 
 def _build_review_config(request: RoomRequest, environment: RoomEnvironment, parsed: ParsedQuestion) -> RoomConfig:
     """There is no debate, because it is the planner who amends a plan."""
-    return build_room_config(
-        require_group(request).model_copy(update={"mode": "poll", "issues": ()}), environment, parsed
-    )
+    request = request if request.expected else require_group(request)
+    return build_room_config(request.model_copy(update={"mode": "poll", "issues": ()}), environment, parsed)
 
 
 async def _find_latest_plan(project: str, replica: Replica) -> Proposal | None:
@@ -119,5 +119,5 @@ async def _load_environment(room: str, request: RoomRequest, replica: Replica) -
         answer_s=replica.settings.room.answer_s,
         speeches=replica.settings.room.speeches,
         debate_tokens=replica.settings.room.debate_tokens,
-        model=replica.settings.model.name if replica.settings.has_model else None,
+        model=replica.adapters.llm.name,
     )

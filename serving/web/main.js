@@ -3,12 +3,14 @@
 // A view is `async ({me, id, signal})
 
 import { accountView } from "./account/account.js";
-import { completeSignIn, loadSession } from "./account/session.js";
+import { completeSignIn, isSignedIn, loadSession } from "./account/session.js";
+import { signInView } from "./account/sign-in.js";
 import { welcomeView } from "./account/welcome.js";
-import { Problem, token } from "./lib/api.js";
+import { askView } from "./invitations/ask.js";
+import { joinView } from "./invitations/join.js";
+import { Problem } from "./lib/api.js";
 import { fill, h, navigate } from "./lib/dom.js";
 import { setViewerZone } from "./lib/format.js";
-import { describeMode } from "./lib/fallbacks.js";
 import { actions, button, personBadge, toast } from "./lib/widgets.js";
 import { confirmEmailView, unsubscribeView } from "./notifications/email.js";
 import { inboxView, renderBadge } from "./notifications/inbox.js";
@@ -17,9 +19,12 @@ import { sharingView } from "./privacy/sharing.js";
 import { projectView } from "./projects/project.js";
 import { projectListView } from "./projects/projects.js";
 import { roomView } from "./room/room.js";
+import { watchMode } from "./settings/mode.js";
+import { settingsView } from "./settings/settings.js";
 import { adviceView } from "./twin/advice.js";
 import { profileView } from "./twin/profile.js";
 import { chatView } from "./twin/chat.js";
+import { completeGoogleConsent } from "./twin/connectors.js";
 import { firstRunView } from "./twin/first-run.js";
 import { sourcesView } from "./twin/sources.js";
 
@@ -33,10 +38,14 @@ const VIEWS = new Map([
   ["sharing", { draw: sharingView }],
   ["limits", { draw: firstRunView, under: "chat" }],
   ["projects", { draw: (context) => (context.id ? projectView(context) : projectListView(context)), under: "projects" }],
+  ["ask", { draw: askView, under: "projects" }],
+  ["join", { draw: joinView, isPublic: true }],
+  ["sign-in", { draw: signInView, isPublic: true }],
   ["rooms", { draw: roomView, under: "projects" }],
   ["inbox", { draw: inboxView, under: "inbox" }],
   ["confirm-email", { draw: confirmEmailView, isPublic: true }],
   ["unsubscribe", { draw: unsubscribeView, isPublic: true }],
+  ["settings", { draw: settingsView, isPublic: true }],
   ["account", { draw: accountView, under: "account" }],
 ]);
 
@@ -44,14 +53,14 @@ const main = document.querySelector("main");
 const navigation = document.getElementById("navigation");
 let viewController;
 
-const link = (name, label, current, attributes) =>
-  h("a", { href: `#/${name}`, "aria-current": name === current && "page", ...attributes }, label);
+const link = (name, label, current) =>
+  h("a", { href: `#/${name}`, "aria-current": name === current && "page" }, label);
 
 const renderMasthead = (me, current, badge) => [
   link("chat", "My twin", current),
   link("projects", "Our projects", current),
   link("inbox", ["Inbox", badge], current),
-  link("account", personBadge(me.name), current, { "aria-label": `Account of ${me.name}` }),
+  link("account", [h("span.visually-hidden", `Account of ${me.name}`), h("span.person", { "aria-hidden": "true" }, [...personBadge(me.name).children])], current),
 ];
 
 const renderTabs = (current) =>
@@ -62,7 +71,8 @@ async function renderView(signal) {
   setViewerZone(me.timezone);
   signal.throwIfAborted();
   const [, requested, id = ""] = location.hash.split("/");
-  const name = VIEWS.has(requested) ? requested : requested === "beliefs" ? "profile" : "chat"; // Old bookmarks use "beliefs".
+  const home = me.invitations?.length || me.auth.has_session ? "projects" : "chat";
+  const name = VIEWS.has(requested) ? requested : requested === "beliefs" ? "profile" : home; // Old bookmarks use "beliefs".
   const { draw, under, tab, isPublic } = VIEWS.get(name);
   fill(navigation, me.uid && renderMasthead(me, under, renderBadge(me, name === "rooms" && id, signal)));
   const isSpectator = name === "rooms" && (me.owner || me.plans?.length); // Watching a room needs no twin.
@@ -78,6 +88,7 @@ function renderError(error) {
 async function route() {
   viewController?.abort();
   const { signal } = (viewController = new AbortController());
+  watchMode(signal);
   main.setAttribute("aria-busy", "true");
   const children = await renderView(signal).catch(renderError);
   if (signal.aborted) return;
@@ -93,8 +104,7 @@ addEventListener("unhandledrejection", (event) => {
   if (!(error instanceof Problem)) return toast("Something went wrong on this page. Please reload it.", "bad");
   event.preventDefault();
   toast(error.message, "bad");
-  if (error.status === 401 && token.get()) navigate();
+  if (error.status === 401 && isSignedIn()) navigate();
 });
 addEventListener("hashchange", route);
-describeMode().then((mode) => fill(document.getElementById("mode"), mode));
-completeSignIn().finally(route);
+completeGoogleConsent().then(completeSignIn).finally(route);
