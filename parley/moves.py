@@ -10,6 +10,7 @@ from parley.ballots import Candidate, IssueKind, Move, Option, Proposal, format_
 from parley.profile.description import describe_knowledge
 from parley.profile.values import HelpKind, Knowledge
 from parley.schedule import Interval, expand
+from parley.text.quotation import escape_label
 from parley.text.words import split_words, stem
 
 MAX_MOVE_LENGTH = 600
@@ -81,11 +82,11 @@ def describe_move(move: Move, proposal: Proposal, options: Iterable[Option], rea
     """Word a move from its typed fields. `reason` is a sentence that follows an objection or an acceptance."""
     if term := move.term:
         candidate = proposal.find_target(term)
-        text = _describe_term(move, candidate.label if candidate else "an option", proposal.timezone)
+        text = _describe_term(move, escape_label(candidate.label) if candidate else "an option", proposal.timezone)
     else:
         option = next((each for each in options if each.id == move.option), None)
         listed = (each for issue in proposal.issues for each in issue.candidates)
-        parts = ", ".join(dict.fromkeys(each.label for each in listed if each.id in move.candidates))
+        parts = ", ".join(dict.fromkeys(escape_label(each.label) for each in listed if each.id in move.candidates))
         template = _TEMPLATES.get(move.kind, "I can support {}.")
         text = template.format(parts or _name_option(move, option, proposal))
     return shorten(f"{text} {reason}", MAX_MOVE_LENGTH, placeholder="…")
@@ -107,15 +108,15 @@ def _name_option(move: Move, option: Option | None, proposal: Proposal) -> str:
     if move.choices:
         kept = option.choices if option and move.kind == "amend" else ()
         changed = [each for each in move.choices if each not in kept]
-        return format_option(make_option(changed or move.choices), proposal.issues)
+        return escape_label(format_option(make_option(changed or move.choices), proposal.issues))
     if option is None or proposal.bargaining:
-        return format_option(option, proposal.issues) if option else "this"
+        return escape_label(format_option(option, proposal.issues)) if option else "this"
     tasks = {issue.name: issue for issue in proposal.issues if issue.kind is IssueKind.ASSIGNMENT}
     parts, own = list[str](), list[str]()
     for choice in option.choices:
         if choice.issue not in tasks:
             size = len(choice.candidates)
-            parts.append(choice.label if size <= _MAX_RECITED_ITEMS else f"{choice.issue} ({size} items)")
+            parts.append(escape_label(choice.label if size <= _MAX_RECITED_ITEMS else f"{choice.issue} ({size} items)"))
         elif any(proposal.commits(move.speaker, tasks[choice.issue], each) for each in choice.candidates):
             own.append(f"“{choice.issue}”")
     if tasks:
