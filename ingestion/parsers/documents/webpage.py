@@ -14,6 +14,7 @@ from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedI
 from ingestion.parsers.documents.markup import drop_media, find_canonical_url, is_html, parse_html
 from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
 from parley.text.temporal.written_dates import Moment, parse_leading_date
+from parley.text.words import PIECE
 
 _MAX_ELEMENTS = 20_000  # trafilatura takes about 0.3 ms for one, and longer the more there are
 _MAX_FALLBACK_ELEMENTS = 3_000  # trafilatura's fallback extractors are cheap up to this size.
@@ -24,7 +25,6 @@ _LETTER = re.compile(r"[^\W\d_]")
 _BOILERPLATE = "//nav | //footer | //dialog | //*[@role='navigation' or @role='contentinfo' or @role='dialog']"
 _MAIN = "//article | //main | //*[@role='main' or contains(@id, 'content') or contains(@class, 'content')]"
 _VISIBLE_TEXT = "//body//text()[not(parent::script or parent::style)]"
-_WORD = re.compile(r"\w+")
 _IMPRINT = "(//title | //footer | //address)[not(ancestor::blockquote)]//text()"
 _INVALID_CHARS = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
@@ -51,7 +51,7 @@ class WebPageParser:
         tree = drop_media(parse_html(name, data))
         url = name if _is_url(name) else find_canonical_url(tree, data)
         imprint = clean_line(" ".join(tree.xpath(_IMPRINT)), 2_000)
-        words = Counter(_WORD.findall(" ".join(tree.xpath(_VISIBLE_TEXT))))
+        words = Counter(PIECE.findall(" ".join(tree.xpath(_VISIBLE_TEXT))))
         document = _extract_main_text(name, tree, options)
         title = clean_line(document.title or "")
         text = _strip_title(clean_text(_unescape_markdown(document.text or "")), title)
@@ -80,7 +80,7 @@ class WebPageParser:
             source="website",
             dated=_parse_past_date(document.date, options.now.date()) or _find_update_date(imprint, options.now.date()),
             items=(item,),
-        ).with_skipped({"Words outside of the main text": (words - Counter(_WORD.findall(builder.text))).total()})
+        ).with_skipped({"Words outside of the main text": (words - Counter(PIECE.findall(builder.text))).total()})
 
 
 def normalize_url(url: str) -> str:
