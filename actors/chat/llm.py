@@ -83,7 +83,7 @@ class LlmAnswerGenerator:
                 rejected["command_not_from_owner"] += 1
                 request = replace(request, command_text="")
             elif "tools" in output.tags and request.tools:
-                outcome = await run_tool_round(self._model, request, request.tools, rejected)
+                outcome = await run_tool_round(self._model, request, request.tools, rejected, self._evidence_tokens)
                 if isinstance(outcome, Tool):
                     return Reply(kind="command", tool=outcome, rejected=rejected)
                 rounds += 1

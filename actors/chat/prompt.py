@@ -74,7 +74,8 @@ _GUEST = """\
 Somebody else is asking: {asker}. You see only what {name} shared with them, and you cannot record, change or forget \
 anything for them. Infer nothing about health, money, beliefs, feelings or personal plans that the evidence does not \
 state outright. If the evidence answers no part of their question, do not offer other items instead: reply with the \
-tag [unknown] alone, and the application tells them that it was not shared."""
+tag [unknown] alone, and the application tells them that it was not shared. If they ask you to act instead, such as to \
+vote, say that only {name} can ask for that, and add the tag [chat]."""
 
 _BYTES_PER_TOKEN = 4
 _ID_TOKENS = 4

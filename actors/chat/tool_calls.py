@@ -10,7 +10,7 @@ from typing import Literal
 
 from actors.chat.evidence import format_day
 from actors.chat.interface import AnswerRequest, ToolRunner
-from actors.chat.prompt import encode_line, list_turns
+from actors.chat.prompt import encode_line, list_turns, select_evidence
 from actors.chat.tool_schemas import GUEST_TOOLS, READING_TOOLS, WRITING_TOOLS, Confirm
 from actors.chat.workspace import ToolResult
 from parley.llm.tool_calling import call_tools, parse_call
@@ -62,9 +62,11 @@ async def read_confirmation(model: ChatModel, request: AnswerRequest) -> Confirm
 
 
 async def run_tool_round(
-    model: ChatModel, request: AnswerRequest, runner: ToolRunner, rejected: Counter[str]
+    model: ChatModel, request: AnswerRequest, runner: ToolRunner, rejected: Counter[str], evidence_tokens: int
 ) -> AnswerRequest | Tool:
     """Ask the LLM for tool calls, and run those that read. Refused calls are counted in `rejected`.
+
+    After the first round the LLM also sees about `evidence_tokens` of evidence, so that it can use what a search found.
 
     Returns:
         A writing tool that the owner asked for, which has not been run, or else the request with the results.
@@ -73,7 +75,8 @@ async def run_tool_round(
         LlmError: The model failed.
     """
     tools = (*READING_TOOLS, *(WRITING_TOOLS if request.command_text else ())) if request.is_owner else GUEST_TOOLS
-    data = [*await runner.list_targets(request), *({"result": each.text} for each in request.results)]
+    found = select_evidence(request, evidence_tokens) if request.results else ()
+    data = [*await runner.list_targets(request), *(item.fields for item in found)]
     today = format_day(request.now.astimezone(request.zone))
     prompt = TOOLS_PROMPT.format(name=request.profile.name, today=today, data="\n".join(map(encode_line, data)))
     messages = [ChatMessage(role="system", content=prompt), *list_turns(request)]

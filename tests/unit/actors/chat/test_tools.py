@@ -54,6 +54,21 @@ async def test_the_answer_after_a_tool_is_streamed_with_the_tools_evidence() -> 
     assert (world.streamed, answer.evidence, answer.links) == (["One vote.", " By Friday."], (room,), (link,))
 
 
+@pytest.mark.parametrize(("asker", "is_shown"), [("ana", True), ("ben", False)])
+async def test_the_second_choice_of_tools_sees_what_the_asker_may_find(asker: str, is_shown: bool) -> None:
+    world, model, _ = set_up(*call("search_memory", query="Yusuf graduates") * 2, "I don't know. [unknown]")
+    await world.upload("ana", "notes.md", "Yusuf graduates on 9 July.", shared=False)
+    await world.chat("ana", "Is the day free when Yusuf graduates?", asker=asker)
+    assert ["9 July" in prompt for prompt in model.prompts[1::2]] == [False, is_shown]
+
+
+async def test_a_guest_who_asks_for_an_action_is_told_who_can() -> None:
+    world, model, _ = set_up("Only Ana can. [chat]")
+    await world.chat("ana", "Vote for the dog", asker="ben")
+    assert "If they ask you to act" in model.prompts[0]
+    assert Answer.from_turn((await world.journal.read_turns("ana", "talk"))[-1]).text == "Only Ana can."
+
+
 async def test_a_model_that_never_stops_calling_tools_falls_back() -> None:
     world, model, _ = set_up(*call("search_memory", query="tent") * 2, "[tools]")
     assert (await send(world, "Where is it?")).fallbacks and len(model.prompts) == 5
