@@ -276,6 +276,7 @@ class _FileImport:
             raise IngestionError(f"the stored original of {job.name!r} is damaged")
         options = stores.build_parse_options(person, job.uploaded_at)
         document = await asyncio.to_thread(parse_file, job.name, data, options)
+        await self._protect_offsets(document)
         if document.text_is_upload:
             await stores.originals.delete_text(job.sha256)
         else:
@@ -290,6 +291,22 @@ class _FileImport:
             own=job.own,
         )
         return upload, document
+
+    async def _protect_offsets(self, document: ParsedDocument) -> None:
+        """Reject a repeated file if a newer parser would move the text that its journaled chunks refer to.
+
+        Lengths are compared, because erasure blanks text in place. A calendar's text changes with the upload date.
+        """
+        job, stores = self.job, self.stores
+        chunk = await stores.journal.find(twin_address(job.person), f"chunk:{job.sha256}:0")
+        if chunk is None or chunk.transaction_id == job.transaction_id or document.calendar is not None:
+            return
+        if len(await stores.originals.read_text(job.sha256)) != len(document.text.encode()):
+            raise RejectedInputError(
+                "already_imported",
+                f"{job.name!r} was imported before, and would now be read differently.",
+                "To replace it, delete all uploads of this file and upload it again.",
+            )
 
     async def _append_items(self, batch: Sequence[Item], items: DocumentItems, upload: UploadContext) -> None:
         """Journal messages or posts with their statements. Those already in the journal are not extracted again."""

@@ -23,6 +23,7 @@ RejectionCode = Literal[
     "malformed",
     "no_text",
     "unknown_speaker",
+    "already_imported",
     # Permanent connector failures.
     "bad_connection",
     "not_configured",
@@ -40,6 +41,7 @@ HTTP_STATUS: dict[RejectionCode, int] = {
     "malformed": 422,
     "no_text": 422,
     "unknown_speaker": 422,
+    "already_imported": 409,
     "bad_connection": 422,
     "not_configured": 409,
     "not_found": 404,

@@ -8,6 +8,7 @@ import pytest
 import pytest_asyncio
 
 from ingestion.extraction.fallback import build_extractor
+from ingestion.parsers.documents import table
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.documents import DocumentStore
 from memory.journal.uploads import FileKey, FileStatus, NewFile, NewUpload
@@ -79,6 +80,19 @@ async def test_retry_and_reupload_do_not_repeat_extraction(
     await import_file(harness, uid, file, model)
     assert [each.value.key for each in await load_statements(harness, uid)] == ["preference:sushi"]
     assert len(model.prompts) == 1
+
+
+async def test_reupload_with_a_newer_parser_keeps_the_cited_text(
+    harness: TwinHarness, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    uid, data = await harness.person("rater"), b"Book Id,Title,Author,My Rating\n1,Winter Ledger,Ida Moss,5\n"
+    with monkeypatch.context() as older:
+        older.setattr(table, "find_layouts", lambda *_: [])
+        await harness.upload(uid, "books.csv", data)
+    assert (await harness.upload(uid, "books.csv", data)).code == "already_imported"
+    [chunk] = (each.payload for each in await events(harness, uid, EpisodeKind.CHUNK))
+    text = await harness.adapters.originals.read_text(chunk["sha256"])
+    assert text[chunk["start"] : chunk["end"]].decode() == chunk["text"]
 
 
 async def test_file_from_an_old_journal_does_not_bring_erased_entries_back(harness: TwinHarness) -> None:
