@@ -5,6 +5,7 @@ A signature is checked without a store, so Serve's proxy can do it. `Access` the
 
 import hmac
 import secrets
+from typing import NamedTuple
 
 from itsdangerous import BadData, URLSafeTimedSerializer
 from starlette.middleware import Middleware
@@ -18,6 +19,20 @@ from serving.auth.tokens import LOCAL_ISSUER, Caller, load_local_key
 LINK_MINUTES = 15
 _IDLE_DAYS = 180
 _CSRF_HEADER = "X-Requested-With"
+
+
+class SignInToken(NamedTuple):
+    """The content of a sign-in link.
+
+    Attributes:
+        session: The ID of the session that it starts.
+        person: Whom it signs in. None for a set-up link.
+        issued_by: The session that asked for it, if any. The link ends with that session.
+    """
+
+    session: str
+    person: str | None
+    issued_by: str | None = None
 
 
 def build_session_middleware(settings: Settings) -> list[Middleware]:
@@ -47,19 +62,19 @@ def new_session_id() -> str:
     return secrets.token_urlsafe(12)
 
 
-def issue_sign_in_link(settings: Settings, base_url: str, person: str | None) -> str:
+def issue_sign_in_link(settings: Settings, base_url: str, person: str | None, issued_by: str | None = None) -> str:
     """Build a one-time link. Without `person` it is a set-up link, whose holder picks a twin and becomes operator."""
-    token = URLSafeTimedSerializer(_derive_key(settings, "link")).dumps([new_session_id(), person])
+    token = URLSafeTimedSerializer(_derive_key(settings, "link")).dumps(SignInToken(new_session_id(), person, issued_by))
     return f"{base_url}/#/sign-in/{token}"
 
 
-def read_sign_in_token(settings: Settings, token: str) -> tuple[str, str | None]:
-    """Return the session ID and the person of a link. Raises RequestError (404) if it is forged or has expired."""
+def read_sign_in_token(settings: Settings, token: str) -> SignInToken:
+    """Return the content of a link. Raises RequestError (404) if it is forged or has expired."""
     try:
-        session, person = URLSafeTimedSerializer(_derive_key(settings, "link")).loads(token, max_age=LINK_MINUTES * 60)
+        fields = URLSafeTimedSerializer(_derive_key(settings, "link")).loads(token, max_age=LINK_MINUTES * 60)
     except BadData as cause:
         raise RequestError("This sign-in link has expired or is incomplete.", 404, "Ask for a new one.") from cause
-    return session, person
+    return SignInToken(*fields)
 
 
 def _derive_key(settings: Settings, purpose: str) -> str:

@@ -15,7 +15,7 @@ from parley.identity import derive_id
 from serving.api.dependencies import Replica, ReplicaDep, Uid
 from serving.api.problems import convert_validation_error
 from serving.auth.access import AccessDep
-from serving.auth.sessions import LINK_MINUTES, issue_sign_in_link, new_session_id, read_sign_in_token
+from serving.auth.sessions import LINK_MINUTES, SignInToken, issue_sign_in_link, new_session_id, read_sign_in_token
 from serving.notifications.mailer import Mailer, MailError
 from serving.routes.invitations import find_link_base, load_invited_room
 from serving.runtime.record import find_base_url
@@ -52,7 +52,7 @@ async def register(body: RegistrationIn, request: Request, replica: ReplicaDep) 
 async def preview_sign_in(body: LinkTokenIn, replica: ReplicaDep) -> SignInChoices:
     """Show whom a sign-in link is for, without using it up."""
     replica.require_built_in_sign_in()
-    session, uid = read_sign_in_token(replica.settings, body.token)
+    session, uid, _ = await _verify_token(body.token, replica)
     if await replica.sessions.find(session):
         raise RequestError("This sign-in link has been used.", 409, "Ask for a new one.")
     registry = replica.adapters.registry
@@ -64,7 +64,7 @@ async def preview_sign_in(body: LinkTokenIn, replica: ReplicaDep) -> SignInChoic
 async def sign_in(body: SignInIn, request: Request, replica: ReplicaDep) -> Person:
     """Use a sign-in link, and set the cookie."""
     replica.require_built_in_sign_in()
-    session, named = read_sign_in_token(replica.settings, body.token)
+    session, named, _ = await _verify_token(body.token, replica)
     uid = named or body.person
     person = await replica.adapters.registry.get_person(uid) if uid else _make_person(body.name or "", body.timezone)
     await replica.sessions.start(session, person, is_new=uid is None, operator=named is None)
@@ -93,7 +93,7 @@ async def create_sign_in_link(uid: Uid, request: Request, replica: ReplicaDep, a
     replica.require_built_in_sign_in()
     if not access.caller.session:  # a token could outlast its expiry
         raise RequestError("Only a signed-in browser can add a device.", 403, f"Run `parley sign-in {uid}`.")
-    url = issue_sign_in_link(replica.settings, find_link_base(replica.settings, request), uid)
+    url = issue_sign_in_link(replica.settings, find_link_base(replica.settings, request), uid, access.caller.session)
     return ScannableLink(url=url, qr_code=draw_qr_code(url))
 
 
@@ -105,6 +105,16 @@ async def request_sign_in_email(body: SignInEmailIn, replica: ReplicaDep, tasks:
         raise RequestError("This server cannot send e-mail.", 409, "Use “Add a device” where you are signed in.")
     await replica.limiter.spend(f"sign-in {derive_id('address', body.address.lower())}", "emails")
     tasks.add_task(_send_sign_in_links, body.address, replica)
+
+
+async def _verify_token(text: str, replica: Replica) -> SignInToken:
+    """A browser that was signed out must not come back through a link that it made beforehand."""
+    token = read_sign_in_token(replica.settings, text)
+    if token.issued_by:
+        issuer = await replica.sessions.find(token.issued_by)
+        if issuer is None or issuer.ended:
+            raise RequestError("The browser that made this sign-in link was signed out.", 404, "Ask for a new one.")
+    return token
 
 
 async def _send_sign_in_links(address: str, replica: Replica) -> None:

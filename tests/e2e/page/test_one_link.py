@@ -264,6 +264,14 @@ def test_cookie_needs_the_csrf_header_and_ends_at_sign_out(
     assert_problem(visit().post(f"/people/{ana.uid}/sign-in-links", headers=bearer), 403)
 
 
+def test_signed_out_browser_cannot_return_with_its_own_link(ana: Organiser, visit: Visitors) -> None:
+    links, stolen = f"/people/{ana.uid}/sign-in-links", visit()
+    stolen.post("/auth/session", json=to_body(ana.http.post(links).json()["url"])).raise_for_status()
+    spare = to_body(stolen.post(links).json()["url"])
+    ana.http.delete(f"/people/{ana.uid}/browser-sessions").raise_for_status()
+    assert_problem(stolen.post("/auth/session", json=spare), 404)
+
+
 def test_new_member_gets_a_seat_by_voting_until_removed(ana: Organiser, visit: Visitors) -> None:
     uid = ana.invite(gran := visit(), "Gran", to_body(ana.http.post(f"{ana.project}/links", json={}).json()["url"]))
     gran.put(f"{ana.room}/votes/{uid}", json={"option": "Pizza"}).raise_for_status()
