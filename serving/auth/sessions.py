@@ -64,7 +64,9 @@ def new_session_id() -> str:
 
 def issue_sign_in_link(settings: Settings, base_url: str, person: str | None, issued_by: str | None = None) -> str:
     """Build a one-time link. Without `person` it is a set-up link, whose holder picks a twin and becomes operator."""
-    token = URLSafeTimedSerializer(_derive_key(settings, "link")).dumps(SignInToken(new_session_id(), person, issued_by))
+    token = URLSafeTimedSerializer(_derive_key(settings, "link")).dumps(
+        SignInToken(new_session_id(), person, issued_by)
+    )
     return f"{base_url}/#/sign-in/{token}"
 
 

@@ -5,7 +5,6 @@ import { h } from "../lib/dom.js";
 import { formatList } from "../lib/format.js";
 import { button, checkbox, openFormDialog, quietButton, submitButton, toast } from "../lib/widgets.js";
 import { canManage } from "./issues.js";
-import { isCancelled } from "./manage.js";
 
 const announceChange = () => dispatchEvent(new Event("room-changed"));
 
@@ -14,7 +13,7 @@ export const optionalCheckbox = (uid, name, checked = false) => checkbox(`${name
 export function renderAttendance(state) {
   const { participants, optional, name, me } = state;
   const editable = participants.filter((uid) => canManage(state) || (uid === me.uid && !optional.includes(uid)));
-  return !isCancelled(state) && h(".spread",
+  return h(".spread",
     h("small", optional.length ? `Optional: ${formatList(optional.map(name))}` : "Everybody is required."),
     editable.length > 0 && quietButton("Set who is optional", () => openAttendanceDialog(state, editable)));
 }

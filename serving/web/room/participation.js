@@ -5,6 +5,7 @@ import { del, get, path, put } from "../lib/api.js";
 import { fill, h, redraw } from "../lib/dom.js";
 import { actions, bar, button, field, form, openFormDialog, personBadge, quietButton, select, submitButton, tag, toast } from "../lib/widgets.js";
 import { renderEmailForm } from "../notifications/email.js";
+import { renderAttendance } from "./attendance.js";
 import { createBallot } from "./ballot.js";
 import { canManage } from "./issues.js";
 import { isCancelled } from "./manage.js";
@@ -63,7 +64,7 @@ export function createParticipation() {
     redraw(seat, maySit, () => maySit && renderSeatOffer(state));
     redraw(link, mayInvite, () => mayInvite && renderInvitationLink(me, project, state.question, room_id));
     redraw(nextSteps, hasVoted, () => hasVoted && renderNextSteps(state));
-    redraw(people, [participants, voted, charter.expected], () => renderPeople(state));
+    redraw(people, [participants, voted, state.optional, charter.expected], () => renderPeople(state));
     const sections = hasBallot(state) && (verdict || state.waiting) && (await get(path`rooms/${room_id}/ballots/${me.uid}`));
     if (state !== current) return;
     if (sections) redraw(rows, sections, () => ballot.render(sections, charter.proposal.timezone));
@@ -101,6 +102,7 @@ function renderPeople(state) {
     openFormDialog("Group size", (data) => put(path`rooms/${room_id}/expected`, Object.fromEntries(data)).then(announceChange), groupSizeField(charter.expected), submitButton("Save"));
   return [
     h("ul.stack.seats", participants.map(row)),
+    renderAttendance(state),
     canManage(state) && actions(me.uid && button("Add a member", () => openAddDialog(state)), charter.expected && button("Change group size", resize)),
   ];
 }

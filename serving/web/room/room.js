@@ -8,7 +8,6 @@ import { actions, button, toast } from "../lib/widgets.js";
 import { capitalise, formatList, formatTime } from "../lib/format.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderQuestion } from "../twin/questions.js";
-import { renderAttendance } from "./attendance.js";
 import { renderCertificate } from "./certificate.js";
 import { listMoves, renderMoves, renderVersions } from "./debate.js";
 import { canManage, correctButton } from "./issues.js";
@@ -38,7 +37,7 @@ const fold = (title, ...parts) => h("details.fold", h("summary", h("h2", title))
 
 export async function roomView({ me, id, signal }) {
   const parts = { phases: h("ol.phases", { "aria-label": "Phases" }), verdict: h(".stack", { "aria-live": "polite" }), waiting: h(".stack") };
-  for (const name of ["questions", "attendance", "notices", "plan", "versions", "standings", "reasons", "sets", "context", "debate", "certificate", "manage"]) parts[name] = h("div");
+  for (const name of ["questions", "notices", "plan", "versions", "standings", "reasons", "sets", "context", "debate", "certificate", "manage"]) parts[name] = h("div");
   const [view, debate] = [h("div"), fold("Debate", parts.debate)];
   const participation = createParticipation();
   let state, following;
@@ -82,7 +81,6 @@ export async function roomView({ me, id, signal }) {
     parts.phases,
     h(".stack", parts.verdict, parts.notices, parts.waiting, parts.questions, participation.element),
     me.owner && !state.isParticipant && h("section.actions", renderPersonSwitcher("To vote, continue as", me.people.filter(({ uid }) => state.participants.includes(uid)))),
-    parts.attendance,
     parts.plan,
     parts.versions,
     h("section",
@@ -136,7 +134,6 @@ function draw(parts, state) {
   redraw(parts.standings, [options, ballots, totals, absences, state.winner, totals.length || state.times], () => options.length > 0 && renderStandings(state));
   redraw(parts.reasons, [state.count, totals.length, findLatestBallot(state, me.uid)], () => state.isParticipant && totals.length > 0 && renderOwnReasons(state));
   redraw(parts.sets, [state.verdict?.members, state.verdict?.ruled_out], () => state.verdict?.members.length > 0 && renderSubsets(state));
-  redraw(parts.attendance, [state.participants, state.optional, isCancelled(state)], () => renderAttendance(state));
   redraw(parts.plan, state.review, () => state.review && renderPlan(state));
   redraw(parts.context, state.verdict?.context, () => state.verdict?.context?.length > 0 && renderCitations(state.verdict));
   redraw(parts.versions, [state.versions, state.verdict], () => state.versions.length > 0 && !isCancelled(state) && renderVersions(state));

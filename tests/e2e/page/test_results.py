@@ -26,6 +26,7 @@ def test_an_accepted_time_moves_once_the_required_people_agree(
     tab.page.goto(f"{server.url}/#/rooms/{room}")
     tab.press("Odile")
     expect(tab.page.get_by_text("To vote, continue as")).to_have_count(0)
+    tab.unfold("People")
     tab.expect_text("Everybody is required.")
     tab.press("Set who is optional")
     tab.page.get_by_label("Piet is optional").check()
