@@ -70,7 +70,7 @@ def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) ->
                 facts += [_build_statement_fact(owner, id, statement) for id, statement in corrected.items()]
             case EpisodeKind.BUSY:
                 facts.append(_build_busy_fact(owner, episode))
-            case EpisodeKind.CALENDAR:
+            case EpisodeKind.CALENDAR if "live_id" not in episode.payload:  # A live one can become stale.
                 facts.append(_build_free_fact(owner, episode))
             case EpisodeKind.DOCUMENT:
                 facts.append(_build_authored_fact(person_group(person), owner, episode))

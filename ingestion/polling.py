@@ -4,6 +4,7 @@ import logging
 from collections.abc import Mapping
 
 from ingestion.connectors.base import Connector, FetchResult
+from ingestion.live_calendars import LIVE_KINDS, LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from ingestion.pipeline import DONE, JobOutcome
 from memory.journal.connections import ConnectionKey, ConnectionStore, SourceConnection
@@ -24,9 +25,14 @@ class ConnectorPoller:
     """Runs polling jobs, given the connectors by kind."""
 
     def __init__(
-        self, connections: ConnectionStore, documents: DocumentStore, connectors: Mapping[str, Connector]
+        self,
+        connections: ConnectionStore,
+        documents: DocumentStore,
+        connectors: Mapping[str, Connector],
+        calendars: LiveCalendars | None = None,
     ) -> None:
         self._connections, self._documents, self._connectors = connections, documents, connectors
+        self._calendars = calendars
 
     async def poll(self, name: ConnectionKey) -> JobOutcome:
         """Fetch and store everything new for a connection.
@@ -38,6 +44,9 @@ class ConnectorPoller:
             return DONE
         with bind_scope(twin=name.person):
             try:
+                if self._calendars and name.kind in LIVE_KINDS:
+                    connector = self._connectors[name.kind]
+                    return await self._calendars.sync(connection, connector, lambda: self._fetch_batches(connection))
                 return await self._fetch_batches(connection)
             except RejectedInputError as rejection:
                 await self._connections.record_failure(

@@ -68,13 +68,21 @@ def extractor(settings: Settings, model: ChatModel | None = None) -> ExtractEnti
 @lru_cache(maxsize=1)
 def load_connectors(settings: Settings) -> Mapping[str, Connector]:
     """Return the connectors by source kind. Their SDKs are imported on the first call."""
+    from ingestion.connectors.calendars.ical import IcalConnector
     from ingestion.connectors.linkedin import LinkedInConnector
     from ingestion.connectors.website import WebsiteConnector
 
     connectors: list[Connector] = [
+        IcalConnector(settings.calendars, settings.clock),
         WebsiteConnector(settings.website),
         LinkedInConnector(settings.linkedin, settings.website),
     ]
+    if has_extra("caldav"):
+        from ingestion.connectors.calendars.dav import CalDavConnector
+
+        connectors.append(CalDavConnector(settings.calendars, settings.clock))
+    else:
+        connectors.append(MissingConnector("caldav", "caldav"))
     if has_extra("twitter"):
         from ingestion.connectors.twitter import TwitterConnector
 

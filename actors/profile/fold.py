@@ -185,11 +185,18 @@ class ProfileFold:
             position=state.position,
             entries=resolve_entries(link_legacy_endings(select(state.statements)), state.read_at, withdrawn),
             busy=self._list_appointments(is_visible),
-            calendars=tuple(sorted(select(state.calendars).values(), key=lambda each: (each.start, each.evidence_id))),
+            calendars=self._list_calendars(is_visible),
             decisions=dict(sorted(select(state.decisions).items(), key=lambda item: (item[1].at, item[0]))),
             corrected=select(state.corrected),
             tuning=derive_tuning(state.ratings),
         )
+
+    def _list_calendars(self, is_visible: Callable[[str], bool]) -> tuple[CalendarSpan, ...]:
+        """While one calendar is stale, a gap in the others does not mean that the person is free."""
+        if any(each.is_stale for each in self.state.calendars.values()):
+            return ()
+        visible = (each for id, each in self.state.calendars.items() if is_visible(id))
+        return tuple(sorted(visible, key=lambda each: (each.start, each.evidence_id)))
 
     def _list_appointments(self, is_visible: Callable[[str], bool]) -> tuple[KnownBusy, ...]:
         """A booking replaces its copies in calendars, which may be outdated. Whoever sees a calendar sees its time."""
@@ -222,9 +229,7 @@ class ProfileFold:
                 self._add_booking(episode)
                 return  # not shared with its project, since it can reveal an optional person's ballot
             case EpisodeKind.CALENDAR:
-                state.calendars[event_id] = CalendarSpan(
-                    evidence_id=event_id, start=payload["start"], end=payload["end"], source_file=payload.get("name")
-                )
+                self._add_calendar(episode)
             case EpisodeKind.DOCUMENT if payload.get("dated") is None:
                 state.undated[payload["sha256"]] = episode.occurred_at
             case EpisodeKind.CHOICE:
@@ -256,6 +261,15 @@ class ProfileFold:
             state.unextracted += (event_id,)
         if project := payload.get("project"):
             state.projects[event_id] = project
+
+    def _add_calendar(self, episode: Episode) -> None:
+        fields = episode.payload | {"evidence_id": str(episode.id), "source_file": episode.payload.get("name")}
+        state, span = self.state, CalendarSpan.model_validate(fields, extra="ignore")
+        if span.live_id:
+            state.calendars = {id: each for id, each in state.calendars.items() if each.live_id != span.live_id}
+            if span.start == span.end and not span.is_stale:  # disconnected
+                return
+        state.calendars[span.evidence_id] = span
 
     def _add_booking(self, episode: Episode) -> None:
         state, booking = self.state, Booking.model_validate(episode.payload)

@@ -29,6 +29,8 @@ CONNECTOR_KINDS: Mapping[str, ConnectorKind] = {
     "twitter": ConnectorKind("handle"),
     "telegram": ConnectorKind("chat", frozenset({"session"}), every_s=300),
     "google_calendar": ConnectorKind("calendar", frozenset({"refresh_token"}), every_s=900),
+    "ical": ConnectorKind("name", frozenset({"url"}), every_s=900),
+    "caldav": ConnectorKind("name", frozenset({"url", "password"}), every_s=300),
     "website": ConnectorKind("address", every_s=86_400),
     "linkedin": ConnectorKind("address"),
 }
@@ -62,6 +64,8 @@ def validate_connection(
         )
     definition = CONNECTOR_KINDS[kind]
     config = {definition.name_field: name, **values}
+    if config.get("name", name) != name:
+        raise RequestError("The name is given in the path.", 422, "Leave out the field `name`.")
     connectors[kind].validate(config)
     return ConnectionSpec(
         wanted={key: value for key, value in config.items() if key not in definition.secrets},

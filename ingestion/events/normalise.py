@@ -19,6 +19,7 @@ from ingestion.extraction.spans import merge_spans
 from ingestion.parsers.base import ParsedDocument
 from parley.extraction import Author, SourceText
 from parley.identity import make_chat_key
+from parley.profile.calendars import LIVE_PREFIX
 from parley.records import Draft, EpisodeKind, Evidence, Value
 from parley.text.sentences import ByteOffsets
 
@@ -75,6 +76,8 @@ def build_document_drafts(
     ]
     if document.calendar is not None:
         span = document.calendar.model_dump(mode="json", include={"start", "end", "name"})
+        if document.calendar.id.startswith(LIVE_PREFIX):
+            span["live_id"] = document.calendar.id
         payload = with_project(span, upload.project)
         key = f"calendar:{upload.sha256}"
         drafts.append(build_draft(upload.person, EpisodeKind.CALENDAR, key, upload.uploaded_at, payload))

@@ -238,7 +238,8 @@ class Operations:
     ) -> models.ConnectionOut:
         """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
 
-        `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL.
+        `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL. For `ical`
+        and `caldav` it is a label, and the secret URL goes into `wanted.url`.
         """
 
     @operation("POST", "/people/{uid}/sources/{kind}/{name}")

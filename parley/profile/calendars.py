@@ -2,7 +2,10 @@
 
 from pydantic import AwareDatetime
 
+from parley.identity import derive_id
 from parley.records import Span, Value
+
+LIVE_PREFIX = "live-"
 
 
 class Busy(Value):
@@ -35,9 +38,21 @@ class KnownBusy(Value):
 
 
 class CalendarSpan(Value):
-    """The period [start, end) that a calendar covers. Inside it, a time without an appointment is free."""
+    """The period [start, end) that a calendar covers. Inside it, a time without an appointment is free.
+
+    Attributes:
+        live_id: Identifies a connected calendar, whose latest span replaces its earlier ones.
+        is_stale: That calendar cannot be read, so no calendar shows that a time is free.
+    """
 
     evidence_id: str
     start: AwareDatetime
     end: AwareDatetime
     source_file: str | None = None
+    live_id: str | None = None
+    is_stale: bool = False
+
+
+def derive_live_id(kind: str, name: str) -> str:
+    """Return the calendar ID of a connection, which is unique for its person."""
+    return LIVE_PREFIX + derive_id("live-calendar", kind, name).hex

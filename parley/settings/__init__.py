@@ -18,6 +18,7 @@ from parley.clock import FixedClock, SystemClock
 from parley.ports import Clock
 from parley.settings.groups import (
     AuthSettings,
+    CalendarSettings,
     EmbeddingSettings,
     ErasureSettings,
     GeminiSettings,
@@ -125,6 +126,7 @@ class Settings(BaseSettings):
     twitter: TwitterSettings = TwitterSettings.model_validate({})
     telegram: TelegramSettings = TelegramSettings.model_validate({})
     google: GoogleSettings = GoogleSettings.model_validate({})
+    calendars: CalendarSettings = CalendarSettings.model_validate({})
     website: WebsiteSettings = WebsiteSettings.model_validate({})
     webhooks: WebhookSettings = WebhookSettings.model_validate({})
     smtp: SmtpSettings = SmtpSettings.model_validate({})

@@ -253,6 +253,14 @@ class WebsiteSettings(SettingsGroup):
     fetch_s: float = Field(300.0, gt=0, description="Seconds after which a crawl pauses until the next poll")
 
 
+class CalendarSettings(SettingsGroup):
+    """iCal subscriptions and CalDAV. Private networks are blocked by default."""
+
+    networks: str = Field("", pattern=_CIDR_LIST_PATTERN, description="Allowed private networks, in CIDR notation")
+    stale_s: float = Field(21600.0, ge=0, description="Seconds after which an unreachable calendar counts as unknown")
+    timeout_s: float = Field(60.0, gt=0, description="Timeout per request in seconds")
+
+
 class WebhookSettings(SettingsGroup):
     """Webhooks that deliver verdicts. Private networks are blocked by default."""
 

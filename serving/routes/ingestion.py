@@ -6,6 +6,7 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Body, Query, Response
 
 from ingestion.connectors.kinds import CONNECTOR_KINDS, validate_connection
+from ingestion.live_calendars import LIVE_KINDS, end_coverage
 from memory.jobs import NewJob, count_jobs, enqueue
 from memory.journal.connections import ConnectionKey, SourceConnection
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
@@ -113,6 +114,7 @@ async def connect(
     """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
 
     `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL.
+    For `ical` and `caldav` it is a label, and the secret URL goes into `wanted.url`.
     """
     await replica.adapters.registry.get_person(uid)
     if kind == "telegram" and not (access.caller.owner or body.wanted.get("session")):
@@ -145,9 +147,12 @@ async def disconnect(
 
     With `erase=true` the data is erased too, even if the source was disconnected earlier.
     """
+    connection = ConnectionKey(person=uid, kind=kind, name=name)
+    if kind in LIVE_KINDS:  # Also without a connection, which an imported twin may lack.
+        await replica.adapters.registry.get_person(uid)
+        await end_coverage(replica.adapters.journal, connection, replica.adapters.clock.now())
     if erase:
         return await replica.erase(ErasureTarget(what="source", of=uid, name=f"{kind}/{name}"))
-    connection = ConnectionKey(person=uid, kind=kind, name=name)
     if not await replica.adapters.connections.delete(connection):
         raise _build_not_found(connection)
     return Response(status_code=204)

@@ -7,12 +7,13 @@ import sys
 import threading
 from collections.abc import Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
-from functools import cache
+from functools import cache, partial
 from typing import Any, ClassVar
 
 from actors.ray_calls import ActorUnavailable
 from actors.stores_host import Stores
 from ingestion.events.mentions import MentionTagger
+from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from ingestion.pipeline import DONE, IngestionPipeline, JobOutcome, preview_file
 from ingestion.polling import ConnectorPoller
@@ -21,15 +22,18 @@ from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.registry import Person
 from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
 from memory.llm.rereading import REREAD_TASK, RereadingStore
+from memory.subscriptions.calendar_feeds import CalendarFeedStore
 from parley.errors import TwinError
-from parley.identity import new_transaction
+from parley.identity import new_transaction, room_address
 from parley.log import bind_scope
 from parley.settings import Settings
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.ingestion_composition import build_ingestion_stores, extractor, load_connectors
+from serving.integrations.calendar_events import build_calendar_events, render_icalendar
 from serving.monitoring.reconciler import reconcile
 from serving.rereading.job import reread_next
 from serving.workers.nightly_jobs import RECONCILE, SUMMARISE, TRIM, SessionSummariser
+from serving.workers.recounts import read_stream
 
 log = logging.getLogger(__name__)
 
@@ -147,8 +151,20 @@ async def _find_names(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
 
 
 async def _poll(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
-    polling = ConnectorPoller(adapters.connections, adapters.documents, load_connectors(adapters.settings))
+    stale_s, decisions = adapters.settings.calendars.stale_s, partial(_render_decisions, adapters)
+    calendars = LiveCalendars(adapters.connections, adapters.journal, adapters.clock, stale_s, decisions)
+    polling = ConnectorPoller(adapters.connections, adapters.documents, load_connectors(adapters.settings), calendars)
     return await polling.poll(ConnectionKey.model_validate(args))
+
+
+async def _render_decisions(adapters: Adapters, person: str) -> dict[str, str]:
+    """Return the events of a person's feed that are not cancelled, as iCalendar texts by UID."""
+    texts: dict[str, str] = {}
+    for room in await CalendarFeedStore(adapters.postgres).list_rooms(person):
+        if episodes := await read_stream(adapters.journal, room_address(room)):
+            events = build_calendar_events(episodes, person)
+            texts |= {each.uid: render_icalendar([each]).decode() for each in events if each.status != "CANCELLED"}
+    return texts
 
 
 async def _trim(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:

@@ -130,6 +130,7 @@ def ingestion_env(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Ingestio
                 "PARLEY_INGESTION__WATCH": str(watched),
                 "PARLEY_INGESTION__RETRY_S": "0.1",
                 "PARLEY_INGESTION__TRIES": "3",
+                "PARLEY_CALENDARS__NETWORKS": "127.0.0.1/32",
                 "PARLEY_WEBSITE__NETWORKS": "127.0.0.0/8",
                 "PARLEY_WEBSITE__PORTS": str(site.port),
                 "PARLEY_WEBSITE__DELAY_S": "0",

@@ -144,4 +144,4 @@ class _Handler(QuietHandler):
         self.wfile.flush()
         return True
 
-    do_HEAD = do_PUT = do_POST = do_DELETE = do_GET
+    do_HEAD = do_PUT = do_POST = do_DELETE = do_PROPFIND = do_GET

@@ -38,6 +38,7 @@ CONNECTIONS: list[tuple[str, str, dict[str, str]]] = [
     ("twitter", "ana_c", {}),
     ("telegram", "climbers", {"session": SESSION}),
     ("google_calendar", "primary", {"refresh_token": "1//secret"}),
+    ("ical", "Work", {"url": "webcal://calendar.example/" + "secret" * 60}),
     ("website", "https://ana.example/about", {}),
 ]
 
@@ -61,7 +62,7 @@ def test_poll_interval_can_be_overridden() -> None:
 
 def test_invalid_connection_is_rejected_with_advice() -> None:
     for kind, name, given, expected in (
-        ("myspace", "ana", {}, "google_calendar, linkedin, telegram, twitter, website"),
+        ("myspace", "ana", {}, "caldav, google_calendar, ical, linkedin, telegram, twitter, website"),
         ("website", "ana.example", {"pages": 7}, "address"),
         ("twitter", "no handle at all", {}, "handle"),
     ):

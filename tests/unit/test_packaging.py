@@ -30,7 +30,7 @@ def test_extras_match_pyproject() -> None:
     assert {name: tuple(Requirement(line).name for line in lines) for name, lines in OPTIONAL.items()} == EXTRAS
 
 
-@pytest.mark.parametrize("extra", ["twitter", "telegram", "google-calendar"])
+@pytest.mark.parametrize("extra", ["caldav", "twitter", "telegram", "google-calendar"])
 async def test_missing_connector_gives_the_install_command(extra: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(EXTRAS, extra, ("not-installed",))
     connector = load_connectors.__wrapped__(Settings())[extra.replace("-", "_")]

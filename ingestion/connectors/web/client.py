@@ -25,7 +25,7 @@ class WebResponse:
 
     Attributes:
         headers: Keyed by lower-case name.
-        body: Empty unless the status is 200 and the media type was requested.
+        body: After `get`, empty unless the status is 200 and the media type was requested.
         too_large: Whether the body was truncated at the limit.
     """
 
@@ -106,6 +106,16 @@ class WebClient:
         """Send a POST request and return the response without its body. Raises like `get`."""
         async with self._request("POST", address, headers, body) as (page, _):
             return page
+
+    async def send(
+        self, method: str, address: WebAddress, headers: Mapping[str, str], body: bytes | None, limit: int
+    ) -> WebResponse:
+        """Send any request and read at most `limit` decompressed bytes, whatever the status. Raises like `get`."""
+        async with self._request(method, address, {"Accept-Encoding": "gzip", **headers}, body) as (page, chunks):
+            if page.status == 204:
+                return page
+            content, too_large = await _read_body(chunks, page.headers.get("content-encoding", ""), limit)
+            return replace(page, body=content, too_large=too_large)
 
     @asynccontextmanager
     async def _request(

@@ -126,7 +126,9 @@ class WebAddress:
     target: str
 
     @classmethod
-    def parse(cls, text: str, base: "WebAddress | None" = None) -> "WebAddress | None":
+    def parse(
+        cls, text: str, base: "WebAddress | None" = None, max_length: int = MAX_URL_LENGTH
+    ) -> "WebAddress | None":
         """Parse a URL relative to `base`; None if it is invalid, not HTTP(S), too long or has credentials."""
         try:
             parts = urlsplit(urljoin(str(base), text.strip()) if base else text.strip())
@@ -141,7 +143,7 @@ class WebAddress:
         path = quote(path, safe="/%:@!$&'()*+,;=~")
         query = quote(parts.query, safe="/%:@!$&'()*+,;=~?")
         url = cls(parts.scheme, host, port, f"{path}?{query}" if query else path)
-        return url if host and len(str(url)) <= MAX_URL_LENGTH else None
+        return url if host and len(str(url)) <= max_length else None
 
     @property
     def site(self) -> str:

@@ -21,6 +21,8 @@ from ingestion.parsers.calendars.zones import ZoneResolver
 from ingestion.parsers.documents.text import decode_text
 from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
 
+LIVE_HEADER = "BEGIN:VCALENDAR\nX-PARLEY-CALENDAR:"
+"""How a connector's file starts. The calendar's ID follows."""
 MIN_FREE_HORIZON = timedelta(days=60)
 _MAX_INLINE_STEPS = 200_000  # One or two seconds of expansion.
 _MAX_INLINE_SIZE = 1 << 20  # bytes
@@ -53,7 +55,8 @@ class IcsParser:
         """Parse the busy times within `options.window` and the interval that the calendar covers."""
         self.validate(name, data)
         text, _ = decode_text(name, data)
-        return parse_calendar_text(name, text, options, CalendarIdentity())
+        live = re.match(rf"{LIVE_HEADER}([\w-]{{1,64}})\n", text)
+        return parse_calendar_text(name, text, options, CalendarIdentity(live[1] if live else ""))
 
 
 def parse_calendar_text(name: str, text: str, options: ParseOptions, identity: CalendarIdentity) -> ParsedDocument:

@@ -2,11 +2,13 @@
 
 import { Problem, path, post, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { actions, button, field, input, openDialog, openFormDialog, submitButton, toast } from "../lib/widgets.js";
+import { actions, button, checkbox, field, input, openDialog, openFormDialog, submitButton, toast } from "../lib/widgets.js";
 
 /** The connector kinds. `exportHint` says how to get the same data as a file. */
 export const CONNECTORS = {
   website: { title: "Website", nameLabel: "Address", example: "your own site, with https in front" },
+  ical: { title: "Calendar link", nameLabel: "Name", example: "Work" },
+  caldav: { title: "CalDAV", nameLabel: "Name", example: "Home" },
   google_calendar: { title: "Google Calendar", exportHint: "In Google Calendar, open Settings, then Import & export, and choose Export." },
   telegram: { title: "Telegram group", nameLabel: "Group", example: "@name", exportHint: "In Telegram Desktop, open the group’s menu, choose Export chat history, and select JSON." },
   linkedin: { title: "LinkedIn", nameLabel: "Address of your profile", exportHint: "LinkedIn usually refuses crawlers, but offers a copy of your data under Settings, Data privacy." },
@@ -20,6 +22,7 @@ export const renderConnectors = (me, connectors, reload) =>
   actions(Object.entries(CONNECTORS).map(([kind, { title }]) => button(title, () => {
     const { setup } = connectors.find((each) => each.kind === kind);
     if (setup.length) return explainSetup(me, kind, setup);
+    if (kind === "ical" || kind === "caldav") return openCalendarDialog(me, kind, reload);
     return kind === "google_calendar" ? openGoogleDialog(me) : openConnectDialog(me, kind, reload);
   })));
 
@@ -47,6 +50,28 @@ function openConnectDialog(me, kind, reload) {
     kind === "telegram" && field("Telegram session", input("session", { type: "password", required: !me.owner }),
       "A string session from the Telethon library. It gives this server full access to your account, and is never shown again."),
     renderExportHint(kind),
+    submitButton("Connect"));
+}
+
+function openCalendarDialog(me, kind, reload) {
+  const { title, nameLabel, example } = CONNECTORS[kind];
+  const save = async (data) => {
+    const { name, ...wanted } = Object.fromEntries(data);
+    if (data.has("write_back")) wanted.write_back = true;
+    await put(path`people/${me.uid}/sources/${kind}/${name.trim()}`, { wanted });
+    await reload();
+  };
+  const account = kind === "ical" ? [] : [
+    field("User name", input("username", { required: true, autocapitalize: "none" })),
+    field("App password", input("password", { type: "password", required: true })),
+    field("Calendar", input("calendar", {}), "Leave it empty to read all. Decisions need a single calendar."),
+    checkbox("Write my decisions to this calendar", { name: "write_back" }),
+  ];
+  openFormDialog(`Connect: ${title}`, save,
+    field(nameLabel, input("name", { required: true, placeholder: example })),
+    field("Address", input("url", { type: "url", required: true, autocomplete: "off" }),
+      `${kind === "ical" ? "An iCal or webcal link" : "Your provider’s CalDAV address"}. It is never shown again.`),
+    ...account,
     submitButton("Connect"));
 }
 

@@ -280,6 +280,20 @@ def test_answers_ratings_and_choices_teach_the_twin(deployment: Deployment, tab:
     assert gus.profile("gus")["faithfulness"]["ratings"] == {"count": 1, "content": 4, "voice": 2}
 
 
+def test_calendar_form_connects_and_shows_a_refusal(deployment: Deployment, tab: Tab) -> None:
+    cal = deployment.register("cal")
+    deployment.sign_in(tab, "cal", "sources")
+    tab.press("CalDAV")
+    for name, value in {"name": "Home", "url": "https://10.0.0.1/", "username": "cal", "password": "hidden"}.items():
+        tab.page.get_by_role("dialog").locator(f"[name={name}]").fill(value)
+    tab.page.get_by_label("Write my decisions").check()
+    tab.check_layout("caldav")
+    tab.press("Connect")
+    tab.expect_text("private network")
+    (connection,) = cal.http.get("/people/cal/ingestion").json()["connections"]
+    assert connection["wanted"] == {"name": "Home", "username": "cal", "calendar": "", "write_back": True}
+
+
 def test_sources_uploads_and_entries_can_be_erased(deployment: Deployment, tab: Tab) -> None:
     hana = deployment.register("hana", "I love figs.", "I love tea.")
     hana.upload("hana", {"notes.md": "I love plums."})

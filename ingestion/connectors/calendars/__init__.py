@@ -1,0 +1,1 @@
+"""Live calendars: iCal subscriptions and CalDAV."""

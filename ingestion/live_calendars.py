@@ -1,0 +1,82 @@
+"""Poll live calendars: write decisions back, and record when a calendar no longer shows free time."""
+
+from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any, Protocol, runtime_checkable
+from uuid import uuid4
+
+from ingestion.connectors.base import Connector
+from ingestion.parsers.base import RejectedInputError
+from memory.journal.connections import ConnectionKey, ConnectionStore, SourceConnection
+from parley.identity import new_transaction, twin_address
+from parley.ports import Clock, Journal
+from parley.profile.calendars import derive_live_id
+from parley.records import Draft, EpisodeKind
+
+LIVE_KINDS = frozenset({"ical", "caldav"})
+
+
+@runtime_checkable
+class CalendarWriter(Protocol):
+    """A connector that can write to its calendar."""
+
+    async def write(self, config: Mapping[str, Any], person: str, events: Mapping[str, str]) -> None:
+        """Make the events written for `person` equal `events`, iCalendar texts by UID. Raises like `fetch`."""
+        ...
+
+
+@dataclass(frozen=True)
+class LiveCalendars:
+    """The steps that a calendar adds to a poll.
+
+    Attributes:
+        stale_s: Seconds after the last successful read from which a failing calendar is stale.
+        load_decisions: Returns a person's current decisions as iCalendar texts by UID.
+    """
+
+    connections: ConnectionStore
+    journal: Journal
+    clock: Clock
+    stale_s: float
+    load_decisions: Callable[[str], Awaitable[Mapping[str, str]]]
+
+    async def sync[T](self, source: SourceConnection, connector: Connector, read: Callable[[], Awaitable[T]]) -> T:
+        """Write decisions if the person opted in, and then call `read`, even if writing failed."""
+        try:
+            if source.wanted.get("write_back") is True and isinstance(connector, CalendarWriter):
+                await connector.write(
+                    source.wanted | source.secret, source.person, await self.load_decisions(source.person)
+                )
+        finally:
+            result = await self._read(source, read)
+        return result
+
+    async def _read[T](self, source: SourceConnection, read: Callable[[], Awaitable[T]]) -> T:
+        try:
+            return await read()
+        except Exception as error:
+            now, read_at = self.clock.now(), source.cursor.get("read_at")
+            is_recent = read_at and (now - datetime.fromisoformat(read_at)).total_seconds() < self.stale_s
+            if isinstance(error, RejectedInputError) or not is_recent:
+                outage = source.cursor.get("outage", uuid4().hex)
+                if await self.connections.advance(source, {"outage": outage}):  # The next read imports it again.
+                    await end_coverage(self.journal, source, now, outage)
+            raise
+
+
+async def end_coverage(journal: Journal, source: ConnectionKey, now: datetime, outage: str | None = None) -> None:
+    """Replace the period that a live calendar covers with an empty one. Its appointments stay.
+
+    Args:
+        outage: The ID of the outage that made it stale, which is recorded once. None if it was disconnected.
+    """
+    at, live_id = now.isoformat(), derive_live_id(source.kind, source.name)
+    draft = Draft(
+        stream=twin_address(source.person),
+        kind=EpisodeKind.CALENDAR,
+        key=f"calendar-ended:{outage or uuid4().hex}",
+        occurred_at=now,
+        payload={"start": at, "end": at, "name": "", "live_id": live_id, "is_stale": outage is not None},
+    )
+    await journal.append([draft], new_transaction())

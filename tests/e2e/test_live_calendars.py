@@ -1,0 +1,129 @@
+"""iCal subscriptions, and CalDAV against a real Radicale."""
+
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+
+import httpx
+import pytest
+from icalendar import Calendar
+
+from parley.processes import find_free_port
+from tests.e2e.conftest import IngestionEnv
+from tests.e2e.server import ApiClient, assert_problem, wait_for
+from tests.e2e.test_bookings import EARLY, LATE, NEXT_DAY, Team
+from tests.fakes.http_server import Answer
+from tests.integration.test_connector_calendars import CHOIR, SECRET, make_calendar
+
+
+@pytest.fixture
+def radicale(tmp_path: Path) -> Iterator[httpx.Client]:
+    host = f"127.0.0.1:{find_free_port()}"
+    (tmp_path / "users").write_text(f"ana:{SECRET}")
+    (tmp_path / "config").write_text(
+        f"[server]\nhosts={host}\n[storage]\nfilesystem_folder={tmp_path}/data\n[logging]\nlevel=error\n"
+        f"[auth]\ntype=htpasswd\nhtpasswd_filename={tmp_path}/users\nhtpasswd_encryption=plain\ndelay=0\n"
+    )
+
+    def is_up() -> bool:
+        with suppress(httpx.TransportError):
+            return http.options("/").is_success
+        return False
+
+    with (
+        httpx.Client(base_url=f"http://{host}", auth=("ana", SECRET), trust_env=False, timeout=60) as http,
+        subprocess.Popen([sys.executable, "-m", "radicale", "--config", tmp_path / "config"]) as process,
+    ):
+        try:
+            wait_for(is_up, "Radicale is up")
+            yield http
+        finally:
+            process.kill()
+
+
+def ask_status(client: ApiClient, person: str, time: str) -> str:
+    answer = client.ask(person, f"Am I free on {time}?")["answer"]
+    return "busy" if "not free" in answer else "free" if "calendar has nothing" in answer else "unknown"
+
+
+def wait_for_status(client: ApiClient, person: str, time: str, status: str) -> None:
+    wait_for(lambda: ask_status(client, person, time) == status, f"{time} is {status}", 40)
+
+
+def assert_fails_discreetly(env: IngestionEnv, person: str, code: str) -> None:
+    endpoint = f"/people/{person}/ingestion"
+    wait_for(lambda: code in env.client.http.get(endpoint).text, code, 40)
+    texts = [env.client.http.get(each).text for each in (endpoint, "/dead-letters")]
+    texts += [path.read_text(errors="replace") for path in env.server.state.glob("*.log*")]
+    assert not any(SECRET in text for text in texts)
+
+
+def test_subscription_follows_changes_and_is_unknown_while_stale(ingestion_env: IngestionEnv) -> None:
+    client, url = ingestion_env.client, f"{ingestion_env.site.base_url}/{SECRET}"
+    person = client.create_person("subscriber")
+    endpoint = f"/people/{person}/sources/ical/Work"
+
+    def publish(answer: Answer, time: str, status: str) -> None:
+        ingestion_env.pages[f"/{SECRET}"] = answer
+        assert SECRET not in client.http.put(endpoint, json={"wanted": {"url": url}}).raise_for_status().text
+        wait_for_status(client, person, time, status)
+
+    assert_problem(client.http.put(endpoint, json={"wanted": {"url": "file:///etc/passwd"}}), 422)
+    publish(Answer(body=make_calendar(CHOIR)), NEXT_DAY, "busy")
+    assert ask_status(client, person, EARLY) == "free"
+    publish(Answer(404), EARLY, "unknown")
+    assert ask_status(client, person, NEXT_DAY) == "busy"
+    assert_fails_discreetly(ingestion_env, person, "not_found")
+    publish(Answer(body=make_calendar(CHOIR)), EARLY, "free")
+    publish(Answer(body=make_calendar()), NEXT_DAY, "free")
+    client.http.delete(endpoint).raise_for_status()
+    wait_for_status(client, person, EARLY, "unknown")
+
+    client.upload(person, {"other.ics": make_calendar("X-WR-CALNAME:Other", CHOIR).decode()})
+    wait_for_status(client, person, EARLY, "free")
+    publish(Answer(404), EARLY, "unknown")
+    client.http.delete(endpoint, params={"erase": True}).raise_for_status()
+    wait_for_status(client, person, EARLY, "free")
+
+
+def test_caldav_is_read_and_decisions_are_written_on_request(
+    ingestion_env: IngestionEnv, radicale: httpx.Client
+) -> None:
+    client = ingestion_env.client
+    team = Team(client, "caldav", *client.create_group("caldav", {"ana": {}, "ben": {}, "cleo": {}}))
+    client.ask(team.ana, "I prefer mornings.")
+    room = team.decide()
+    for name in ("home", "work"):
+        radicale.request("MKCALENDAR", f"/ana/{name}/").raise_for_status()
+    radicale.put("/ana/home/choir.ics", content=make_calendar(CHOIR)).raise_for_status()
+
+    def connect(path: str = "/", **fields: object) -> None:
+        wanted = {"url": str(radicale.base_url.join(path)), "username": "ana", "password": SECRET, **fields}
+        client.http.put(f"/people/{team.ana}/sources/caldav/Home", json={"wanted": wanted}).raise_for_status()
+
+    def read(http: httpx.Client = radicale, path: str = "/ana/home/") -> dict[str, object]:
+        return {str(each["UID"]): each["DTSTART"] for each in Calendar.from_ical(http.get(path).text).walk("VEVENT")}
+
+    own, export = read(), f"/rooms/{room['room_id']}.ics"
+    connect()
+    wait_for_status(client, team.ana, NEXT_DAY, "busy")
+    connect(write_back=True)
+    assert_fails_discreetly(ingestion_env, team.ana, "single calendar")
+    assert read() == own
+
+    connect(calendar="ana/home", write_back=True)
+    first = read(client.http, export)
+    wait_for(lambda: read() == own | first, "the decision is written", 40)
+    team.send(room, "PUT", f"votes/{team.ana}", option=LATE)
+    moved = read(client.http, export)
+    assert moved != first and moved.keys() == first.keys()
+    connect("/ana/home/", write_back=True)
+    wait_for(lambda: read() == own | moved, "it is moved", 40)
+    team.send(room, "POST", "cancel")
+    connect("/ana/home/", write_back=True)
+    wait_for(lambda: read() == own, "it is removed", 40)
+
+    connect(password=f"wrong-{SECRET}")
+    assert_fails_discreetly(ingestion_env, team.ana, "access_denied")

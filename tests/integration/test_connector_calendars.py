@@ -1,0 +1,93 @@
+"""The guard, change detection and staleness of live calendars."""
+
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from ingestion.connectors.calendars.dav import CalDavConnector
+from ingestion.connectors.calendars.ical import IcalConnector
+from ingestion.connectors.calendars.snapshots import build_snapshot
+from ingestion.connectors.calendars.transport import parse_url
+from ingestion.live_calendars import LiveCalendars
+from ingestion.parsers.base import RejectedInputError
+from memory.journal.connections import ConnectionKey, ConnectionStore
+from memory.journal.events import PostgresJournal
+from memory.journal.registry import Person, Registry
+from memory.postgres import Postgres
+from parley.clock import FixedClock
+from parley.errors import IngestionError
+from parley.identity import twin_address
+from parley.records import EpisodeKind
+from parley.settings import CalendarSettings
+from tests.fakes.http_server import Answer, HttpServer
+
+SECRET = "nobody-may-see-this"
+SETTINGS = CalendarSettings.model_validate({"networks": "127.0.0.1/32"})
+CHOIR = (
+    "BEGIN:VEVENT\nUID:choir\nDTSTAMP:20260101T000000Z\nSUMMARY:Choir\n"
+    "DTSTART:20260603T070000Z\nDTEND:20260603T120000Z\nRRULE:FREQ=WEEKLY;COUNT=5\nEND:VEVENT"
+)
+PRIVATE_HOME = b"""<multistatus xmlns="DAV:" xmlns:C="urn:ietf:params:xml:ns:caldav"><response><href>/</href>
+<propstat><prop><current-user-principal><href>/</href></current-user-principal>
+<C:calendar-home-set><href>http://127.0.0.2/home/</href></C:calendar-home-set></prop>
+<status>HTTP/1.1 200 OK</status></propstat></response></multistatus>"""
+PRIVATE_REDIRECT = Answer(302, headers={"Location": f"http://127.0.0.2/{SECRET}"})
+
+
+def make_calendar(*parts: str) -> bytes:
+    return "\n".join(["BEGIN:VCALENDAR", "VERSION:2.0", *parts, "END:VCALENDAR\n"]).encode()
+
+
+@pytest.mark.parametrize(
+    ("answer", "code"), [(PRIVATE_REDIRECT, "forbidden_address"), (Answer(body=b"<p>Log in</p>"), "malformed")]
+)
+async def test_subscription_is_rejected_without_its_url(clock: FixedClock, answer: Answer, code: str) -> None:
+    with HttpServer(lambda _: answer) as site, pytest.raises(RejectedInputError) as rejection:
+        await IcalConnector(SETTINGS, clock).fetch({"name": "Work", "url": f"{site.base_url}/{SECRET}"}, {})
+    assert rejection.value.code == code and SECRET not in str(rejection.value)
+
+
+@pytest.mark.parametrize("answer", [PRIVATE_REDIRECT, Answer(207, PRIVATE_HOME, "text/xml")])
+async def test_caldav_server_cannot_lead_into_a_private_network(clock: FixedClock, answer: Answer) -> None:
+    config = {"name": "Home", "username": "ana", "password": SECRET}
+    with HttpServer(lambda _: answer) as site, pytest.raises(RejectedInputError, match="private network"):
+        await CalDavConnector(SETTINGS, clock).fetch(config | {"url": site.base_url}, {})
+
+
+def test_webcal_is_encrypted_and_stays_so() -> None:
+    address = parse_url("webcal://calendar.example/a.ics")
+    assert str(address) == "https://calendar.example/a.ics"
+    with pytest.raises(RejectedInputError, match="unencrypted"):
+        parse_url("http://calendar.example/a.ics", address)
+
+
+def test_only_a_complete_and_changed_or_week_old_calendar_is_imported() -> None:
+    now, text = datetime(2026, 6, 1, tzinfo=UTC), make_calendar(f"SOURCE:https://a.example/{SECRET}", CHOIR).decode()
+    first = build_snapshot("ical", "Work", text, {}, now)
+    assert SECRET.encode() not in first.files[0].data
+    assert not build_snapshot("ical", "Work", text.replace("20260101", "20260102"), first.cursor, now).files
+    assert build_snapshot("ical", "Work", text, first.cursor, now + timedelta(days=7)).files
+    with pytest.raises(IngestionError, match="incomplete"):
+        build_snapshot("ical", "Work", text[:-10], first.cursor, now)
+
+
+@pytest.mark.parametrize(("hours", "expected"), [(5, []), (7, [True])])
+async def test_long_outage_is_recorded_once(
+    postgres: Postgres, clock: FixedClock, hours: int, expected: list[bool]
+) -> None:
+    await Registry(postgres).put_person(Person(uid="ana", name="Ana"), "t")
+    store, journal = ConnectionStore(postgres, clock), PostgresJournal(postgres, clock)
+    calendars = LiveCalendars(store, journal, clock, SETTINGS.stale_s, lambda _: pytest.fail("no write-back"))
+    connector = IcalConnector(SETTINGS, clock)
+    await store.put(ConnectionKey(person="ana", kind="ical", name="Work"), {}, {}, 900)
+    (source,) = await store.list_for_person("ana")
+    await store.advance(source, {"read_at": (clock.now() - timedelta(hours=hours)).isoformat()})
+    with HttpServer(lambda _: Answer(503)) as site:
+        for _ in range(2):
+            (source,) = await store.list_for_person("ana")
+            with pytest.raises(IngestionError, match="503"):
+                await calendars.sync(
+                    source, connector, lambda: connector.fetch({"name": "Work", "url": site.base_url}, {})
+                )
+    events = await journal.read_kinds(twin_address("ana"), [EpisodeKind.CALENDAR])
+    assert [each.payload["is_stale"] for each in events] == expected
