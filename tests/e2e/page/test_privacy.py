@@ -55,7 +55,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     tab.check_layout("notice")
     tab.follow("Privacy settings")
     expect(page.get_by_role("listitem", name="step-free")).to_contain_text("sensitive")
-    expect(page.get_by_role("complementary")).to_contain_text("Sam, Tess and Ugo")
+    expect(page.get_by_role("main").get_by_role("complementary")).to_contain_text("Sam, Tess and Ugo")
     tab.check_layout("privacy")
     page.get_by_role("combobox", name="peanuts").select_option("counts")
     tab.expect_text("Saved.")
