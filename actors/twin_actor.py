@@ -81,8 +81,9 @@ class TwinActor:
         Raises:
             Fenced: The twin has moved to another host, so the caller must look it up again.
         """
-        if await (await self._factory()).refresh():
-            self._retire_twins()
+        with bind_scope(twin=person), log_unexpected_errors("twin"):
+            if await (await self._factory()).refresh():
+                self._retire_twins()
         slot = self._enter(person)
         try:
             with bind_scope(twin=person), log_unexpected_errors("twin"), span(f"twin.{method}", traceparent):
