@@ -158,7 +158,7 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     assert tab.page.locator(".score b").evaluate_all("all => all.every((each) => each.offsetHeight < 30)")  # one line
     tab.expect_text(room["verdict"]["certificate"]["flips"][0]["text"])
     tab.press("Evidence for my vetoes")
-    tab.expect_text("Only you see this")
+    expect(tab.page.get_by_text("Only you see this.", exact=True)).to_be_visible()  # and the focus has moved
     day = chosen[0]["start"][:10].replace("-", "")
     assert re.search(f"DTSTART.*:{day}", tab.download("Add to my calendar").read_text())
     tab.follow("All rooms")
