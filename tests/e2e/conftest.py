@@ -1,5 +1,6 @@
 """Servers that many tests share. Each runs from the first test that needs it to the last."""
 
+import os
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -32,7 +33,9 @@ def mail() -> Iterator[MailServer]:
 
 @pytest.fixture(scope="session")
 def server(tmp_path_factory: pytest.TempPathFactory, mail: MailServer) -> Iterator[RunningServer]:
-    settings = MINIMAL_RAY | SHORT_TWIN_IDLE | NO_ENTITIES | mail.env
+    """The server for tests of the API and the page. It runs in one process unless PARLEY_TEST_RAY is 1."""
+    runtime = MINIMAL_RAY if os.environ.get("PARLEY_TEST_RAY") == "1" else SINGLE_PROCESS
+    settings = runtime | SHORT_TWIN_IDLE | NO_ENTITIES | mail.env
     with (
         google_api({"primary": Calendar("Main")}) as google,
         running_server(tmp_path_factory.mktemp("server"), **settings, **google_environment(google)) as server,
