@@ -26,11 +26,27 @@ from tests.unit.parsers import test_twitter as twitter
 from tests.unit.parsers import test_webpage as website
 from tests.unit.parsers import test_whatsapp as whatsapp
 from tests.unit.parsers.builders import calendar, pdf
+from tests.unit.parsers.writers import DOCUMENT_WRITERS, MESSAGE_WRITERS, SANDBOXED_WRITERS, Entry
 
 NOTES = "# Notes\nDate: 3 May 2026\n\nI love ramen and I hate fog. Olá, até já!\n\n- tea\n- long walks\n"
 
 SIGNAL = {"date": "2026-06-13T21:25:10", "sender": "Me", "body": "I love hiking", "quote": "", "sticker": ""}
+_WRITERS = MESSAGE_WRITERS | DOCUMENT_WRITERS | SANDBOXED_WRITERS
+_WRITTEN = (
+    "assistant.json",
+    "assistant.md",
+    "copilot.csv",
+    "gemini.html",
+    "goodreads.csv",
+    "reviews.json",
+    "meeting.json",
+    "meeting.txt",
+    *SANDBOXED_WRITERS,
+)
+_ENTRIES = [Entry(number, "text", "I love sailing.") for number in range(10, 14)]
+
 SAMPLES: tuple[tuple[str, bytes], ...] = (
+    *((name, _WRITERS[name](_ENTRIES).encode()) for name in _WRITTEN),
     ("letter.pdf", pdf(["I love ramen.", "I hate fog, and I always will."])),
     ("home.ics", calendar(google.SERIES, google.MOVED, "SUMMARY:Trip\nDTSTART;VALUE=DATE:20260612")),
     ("primary.json", google.body(google.item("choir", recurrence=["RRULE:FREQ=WEEKLY;COUNT=3"]), google.MOVED_ITEM)),

@@ -74,7 +74,8 @@ def test_every_parser_has_a_valid_sample() -> None:
         "UnsupportedTextChatParser",
         "UnsupportedHtmlChatParser",
     }  # These only reject.
-    assert found == {type(source).__name__ for source in PARSERS} - refusing
+    optional = {"PictureParser", "VoiceNoteParser"}  # These need Tesseract or Whisper: see test_media.py.
+    assert found == {type(source).__name__ for source in PARSERS} - refusing - optional
     assert {classify_outcome(HostileFile(name, data, name)) for name, data in SAMPLES} == {"read"}
 
 
