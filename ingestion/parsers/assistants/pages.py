@@ -74,7 +74,7 @@ class GeminiPageParser:
         for cell in page.xpath("//div[contains(@class, 'content-cell')][1]"):
             parts = _GEMINI_TIME.split(cell.text_content().strip(), maxsplit=1)
             if len(parts) == 1:
-                turns.skipped["Entries whose prompt cannot be told from the answer"] += 1
+                turns.skipped["Entries with no boundary between prompt and answer"] += 1
                 continue
             prompt, time, answer = parts
             with suppress(ValueError, OverflowError):

@@ -20,7 +20,7 @@ _PROJECT = "group"
 
 
 class Member(Value):
-    """A person, their files by name, and what they have told their twin earlier."""
+    """A person, their files by name, and their earlier messages to their twin."""
 
     name: str
     files: dict[str, str] = Field(default_factory=dict)
