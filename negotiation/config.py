@@ -19,7 +19,7 @@ from parley.attributes import RoomRules
 from parley.ballots import DisclosureTier, Issue, IssueKind, Proposal, Rule
 from parley.errors import RequestError
 from parley.fallback import Fallback
-from parley.identity import UID_PATTERN, PersonId, derive_id, is_pseudonym, room_address
+from parley.identity import MAX_MEMBERS, UID_PATTERN, PersonId, derive_id, is_pseudonym, room_address
 from parley.records import Draft, EpisodeKind, Value
 
 __all__ = ["IssueRequest", "OptionRequest"]  # parts of a request
@@ -42,7 +42,10 @@ _NOT_HASHED = (
     "debate_tokens",
 )
 _ISSUE_KIND_BY_MODE = {"schedule": IssueKind.DAY, "assign": IssueKind.ASSIGNMENT}
-MAX_PARTICIPANTS = 24
+MAX_PARTICIPANTS = MAX_MEMBERS
+MAX_SMALL_ROOM = 24
+"""A room with more participants is large. See docs/reference/large-rooms.md."""
+
 MAX_QUESTION_LENGTH = 2000
 MAX_NAME_LENGTH = 60
 _NAME = re.compile(r"(?:\w{1,2}\.|[\w'\u2019-]+)(?:,? (?:\w{1,2}\.|[\w'\u2019-]+)){0,4}")
@@ -199,6 +202,11 @@ class RoomConfig(RoomTerms):
     def has_erased_people(self) -> bool:
         """Whether a participant has been erased and replaced by a pseudonym."""
         return any(map(is_pseudonym, self.proposal.participants))
+
+    @property
+    def is_large(self) -> bool:
+        """Whether it has more than `MAX_SMALL_ROOM` participants."""
+        return len(self.proposal.participants) > MAX_SMALL_ROOM
 
     @property
     def electors(self) -> tuple[str, ...]:

@@ -48,7 +48,7 @@ class Project(Value):
 
     id: ProjectId
     title: _Name
-    members: tuple[PersonId, ...] = Field(default=(), max_length=200)
+    members: tuple[PersonId, ...] = ()
 
 
 class Registry:

@@ -13,6 +13,7 @@ from negotiation.people.participation import check_can_join
 from negotiation.publication import Reader
 from negotiation.understanding import describe_understanding
 from parley.errors import RequestError
+from parley.identity import MAX_MEMBERS
 from parley.settings import Settings
 from serving.api.dependencies import Replica, ReplicaDep, Uid
 from serving.api.room_view import RoomView
@@ -30,7 +31,6 @@ from serving.schemas.invitations import (
     QuestionDraftOut,
     draw_qr_code,
 )
-from serving.schemas.people import MAX_MEMBERS
 
 router = APIRouter(tags=["invitations"], responses={404: {}, 409: {}})
 

@@ -8,10 +8,8 @@ from pydantic import ConfigDict, Field, model_validator
 from memory.journal.membership import Invitation
 from parley.context import ContextValue
 from parley.cost import Cost
-from parley.identity import UID_PATTERN, PersonId, ProjectId, Title
+from parley.identity import MAX_MEMBERS, UID_PATTERN, PersonId, ProjectId, Title
 from serving.schemas.base import FreeText, Schema
-
-MAX_MEMBERS = 64
 
 
 class PersonIn(Schema):

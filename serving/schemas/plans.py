@@ -8,7 +8,7 @@ from actors.voting.brief import MemberBrief
 from memory.journal.project_context import ProjectNote
 from parley.attributes import Price
 from parley.ballots import MAX_PLAN_ITEMS
-from parley.identity import PersonId, ProjectId, RoomId, Title
+from parley.identity import MAX_MEMBERS, PersonId, ProjectId, RoomId, Title
 from serving.schemas.base import FreeText, Schema, Timestamp
 from serving.schemas.rooms import CandidateIn
 
@@ -45,7 +45,7 @@ class PlanIn(Schema):
     end: Timestamp | None = None
     price: Price | None = Field(None, description="The total. By default, the items' prices are added up.")
     participants: list[PersonId] = Field(
-        [], max_length=24, description="Defaults to those of the revised plan, or else to all members."
+        [], max_length=MAX_MEMBERS, description="Defaults to those of the revised plan, or else to all members."
     )
     revises: RoomId | None = Field(None, description="The `room_id` of the previous version.")
     deadline_s: float | None = Field(

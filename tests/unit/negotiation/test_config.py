@@ -94,7 +94,7 @@ def test_option_id_defaults_to_label() -> None:
 
 def test_rejects_invalid_participant_lists() -> None:
     assert "no participants" in str(expect_error(()))
-    assert "too many" in str(expect_error(tuple(f"p{n}" for n in range(25))))
+    assert "too many" in str(expect_error(tuple(f"p{n}" for n in range(2001))))
     assert "ana is listed twice" in str(expect_error(("ana", "ben", "ana")))
 
 
