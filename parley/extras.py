@@ -17,6 +17,7 @@ EXTRAS = {
     "ocr": ("pi-heif", "pillow"),
     "plots": ("matplotlib",),
     "s3": ("boto3",),
+    "studies": ("matplotlib", "pyarrow"),
     "telegram": ("telethon",),
     "twitter": ("requests", "tweepy"),
     "voice": ("faster-whisper",),
