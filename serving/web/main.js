@@ -90,9 +90,11 @@ async function route() {
   const { signal } = (viewController = new AbortController());
   watchMode(signal);
   main.setAttribute("aria-busy", "true");
+  main.inert = true; // Anything typed or opened in the outgoing view would be lost.
   const children = await renderView(signal).catch(renderError);
   if (signal.aborted) return;
   fill(main, children).removeAttribute("aria-busy");
+  main.inert = false;
   document.title = `${main.querySelector("h1").textContent} · Parley`;
   scrollTo(0, 0);
   main.focus({ preventScroll: true });

@@ -8,6 +8,7 @@ TIMEOUT_MS = 60_000
 DESKTOP = ViewportSize(width=1160, height=720)
 PHONE = ViewportSize(width=375, height=720)
 
+_REACHABLE = ":is(dialog *, body:not(:has(dialog)) *):not([inert] *)"
 _FIND_UNNAMED_CONTROLS = """[...document.querySelectorAll("a, button, input, select, textarea")]
     .filter((each) => !(each.labels?.length || each.ariaLabel || (each.matches("a, button") && each.textContent)))
     .map((each) => each.outerHTML)"""
@@ -29,19 +30,22 @@ class Tab:
             self.errors.append(text)
 
     def press(self, name: str, within: Locator | None = None) -> None:
-        """Press a button with the keyboard, once no dialog covers it."""
+        """Press a button with the keyboard, once its view has loaded and no dialog covers it."""
         button = (within or self.page).get_by_role("button", name=name, exact=True)
-        expect(button.and_(self.page.locator("dialog *, body:not(:has(dialog)) *"))).to_be_visible()
+        expect(button.and_(self.page.locator(_REACHABLE))).to_be_visible()
         button.press("Enter")
 
     def follow(self, name: str) -> None:
+        """Click a link and wait until its view has loaded."""
         self.page.get_by_role("link", name=name).first.click()
+        self.page.evaluate("new Promise((resolve) => setTimeout(resolve))")  # `hashchange` is a queued task.
+        expect(self.page.locator("main[aria-busy]")).to_have_count(0)
 
     def unfold(self, title: str) -> None:
         self.page.get_by_role("heading", name=title, exact=True).click()
 
     def type(self, label: str, text: str) -> None:
-        self.page.get_by_label(label).last.fill(text)
+        self.page.get_by_label(label).and_(self.page.locator(_REACHABLE)).last.fill(text)
 
     def item(self, name: str) -> Locator:
         return self.page.get_by_role("listitem", name=name, exact=True)

@@ -58,3 +58,14 @@ def test_connectors_ask_for_consent_or_explain_themselves(server: RunningServer,
     assert tab.page.url == f"{server.url}/#/sources"
     assert client.http.get(f"/people/{uid}/ingestion").json()["connections"][0]["reason"] is None
     client.http.delete(f"/people/{uid}/sources/google_calendar/primary").raise_for_status()
+
+
+def test_the_outgoing_view_takes_no_input(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    open_as(tab, f"{server.url}/#/settings", client.create_person("leaving"))
+    tab.type("Model name", "tiny")
+    tab.page.route("**/profile", lambda _: None)  # Never answered, so the next view keeps loading.
+    with tab.page.expect_request("**/profile"):
+        tab.page.evaluate("location.hash = '#/profile'")
+    field = tab.page.locator("[name=base_url]")
+    field.focus()
+    expect(field).not_to_be_focused()
