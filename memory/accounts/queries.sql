@@ -1,6 +1,13 @@
+-- name: use_session_id
+INSERT INTO used_session_id AS u (id, transaction_id) VALUES (%(id)s, %(transaction_id)s)
+ON CONFLICT (id) DO UPDATE SET id = u.id WHERE u.transaction_id = excluded.transaction_id;
+
+-- name: used_session_id
+SELECT id FROM used_session_id WHERE id = %(id)s;
+
 -- name: start_browser_session
-INSERT INTO browser_session AS s (id, person, transaction_id) VALUES (%(id)s, %(uid)s, %(transaction_id)s)
-ON CONFLICT (id) DO UPDATE SET ended = s.ended WHERE s.transaction_id = excluded.transaction_id;
+INSERT INTO browser_session (id, person, transaction_id) VALUES (%(id)s, %(uid)s, %(transaction_id)s)
+ON CONFLICT DO NOTHING;
 
 -- name: add_person
 INSERT INTO person (uid, name, timezone, transaction_id) VALUES (%(uid)s, %(name)s, %(timezone)s, %(transaction_id)s)
@@ -9,8 +16,11 @@ ON CONFLICT (uid) DO UPDATE SET name = person.name WHERE person.transaction_id =
 -- name: add_operator
 INSERT INTO server_operator (person, transaction_id) VALUES (%(uid)s, %(transaction_id)s) ON CONFLICT DO NOTHING;
 
--- name: any_operator
-SELECT person FROM server_operator LIMIT 1;
+-- name: operators
+SELECT person FROM server_operator ORDER BY person;
+
+-- name: drop_operator
+DELETE FROM server_operator WHERE person = %(person)s;
 
 -- name: browser_session
 SELECT ended, person IN (SELECT person FROM server_operator) FROM browser_session WHERE id = %(id)s;

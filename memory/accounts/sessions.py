@@ -31,8 +31,9 @@ class SessionStore:
         async def work(connection: Connection) -> None:
             if is_new and not (await connection.execute(SQL["add_person"], values)).rowcount:
                 raise RequestError("The account could not be created.", 409, "Try again.")
-            if not (await connection.execute(SQL["start_browser_session"], values)).rowcount:
+            if not (await connection.execute(SQL["use_session_id"], values)).rowcount:
                 raise RequestError("This sign-in link has been used.", 409, "Ask for a new one.")
+            await connection.execute(SQL["start_browser_session"], values)
             if operator:
                 await connection.execute(SQL["add_operator"], values)
 
@@ -43,10 +44,18 @@ class SessionStore:
         row = await self._postgres.fetch_one("browser_session", id=id)
         return parse_row(BrowserSession, row) if row else None
 
+    async def was_started(self, id: str) -> bool:
+        """Return whether a session ever had this ID, even if its person was erased since."""
+        return await self._postgres.fetch_one("used_session_id", id=id) is not None
+
     async def end(self, person: str, id: str, *, others: bool = False) -> None:
         """End one of a person's sessions or, with `others`, all except that one."""
         await self._postgres.execute("end_browser_sessions", person=person, id=id, others=others)
 
-    async def has_operator(self) -> bool:
-        """Return whether anybody has become an operator through a set-up link."""
-        return await self._postgres.fetch_one("any_operator") is not None
+    async def list_operators(self) -> list[str]:
+        """Return the UIDs of those who became operators through a set-up link."""
+        return [person for (person,) in await self._postgres.fetch_all("operators")]
+
+    async def remove_operator(self, person: str) -> bool:
+        """Withdraw the operator role from all of a person's sessions. Return whether they had it."""
+        return bool(await self._postgres.execute("drop_operator", person=person))

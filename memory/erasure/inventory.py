@@ -69,6 +69,6 @@ INDIRECTLY_ERASED_TABLES = {
 
 IMPERSONAL_TABLES = frozenset(
     {"migration", "queue_migration", "embedding_model", "model_ability", "tombstone", "request_count", "routine"}
-    | {"llm_connection"}
+    | {"llm_connection", "used_session_id"}
     | {"message_receipt", "procrastinate_events", "procrastinate_periodic_defers", "procrastinate_workers"}
 )

@@ -97,6 +97,32 @@ def sign_in(
 
 
 @command()
+def operators(
+    remove: Annotated[str | None, Option(metavar="PERSON", help="Withdraw the role from this person.")] = None,
+    as_json: Json = False,
+) -> None:
+    """List the people who became operators through `parley sign-in`."""
+    from memory.accounts.sessions import SessionStore
+    from memory.postgres import Postgres
+    from serving.runtime.embedded_servers import postgres_source
+    from serving.runtime.record import find_server
+
+    settings = read_settings()
+    if not settings.stores.postgres_url and find_server(settings) is None:
+        raise ValueError("The server is not running. Start it with `parley serve`.")
+
+    async def update() -> list[str]:
+        async with Postgres(postgres_source(settings)) as postgres:
+            sessions = SessionStore(postgres)
+            if remove and not await sessions.remove_operator(remove):
+                raise ValueError(f"{remove!r} is not an operator. Run `parley operators` to list their IDs.")
+            return await sessions.list_operators()
+
+    people = asyncio.run(update())
+    report(as_json, {"operators": people}, "\n".join(people) or "There is no operator. Add one with `parley sign-in`.")
+
+
+@command()
 def token(
     name: Annotated[str, Argument(help="A person's ID, or the name of a program.")],
     planner: Annotated[

@@ -21,7 +21,7 @@ async def get_auth_settings(request: Request, replica: ReplicaDep, access: Acces
             request.session["id"] = caller.session
         auth |= {
             "has_session": bool(caller.session),
-            "needs_setup": replica.settings.share and not await replica.sessions.has_operator(),
+            "needs_setup": replica.settings.share and not await replica.sessions.list_operators(),
             "sends_email": replica.settings.smtp.host is not None,
         }
     return AuthSettingsOut(required=auth["issuer"] is not None, **auth)

@@ -53,7 +53,7 @@ async def preview_sign_in(body: LinkTokenIn, replica: ReplicaDep) -> SignInChoic
     """Show whom a sign-in link is for, without using it up."""
     replica.require_built_in_sign_in()
     session, uid, _ = await _verify_token(body.token, replica)
-    if await replica.sessions.find(session):
+    if await replica.sessions.was_started(session):
         raise RequestError("This sign-in link has been used.", 409, "Ask for a new one.")
     registry = replica.adapters.registry
     people = [await registry.get_person(uid)] if uid else await registry.list_people()

@@ -1,6 +1,8 @@
 """A shared server: four phones go from a question to a calendar invitation, and nobody else gets in."""
 
 import os
+import subprocess
+import sys
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from pathlib import Path
@@ -15,7 +17,7 @@ from serving.auth.tokens import issue_local_token
 from tests.axe import NEEDS_AXE, list_serious_findings
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.page.tab import PHONE, Tab
-from tests.e2e.server import SINGLE_PROCESS, RunningServer, assert_problem, running_server, wait_for
+from tests.e2e.server import SINGLE_PROCESS, RunningServer, assert_problem, running_server, server_environment, wait_for
 from tests.mail import MailServer, find_link, read_calendar
 
 DAYS = ("Thursday", "Friday", "Saturday")
@@ -270,6 +272,21 @@ def test_signed_out_browser_cannot_return_with_its_own_link(ana: Organiser, visi
     spare = to_body(stolen.post(links).json()["url"])
     ana.http.delete(f"/people/{ana.uid}/browser-sessions").raise_for_status()
     assert_problem(stolen.post("/auth/session", json=spare), 404)
+
+
+def test_used_setup_link_stays_used_after_erasure(shared: RunningServer, visit: Visitors) -> None:
+    link, owner = to_body(make_sign_in_link(shared)), visit()
+    uid = owner.post("/auth/session", json=link | {"name": "Ida"}).json()["uid"]
+    owner.delete(f"/people/{uid}").raise_for_status()
+    assert_problem(visit().post("/auth/session/preview", json=link), 409)
+    assert_problem(visit().post("/auth/session", json=link | {"name": "Eve"}), 409)
+
+
+def test_operator_role_can_be_withdrawn(ana: Organiser, shared: RunningServer) -> None:
+    command = [Path(sys.executable).with_name("parley"), "operators", "--remove", ana.uid]
+    ana.http.get("/settings/llm").raise_for_status()
+    subprocess.run(command, env=server_environment(shared.state, shared.now, {}), check=True)
+    assert_problem(ana.http.get("/settings/llm"), 403)
 
 
 def test_new_member_gets_a_seat_by_voting_until_removed(ana: Organiser, visit: Visitors) -> None:
