@@ -1,0 +1,90 @@
+"""Generates a WhatsApp export of three friends over five years, with constraints planted in their small talk."""
+
+import random
+import re
+from collections.abc import Iterator, Sequence
+from datetime import datetime, timedelta
+from pathlib import Path
+from typing import NamedTuple
+
+import yaml
+
+FILE_NAME = "WhatsApp Chat with Old flatmates.txt"
+OWNER = "Robin Hale"
+RECENT_CONSTRAINT = "I'm allergic to peanuts."
+"""What the owner writes three days before the export ends."""
+
+_FRIENDS = ("Sam Okafor", "Tess Lindqvist")
+_PERIOD = timedelta(days=5 * 365)
+_MEAN_CONVERSATION = 14  # messages
+
+
+class PlantedConstraint(NamedTuple):
+    """A message of the owner, and the friend's question that it answers, if any."""
+
+    text: str
+    question: str = ""
+
+
+class _ExportLine(NamedTuple):
+    at: datetime
+    author: str
+    text: str
+
+
+def generate_export(size: int, end: datetime, seed: int = 0, planted: Sequence[PlantedConstraint] = ()) -> bytes:
+    """Return an export in Android's format. The owner writes about half of it.
+
+    Args:
+        size: The number of messages, including the planted ones.
+        end: The time of the export. It does not affect the texts.
+        seed: Seed for all random choices.
+        planted: Each is inserted after a random message, anywhere in the five years.
+
+    Raises:
+        ValueError: `size` is too small for the planted messages.
+    """
+    rng, reserved = random.Random(seed), 1 + sum(2 if each.question else 1 for each in planted)
+    if size < 2 * reserved:
+        raise ValueError(f"the export needs at least {2 * reserved} messages")
+    small_talk, lines = _SmallTalk(rng), list[_ExportLine]()
+    while len(lines) < size:
+        lines += small_talk.make_conversation(end - timedelta(hours=12) - rng.random() * _PERIOD)
+    del lines[size - reserved :]
+    for constraint, previous in zip(planted, rng.sample(lines, len(planted)), strict=True):
+        if constraint.question:
+            lines.append(_ExportLine(previous.at, rng.choice(_FRIENDS), constraint.question))
+        lines.append(_ExportLine(previous.at, OWNER, constraint.text))
+    lines.append(_ExportLine(end - timedelta(days=3), OWNER, RECENT_CONSTRAINT))
+    lines.sort(key=lambda line: line.at)
+    return "".join(f"{at:%d/%m/%Y, %H:%M} - {author}: {text}\n" for at, author, text in lines).encode()
+
+
+class _SmallTalk:
+    """Expands the templates in `small_talk.yaml`."""
+
+    def __init__(self, rng: random.Random) -> None:
+        grammar = yaml.safe_load(Path(__file__).with_name("small_talk.yaml").read_bytes())
+        self._rng, self._topics, self._words = rng, grammar["topics"], grammar["words"]
+
+    def make_conversation(self, at: datetime) -> Iterator[_ExportLine]:
+        rng, topic = self._rng, self._rng.choice(self._topics)
+        for _ in range(1 + int(rng.expovariate(1 / _MEAN_CONVERSATION))):
+            at += timedelta(seconds=rng.uniform(5, 180))
+            if rng.random() < 0.15:
+                topic = rng.choice(self._topics)
+            yield _ExportLine(at, rng.choice((OWNER, OWNER, *_FRIENDS)), self._make_message(topic))
+
+    def _make_message(self, topic: str) -> str:
+        rng = self._rng
+        if rng.random() < 0.25:
+            return self._expand("{reply}")
+        text = self._expand("{opening} " if rng.random() < 0.3 else "") + self._expand(topic)
+        while rng.random() < 0.2:
+            text += (" " if text[-1] in "?!" else ". ") + self._expand(topic)
+        text += self._expand(" {ending}" if rng.random() < 0.2 else "")
+        return text[0].upper() + text[1:] if rng.random() < 0.6 else text
+
+    def _expand(self, alternatives: str) -> str:
+        template = self._rng.choice(alternatives.split(" | "))
+        return re.sub(r"\{(\w+)\}", lambda slot: self._expand(self._words[slot[1]]), template)
