@@ -17,6 +17,7 @@ from negotiation.parsing.interface import IssueRequest, OptionRequest, ParsedQue
 from negotiation.parsing.offline.parser import parse_question
 from parley.attributes import RoomRules
 from parley.ballots import DisclosureTier, Issue, IssueKind, Proposal, Rule
+from parley.debate import MAX_SMALL_ROOM
 from parley.errors import RequestError
 from parley.fallback import Fallback
 from parley.identity import MAX_MEMBERS, UID_PATTERN, PersonId, derive_id, is_pseudonym, room_address
@@ -43,9 +44,6 @@ _NOT_HASHED = (
 )
 _ISSUE_KIND_BY_MODE = {"schedule": IssueKind.DAY, "assign": IssueKind.ASSIGNMENT}
 MAX_PARTICIPANTS = MAX_MEMBERS
-MAX_SMALL_ROOM = 24
-"""A room with more participants is large. See docs/reference/large-rooms.md."""
-
 MAX_QUESTION_LENGTH = 2000
 MAX_NAME_LENGTH = 60
 _NAME = re.compile(r"(?:\w{1,2}\.|[\w'\u2019-]+)(?:,? (?:\w{1,2}\.|[\w'\u2019-]+)){0,4}")

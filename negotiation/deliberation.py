@@ -23,7 +23,7 @@ from negotiation.options.pool import resolve_package
 from negotiation.people.approvals import Approvals
 from negotiation.people.mandate import Mandate
 from negotiation.tally.bargain import BargainingTable, is_legal_move, prepare_bargain
-from parley.ballots import Move, Position, Proposal, ProposalVersion, format_option, make_option
+from parley.ballots import Ballot, Move, Position, Proposal, ProposalVersion, format_option, make_option
 from parley.cost import Cost, collect_costs
 from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected, Speech, Turn
 from parley.errors import VoteError
@@ -53,7 +53,7 @@ class Deliberation:
     async def run(self, runner: DebateRunner) -> bool:
         """Debate unless all agree, and return whether a new version now needs another ballot."""
         version = self._record.version
-        if not (self.config.negotiates and self.config.speeches) or version >= MAX_VERSIONS:
+        if not (self.config.negotiates and self.config.speeches and self._ballots) or version >= MAX_VERSIONS:
             return False
         await self._restate()
         has_news = any(each.has_news for each in self.positions.values())
@@ -68,8 +68,8 @@ class Deliberation:
 
     @cached_property
     def speakers(self) -> Sequence[str]:
-        """The voters in a seeded order. The mediator opens with a draft if the question is open, and else is last."""
-        order = sorted(self.standing.ballots)
+        """The twins in a seeded order. The mediator opens with a draft if the question is open, and else is last."""
+        order = sorted(self._ballots)
         self.config.make_rng("order").shuffle(order)
         return [MEDIATOR, *order] if self.config.proposal.open_issues else [*order, MEDIATOR]
 
@@ -85,7 +85,7 @@ class Deliberation:
 
     def is_agreed(self) -> bool:
         """Return whether all have spoken, no need is open, and all offered, accepted or secretly favour one option."""
-        turns, ballots = self._list_turns(), self.standing.ballots
+        turns, ballots = self._list_turns(), self._ballots
         moves = [move for turn in turns for move in turn.moves]
         if ballots.keys() - {turn.speaker for turn in turns} or any(move.kind == "ask" for move in moves):
             return False
@@ -137,6 +137,16 @@ class Deliberation:
         return self.journal.history.current
 
     @cached_property
+    def _ballots(self) -> Mapping[str, Ballot]:
+        """The ballots of those who debate: everybody, or a large room's representatives."""
+        ballots, grouping = self.standing.ballots, self._record.grouping
+        return {person: ballots[person] for person in grouping.representatives} if grouping else ballots
+
+    @cached_property
+    def _opinions(self) -> Opinions:
+        return Opinions(self.proposal, self.positions)
+
+    @cached_property
     def _approvals(self) -> Approvals:
         return Approvals(self.journal.history.get_submissions(self._record).values())
 
@@ -155,7 +165,8 @@ class Deliberation:
         ):
             return
         changes = {move.key for version in last.versions for move in version.changes}
-        kept = (move for move in last.moves if (move.term or move.key in changes) and move.speaker in self.speakers)
+        present = {MEDIATOR, *self.standing.ballots}
+        kept = (move for move in last.moves if (move.term or move.key in changes) and move.speaker in present)
         turns = [(speaker, list(moves)) for speaker, moves in groupby(kept, key=lambda move: move.speaker)]
         for speaker, moves in turns[len(self._record.turns) :]:
             await self.take_turn(speaker, moves)
@@ -187,12 +198,18 @@ class Deliberation:
             try:
                 return await call_twin(speaker, self.participants[speaker].speak(turn), self.deadline)
             except VoteError as cause:
-                await record_absence(self.journal, speaker, "talk", cause)
+                if "groups" in self.journal:  # An absence is public, and would name a representative.
+                    log.warning("a representative missed a turn: %s", cause)
+                else:
+                    await record_absence(self.journal, speaker, "talk", cause)
         return Speech()
 
     async def _call_mediator(self, view: DebateView) -> Speech:
+        heard = self._ballots if "groups" in self.journal else self.positions
         request = MediationRequest(
-            **dict(view), positions=dict(self.positions), timeout_s=0.8 * self.deadline.timeout_s
+            **dict(view),
+            positions={person: self.positions[person] for person in heard},
+            timeout_s=0.8 * self.deadline.timeout_s,
         )
         with collect_costs(costs := list[Cost]()):
             try:
@@ -222,7 +239,7 @@ class Deliberation:
 
     def _list_changes(self) -> list[Move]:
         """Return the moves that the last ballot did not take into account. Words alone are never among them."""
-        counted, opinions = {each.key for each in self.proposal.claims}, Opinions(self.proposal, self.positions)
+        counted = {each.key for each in self.proposal.claims}
         scored = {each.id for each in self.standing.options}
 
         def is_change(move: Move) -> bool:
@@ -233,7 +250,7 @@ class Deliberation:
             option = make_option(move.choices)
             if move.commitment or not all(self.proposal.find_candidate(*part) for part in option.parts):
                 return True
-            return option.id not in scored and resolve_package(option, opinions) is not None
+            return option.id not in scored and resolve_package(option, self._opinions) is not None
 
         return list(filter(is_change, self._approvals.settle_claims(self._record.moves)))
 

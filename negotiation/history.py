@@ -12,6 +12,7 @@ from typing import Any, Literal
 from pydantic import AwareDatetime, BaseModel
 
 from negotiation.config import RoomConfig, read_config
+from negotiation.groups.grouping import Grouping
 from negotiation.options.amendments import add_candidates, add_terms, list_amendable
 from negotiation.options.candidates import fill_open_issues
 from negotiation.parsing.offline.completion import complete_proposal
@@ -25,7 +26,7 @@ from parley.fallback import Fallback
 from parley.outcomes import Question
 from parley.records import Episode, EpisodeKind, Value
 
-BALLOT_KEYS = ("position:", "pool", "ballot:", "unsealed", "absence:positions:", "absence:ballots:")
+BALLOT_KEYS = ("position:", "pool", "ballot:", "unsealed", "groups", "absence:positions:", "absence:ballots:")
 """The beginnings of the keys that occur once per version of the proposal."""
 
 WaitKind = Literal["understanding", "votes", "answers"]
@@ -127,6 +128,11 @@ class RoundRecord:
         """The options put to the vote; empty until the pool is built."""
         pool = self.events.get("pool")
         return [Option.model_validate(option) for option in pool.payload["options"]] if pool else []
+
+    @property
+    def grouping(self) -> Grouping | None:
+        """The opinion groups on the current version. None in a small room, and until the ballots are in."""
+        return parse_payload(Grouping, self.events["groups"].payload) if "groups" in self.events else None
 
     @property
     def verdict(self) -> Verdict | None:

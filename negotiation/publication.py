@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from statistics import fmean
 
+from negotiation.groups.opinion_map import OpinionMap, build_opinion_map
 from negotiation.history import RoomHistory, RoundRecord, Waiting, parse_payload
 from negotiation.outcomes.changes import describe_recount
 from negotiation.tally.explanation import explain_published
@@ -211,6 +212,12 @@ class PublishedRound:
                 total = total.model_copy(update={"mean_score": _round_score(fmean(scores), step), "step": step})
             totals.append(total)
         return totals
+
+    def publish_groups(self) -> OpinionMap | None:
+        """Return a large room's opinion map, for participants and the opener."""
+        if not self._reader.insider or (grouping := self._record.grouping) is None:
+            return None
+        return build_opinion_map(grouping.clusters, self._listed, self._hidden, self._reader.person)
 
     def publish_waiting(self, waiting: Waiting) -> Waiting:
         """Remove secret voters from a wait for answers: being asked reveals whose constraint is at stake."""

@@ -19,6 +19,8 @@ from negotiation.calls import RoundDeadline, call_twin, record_absence
 from negotiation.context.round_context import RoundContext
 from negotiation.debate import DebateRunner
 from negotiation.deliberation import Bargaining, Deliberation
+from negotiation.groups.grouping import Grouping, form_clusters
+from negotiation.groups.representatives import Nominee, select_representatives
 from negotiation.history import RoundRecord, parse_payload
 from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.mediation.interface import Mediator
@@ -51,7 +53,7 @@ from parley.ballots import (
     make_option,
 )
 from parley.context_checks import fill_shortlists
-from parley.debate import Speech, Turn
+from parley.debate import MAX_SMALL_ROOM, Speech, Turn
 from parley.errors import VoteError
 from parley.ports import Participant
 from parley.records import EpisodeKind
@@ -151,7 +153,27 @@ class VotingRound:
         pool = await self._build_pool(proposal, positions)
         await self._wait_for_people(Opinions(proposal, twins), pool)
         sealed = await self._collect_ballots(proposal, pool, positions)
+        await self._form_groups(proposal, positions, sealed)
         return TallyInput(self._config, proposal, positions, pool.options, list(sealed.values()), exact=pool.exact)
+
+    async def _form_groups(
+        self, proposal: Proposal, positions: Mapping[str, Position], ballots: Mapping[str, Ballot]
+    ) -> None:
+        """Journal a large room's opinion groups and representatives, so that a resumed room has the same."""
+        if len(ballots) <= MAX_SMALL_ROOM or "groups" in self._journal:
+            return
+        voters = {who: each for who, each in positions.items() if who in ballots and self._config.is_elector(who)}
+        clusters = form_clusters(Opinions(proposal, voters), {who for who, each in ballots.items() if each.secret})
+        present = [
+            who
+            for who in ballots
+            if f"position:{who}" in self._journal and not isinstance(self._participants.get(who), _FormerMember)
+        ]
+        self._config.make_rng("representatives").shuffle(present)
+        news = {who for who in present if positions[who].has_news} - {each.speaker for each in self._record.turns}
+        nominees = {x: Nominee(self._mandates[x].may_negotiate, ballots[x].secret, x in news) for x in present}
+        grouping = Grouping(clusters=clusters, representatives=select_representatives(clusters, nominees))
+        await self._journal.write(EpisodeKind.GROUPS, "groups", grouping.model_dump(mode="json"))
 
     async def _deliberate(self, inputs: TallyInput) -> bool:
         """Hold the debate that the room's mode asks for, and return whether it changed the proposal."""

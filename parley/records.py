@@ -48,6 +48,7 @@ class EpisodeKind(StrEnum):
     POOL = "pool"
     BALLOT = "ballot"
     UNSEALED = "unsealed"
+    GROUPS = "groups"
     MOVE = "move"
     TURN = "turn"
     DEBATED = "debated"

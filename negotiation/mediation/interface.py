@@ -7,7 +7,7 @@ from parley.debate import DebateView, Speech
 
 
 class MediationRequest(DebateView):
-    """The debate, and everybody's sealed positions by person ID.
+    """The debate, and the sealed positions by person ID: everybody's, or those of a large room's representatives.
 
     A position that is `secret` may be used in arithmetic, but must not be put into words or shown to an LLM.
     """

@@ -7,7 +7,7 @@ from negotiation.options.candidates import extend_issue
 from negotiation.options.opinions import Opinions
 from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Move, Option, Proposal
 from parley.context_checks import keeps_context
-from parley.debate import DISLIKED_BELOW
+from parley.debate import DISLIKED_BELOW, MAX_SMALL_ROOM
 from parley.moves import rules_out
 
 
@@ -61,6 +61,7 @@ def keep_compromises(opinions: Opinions) -> Proposal:
 
     An addition reaches the ballot if nobody is against it, most people with an opinion like it, and its Nash product
     beats that of every listed candidate. Otherwise a majority could use a deadlock to bring in its own favourite.
+    In a large room somebody is against everything, so it must have fewer opponents than every listed candidate.
     If every listed candidate is vetoed, it is enough that most people like it.
     If it suits everybody, it replaces the candidates that do not, which a majority would often prefer in the runoff.
     With several issues they stay, because a trade may need them.
@@ -81,15 +82,23 @@ def _keep_compromises(issue: Issue, opinions: Opinions) -> Issue:
     ]
     feasible = (id for id in ids if not opinions.list_vetoers(issue, id))
     scores = {id: [opinions.get_score(person, issue.name, id) for person in people] for id in feasible}
-    to_beat = max((prod(each) for id, each in scores.items() if id in listed), default=0)
+    rivals = [each for id, each in scores.items() if id in listed]
     kept = listed | {
         id
         for id, each in scores.items()
-        if 2 * sum(score > NO_OPINION for score in each) > len(each)
-        and (listed.isdisjoint(scores) or (min(each) >= DISLIKED_BELOW and prod(each) > to_beat))
+        if id not in listed
+        and 2 * sum(score > NO_OPINION for score in each) > len(each)
+        and all(_improves_on(each, rival) for rival in rivals)
     }
     if len(opinions.proposal.issues) == 1 and any(min(scores[id]) >= NO_OPINION for id in kept - listed):
         kept -= {id for id, each in scores.items() if min(each) < NO_OPINION}
     return (
         issue.model_copy(update={"candidates": tuple(x for x in issue.candidates if x.id in kept)}) if kept else issue
     )
+
+
+def _improves_on(scores: Sequence[float], rival: Sequence[float]) -> bool:
+    if len(scores) <= MAX_SMALL_ROOM:
+        return min(scores) >= DISLIKED_BELOW and prod(scores) > prod(rival)
+    own, other = ((sum(score < DISLIKED_BELOW for score in each), -sum(each)) for each in (scores, rival))
+    return own < other  # the total score breaks a tie

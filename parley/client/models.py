@@ -183,6 +183,15 @@ class CandidateIn(Model):
     """Takes precedence over the label and the facts."""
 
 
+class CandidateSupport(Model):
+    """How the groups voted on one candidate. `support` is in the order of the map's `groups`."""
+
+    issue: str
+    candidate: str
+    label: str
+    support: list[GroupSupport]
+
+
 class Capacity(Model):
     """The most work that the person can take on."""
 
@@ -572,6 +581,16 @@ class GoogleConsentOut(Model):
     ticket: str
 
 
+class GroupSupport(Model):
+    """The percentages of a group's votes for and against, in steps of 10.
+
+    10 stands for anything less too, and 90 for anything more, because unanimity would reveal every ballot.
+    """
+
+    agree: int
+    disagree: int
+
+
 class Health(Model):
     """The server's health. `stores` says which stores responded."""
 
@@ -770,6 +789,13 @@ class Manner(Model):
     greeting: float = 0.0
 
 
+class MapPoint(Model):
+    """A point on the opinion map, in steps of 0.1. The centre of the outermost group is 1 from the origin."""
+
+    x: float
+    y: float
+
+
 class MemberBrief(Model):
     """What one member discloses. Empty lists do not mean that they have no constraints.
 
@@ -879,6 +905,35 @@ class Opinion(Model):
     type: Literal["opinion"] = "opinion"
     statement: str
     agreement: float = 1
+
+
+class OpinionGroup(Model):
+    """People who vote alike. Its members and representatives are never listed.
+
+    Attributes:     name: A letter, from the largest group on.     size: The number of members, rounded to a
+    multiple of 5.     centre: The mean of the members' points.     spread: Their standard deviation along each
+    axis.     you: The reader's own point, if they belong to this group.
+    """
+
+    name: str
+    size: int
+    centre: MapPoint
+    spread: MapPoint
+    you: MapPoint | None
+
+
+class OpinionMap(Model):
+    """The opinion groups of a large room.
+
+    Attributes:     groups: Those that are large enough to be shown.     bridging: Up to five candidates that
+    most of every group is for, by Polis's group-aware consensus: the product         of the groups' agreement,
+    in which a small group weighs as much as a large one.     dividing: Up to five other candidates, by the
+    widest gap between two groups.
+    """
+
+    groups: list[OpinionGroup]
+    bridging: list[CandidateSupport]
+    dividing: list[CandidateSupport]
 
 
 class OptionAnswerOut(Model):
@@ -1378,6 +1433,8 @@ class RoomState(Model):
     """Your own ballot and the open ones, once all are cast."""
     totals: list[OptionTotal] = Field(default_factory=list)
     """Totals over all ballots, including secret ones."""
+    opinion_map: OpinionMap | None = None
+    """The opinion groups of more than 24 voters."""
     absences: list[dict[str, Any]]
     versions: list[parley.ballots.ProposalVersion] = Field(default_factory=list)
     """How the debate changed the proposal, oldest first"""

@@ -2,7 +2,7 @@
 
 import asyncio
 import logging
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any, Self
 
 from actors.directory import TwinHandle
@@ -161,6 +161,7 @@ class RoomView:
             options=record.options,
             ballots=published_round.list_ballots(),
             totals=published_round.list_totals(),
+            opinion_map=published_round.publish_groups(),
             absences=[event.payload for event in record.events.values() if event.kind is EpisodeKind.ABSENCE],
             talk=published_round.list_moves(),
             versions=published_round.list_versions(),
@@ -202,6 +203,16 @@ class RoomView:
             return None
         return episode.model_copy(update={"payload": episode.payload | published.model_dump(mode="json")})
 
+    def list_own_groups(self) -> Iterator[Episode]:
+        """Yield the `groups` events for the reader's export, with only their own group as the map shows it."""
+        person = self._reader.person
+        for record in self.history.ballot_records:
+            if grouping := record.grouping:
+                shown = self.get_round(record).publish_groups()
+                group = next((each.model_dump() for each in shown.groups if each.you), None) if shown else None
+                payload = {"person": person, "group": group, "representative": person in grouping.representatives}
+                yield record.events["groups"].model_copy(update={"payload": payload})
+
     def _publish_payload(self, episode: Episode, published_round: PublishedRound) -> dict[str, Any] | None:
         payload, person = episode.payload, episode.payload.get("person")
         context = {name: payload[name] for name in ("proposal", "project", "question") if name in payload}
@@ -233,8 +244,8 @@ class RoomView:
                 return {"person": person if is_public else None, "kind": payload["kind"]}
             case EpisodeKind.WAITING:  # its questions hold each twin's advice
                 return published_round.publish_waiting(parse_payload(Waiting, payload)).model_dump(mode="json")
-            case EpisodeKind.PROJECT_CONTEXT | EpisodeKind.CONCESSIONS | EpisodeKind.TURN:  # only their effects show
-                return {}
+            case EpisodeKind.PROJECT_CONTEXT | EpisodeKind.CONCESSIONS | EpisodeKind.TURN | EpisodeKind.GROUPS:
+                return {}  # only their effects show
             case kind:
                 return (
                     {name: value for name, value in payload.items() if name != "opener"}

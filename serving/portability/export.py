@@ -55,6 +55,7 @@ async def _read_events_elsewhere(adapters: Adapters, get_twin: Callable[[str], T
         if episodes := await read_stream(adapters.journal, room):  # it may have been deleted since
             view = await RoomView.load(episodes, Reader(uid, insider=True), get_twin)
             visible |= {each.id: view.publish_own_event(each) for each in view.episodes if each.id in visible}
+            visible |= {each.id: each for each in view.list_own_groups()}
     return [each for each in visible.values() if each]
 
 

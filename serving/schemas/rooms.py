@@ -6,6 +6,7 @@ from typing import Annotated, Any, Literal, Self
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from negotiation.config import MAX_PARTICIPANTS, RoomTerms
+from negotiation.groups.opinion_map import OpinionMap
 from negotiation.history import Waiting
 from negotiation.people.ballot_form import BallotAnswer
 from negotiation.publication import OptionTotal
@@ -131,6 +132,7 @@ class RoomState(Schema):
     options: list[Option]
     ballots: list[Ballot] = Field(description="Your own ballot and the open ones, once all are cast.")
     totals: list[OptionTotal] = Field([], description="Totals over all ballots, including secret ones.")
+    opinion_map: OpinionMap | None = Field(default=None, description="The opinion groups of more than 24 voters.")
     absences: list[dict[str, Any]]
     versions: list[ProposalVersion] = Field(default=[], description="How the debate changed the proposal, oldest first")
     talk: list[Move]

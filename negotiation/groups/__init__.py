@@ -1,0 +1,1 @@
+"""Opinion groups in large rooms: clustering, representatives, and the opinion map."""

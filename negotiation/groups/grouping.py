@@ -1,0 +1,108 @@
+"""Form a large room's opinion groups from its sealed positions. They are journaled, and never published as they are."""
+
+from collections.abc import Collection, Sequence
+from statistics import fmean
+
+import numpy as np
+
+from negotiation.groups.clustering import Floats, cluster_points, project_votes
+from negotiation.options.opinions import Opinions
+from parley.ballots import NO_OPINION, IssueKind, Stance
+from parley.debate import DISLIKED_BELOW
+from parley.records import Value
+
+MIN_VOTES = 7
+"""The number of votes from which Polis places a person."""
+
+_NEUTRAL_WITHIN = (NO_OPINION - DISLIKED_BELOW) / NO_OPINION
+
+
+class Placement(Value):
+    """A person's point on the first two principal components."""
+
+    person: str
+    x: float
+    y: float
+
+
+class GroupTally(Value):
+    """One group's votes on one candidate. `votes` includes neutral ones, and `secret` of them were secret."""
+
+    issue: str
+    candidate: str
+    agree: int
+    disagree: int
+    votes: int
+    secret: int
+
+
+class Cluster(Value):
+    """People who vote alike. The `tallies` of all clusters list the same candidates in the same order."""
+
+    members: tuple[Placement, ...]
+    tallies: tuple[GroupTally, ...]
+
+    @property
+    def centre(self) -> tuple[float, float]:
+        """The mean of the members' points."""
+        return fmean(each.x for each in self.members), fmean(each.y for each in self.members)
+
+
+class Grouping(Value):
+    """The payload of a `groups` event: the groups on one version of the proposal, and whose twins debate it."""
+
+    clusters: tuple[Cluster, ...]
+    representatives: tuple[str, ...]
+
+
+def form_clusters(opinions: Opinions, secret: Collection[str]) -> tuple[Cluster, ...]:
+    """Group people by their stances on the candidates. Those with too few opinions are in no group.
+
+    Tasks are left out, and so are issues for named attendees, with which an opener could single somebody out.
+
+    Args:
+        opinions: The voters' positions, with their own votes applied.
+        secret: The IDs of the people whose ballots are secret.
+    """
+    issues = (each for each in opinions.proposal.issues if each.kind is not IssueKind.ASSIGNMENT and not each.attendees)
+    columns = [(issue.name, each.id) for issue in issues for each in issue.candidates]
+    if not (columns and opinions.people):
+        return ()
+    votes = np.array([[_to_vote(opinions.find_stance(who, *each)) for each in columns] for who in opinions.people])
+    has_opinion = np.nan_to_num(votes).any(axis=1)
+    placed = has_opinion & (np.isfinite(votes).sum(axis=1) >= MIN_VOTES)
+    if 4 * placed.sum() < has_opinion.sum():  # Too few votes to estimate missing ones, so these count as neutral.
+        votes, placed = np.nan_to_num(votes), has_opinion
+    if not placed.any():
+        return ()
+    points = project_votes(votes)
+    labels = cluster_points(points[placed])
+    is_secret = np.array([person in secret for person in opinions.people])
+    return tuple(
+        Cluster(
+            members=tuple(Placement(person=opinions.people[at], x=points[at, 0], y=points[at, 1]) for at in rows),
+            tallies=_count_votes(columns, votes[rows], votes[rows][is_secret[rows]]),
+        )
+        for rows in (np.flatnonzero(placed)[labels == label].tolist() for label in np.unique(labels))
+    )
+
+
+def _to_vote(stance: Stance | None) -> float:
+    """Return a value from -1 to 1, or NaN if the twin only guesses or knows nothing."""
+    if stance is None or stance.predicted or not (stance.is_opinion or stance.confidence):
+        return np.nan
+    return -1.0 if stance.veto else stance.score / NO_OPINION - 1
+
+
+def _count_votes(columns: Sequence[tuple[str, str]], votes: Floats, secret_votes: Floats) -> tuple[GroupTally, ...]:
+    return tuple(
+        GroupTally(
+            issue=issue,
+            candidate=candidate,
+            agree=int(np.sum(column > _NEUTRAL_WITHIN)),
+            disagree=int(np.sum(column < -_NEUTRAL_WITHIN)),
+            votes=int(np.isfinite(column).sum()),
+            secret=int(np.isfinite(secret).sum()),
+        )
+        for (issue, candidate), column, secret in zip(columns, votes.T, secret_votes.T, strict=True)
+    )
