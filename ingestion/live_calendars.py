@@ -14,7 +14,7 @@ from parley.ports import Clock, Journal
 from parley.profile.calendars import derive_live_id
 from parley.records import Draft, EpisodeKind
 
-LIVE_KINDS = frozenset({"ical", "caldav"})
+LIVE_KINDS = frozenset({"ical", "caldav", "google_calendar"})
 
 
 @runtime_checkable

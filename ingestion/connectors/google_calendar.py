@@ -7,6 +7,7 @@ import time
 from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import Any
+from uuid import uuid4
 
 import httplib2
 from google.auth.exceptions import GoogleAuthError, RefreshError
@@ -27,6 +28,7 @@ from ingestion.connectors.base import (
 )
 from ingestion.parsers.base import ParseOptions, RejectedInputError
 from parley.ports import Clock
+from parley.profile.calendars import derive_live_id
 from parley.settings import GoogleSettings
 
 silence_loggers("googleapiclient", "google", "google_auth_httplib2")
@@ -91,7 +93,9 @@ class GoogleCalendarConnector:
         try:
             sync = _Sync(http, self._settings.calendar_url, config.calendar, deadline)
             try:
-                return sync.fetch_changes(token, cursor) if token else sync.fetch_all(now)
+                return (
+                    sync.fetch_changes(token, cursor | {"read_at": now.isoformat()}) if token else sync.fetch_all(now)
+                )
             except _SyncTokenExpiredError:
                 return sync.fetch_all(now)
         finally:
@@ -134,8 +138,10 @@ class _Sync:
         window = {"timeMin": start.isoformat(), "timeMax": end.isoformat()}
         head, items, token = self._fetch_pages(window)
         uids = _index_external_uids(items)
-        cursor = {"token": token, "synced": now.isoformat(), "uids": uids}
-        return FetchResult(files=(self._build_file(head, items, {"whole": True, **window}),), cursor=cursor)
+        cursor = {"token": token, "synced": now.isoformat(), "read_at": now.isoformat(), "uids": uids}
+        # Imports are keyed by content, so an unchanged calendar needs a file of its own after an outage.
+        origin = {"live_id": derive_live_id(GoogleCalendarConnector.kind, self._calendar), "fetch": uuid4().hex}
+        return FetchResult(files=(self._build_file(head, items, {"whole": True, **window, **origin}),), cursor=cursor)
 
     def fetch_changes(self, token: str, cursor: dict[str, Any]) -> FetchResult:
         head, items, next_token = self._fetch_pages({"syncToken": token})

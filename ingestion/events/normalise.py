@@ -19,7 +19,6 @@ from ingestion.extraction.spans import merge_spans
 from ingestion.parsers.base import ParsedDocument
 from parley.extraction import Author, SourceText
 from parley.identity import make_chat_key
-from parley.profile.calendars import LIVE_PREFIX
 from parley.records import Draft, EpisodeKind, Evidence, Value
 from parley.text.sentences import ByteOffsets
 
@@ -75,9 +74,7 @@ def build_document_drafts(
         for chunk in split_chunks(document.text, wordpieces, document.pages, boundaries)
     ]
     if document.calendar is not None:
-        span = document.calendar.model_dump(mode="json", include={"start", "end", "name"})
-        if document.calendar.id.startswith(LIVE_PREFIX):
-            span["live_id"] = document.calendar.id
+        span = document.calendar.model_dump(mode="json", include={"start", "end", "name", "live_id"}, exclude_none=True)
         payload = with_project(span, upload.project)
         key = f"calendar:{upload.sha256}"
         drafts.append(build_draft(upload.person, EpisodeKind.CALENDAR, key, upload.uploaded_at, payload))

@@ -175,6 +175,7 @@ class CalendarWindow(Value):
     Attributes:
         id: Stable calendar ID. A later import with the same ID updates the earlier one.
         whole: True for a full snapshot, in which missing events count as deleted. False for a list of changes.
+        live_id: Identifies the connection that fetched this snapshot, if any.
     """
 
     start: AwareDatetime
@@ -182,6 +183,7 @@ class CalendarWindow(Value):
     name: str = ""
     id: str = ""
     whole: bool = True
+    live_id: str | None = None
 
 
 class CalendarNote(Value):

@@ -5,8 +5,6 @@ from pydantic import AwareDatetime
 from parley.identity import derive_id
 from parley.records import Span, Value
 
-LIVE_PREFIX = "live-"
-
 
 class Busy(Value):
     """An appointment in [start, end). Its title is never shown to anybody else.
@@ -55,4 +53,4 @@ class CalendarSpan(Value):
 
 def derive_live_id(kind: str, name: str) -> str:
     """Return the calendar ID of a connection, which is unique for its person."""
-    return LIVE_PREFIX + derive_id("live-calendar", kind, name).hex
+    return "live-" + derive_id("live-calendar", kind, name).hex

@@ -14,6 +14,7 @@ from parley.processes import find_free_port
 from tests.e2e.conftest import IngestionEnv
 from tests.e2e.server import ApiClient, assert_problem, wait_for
 from tests.e2e.test_bookings import EARLY, LATE, NEXT_DAY, Team
+from tests.fakes.google_api import REFRESH
 from tests.fakes.http_server import Answer
 from tests.integration.test_connector_calendars import CHOIR, SECRET, make_calendar
 
@@ -86,6 +87,16 @@ def test_subscription_follows_changes_and_is_unknown_while_stale(ingestion_env: 
     publish(Answer(404), EARLY, "unknown")
     client.http.delete(endpoint, params={"erase": True}).raise_for_status()
     wait_for_status(client, person, EARLY, "free")
+
+
+def test_google_calendar_is_unknown_while_access_is_revoked(client: ApiClient) -> None:
+    person = client.create_person("revoking")
+    endpoint = f"/people/{person}/sources/google_calendar/primary"
+    for token, status in ((REFRESH, "free"), ("1//revoked", "unknown"), (REFRESH, "free")):
+        client.http.put(endpoint, json={"wanted": {"refresh_token": token}}).raise_for_status()
+        wait_for_status(client, person, EARLY, status)
+    client.http.delete(endpoint).raise_for_status()
+    wait_for_status(client, person, EARLY, "unknown")
 
 
 def test_caldav_is_read_and_decisions_are_written_on_request(

@@ -13,6 +13,7 @@ from ingestion.parsers.base import ParseOptions, RejectedInputError
 from ingestion.parsers.calendars.google import GoogleCalendarParser
 from parley.clock import FixedClock
 from parley.errors import IngestionError
+from parley.profile.calendars import derive_live_id
 from parley.settings import GoogleSettings
 from tests.fakes.google_api import CLIENT, REFRESH, SECRET, Calendar, error_response, google_api
 from tests.fakes.http_server import Answer, HttpServer
@@ -54,7 +55,9 @@ async def test_first_poll_fetches_full_window() -> None:
     payload = body(fetched)
     assert (payload["kind"], payload["summary"], payload["timeZone"]) == ("calendar#events", "Ana", "Europe/Berlin")
     assert payload["items"] == events
+    assert payload["parley"].pop("fetch")
     assert payload["parley"] == {
+        "live_id": derive_live_id("google_calendar", "ana@club.example"),
         "whole": True,
         "calendar": "ana@club.example",
         "timeMin": "2026-03-03T09:00:00+00:00",

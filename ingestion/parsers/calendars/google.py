@@ -45,6 +45,7 @@ class GoogleCalendarParser:
             id=_build_calendar_id(metadata, title),
             whole=metadata.get("whole") is True,
             media_type="application/json",
+            live_id=_clean_value(metadata.get("live_id")) or None,
         )
         zone = _resolve_zone(response.get("timeZone"), "UTC")
         events = [line for item in as_records(items) for line in _format_vevent(item, zone)]

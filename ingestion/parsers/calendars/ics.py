@@ -30,11 +30,12 @@ _MESSAGE_METHODS = frozenset({"REQUEST", "REPLY", "ADD", "CANCEL", "REFRESH", "C
 
 
 class CalendarIdentity(NamedTuple):
-    """A calendar's ID (derived if empty), whether it is a full snapshot, and its original media type."""
+    """A calendar's ID (derived if empty), whether it is a full snapshot, its media type and its connection."""
 
     id: str = ""
     whole: bool = True
     media_type: str = "text/calendar"
+    live_id: str | None = None
 
 
 class IcsParser:
@@ -56,7 +57,8 @@ class IcsParser:
         self.validate(name, data)
         text, _ = decode_text(name, data)
         live = re.match(rf"{LIVE_HEADER}([\w-]{{1,64}})\n", text)
-        return parse_calendar_text(name, text, options, CalendarIdentity(live[1] if live else ""))
+        identity = CalendarIdentity(live[1], live_id=live[1]) if live else CalendarIdentity()
+        return parse_calendar_text(name, text, options, identity)
 
 
 def parse_calendar_text(name: str, text: str, options: ParseOptions, identity: CalendarIdentity) -> ParsedDocument:
@@ -117,7 +119,7 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
         text_is_upload=False,
         source="calendar",
         events=tuple(expanded.events),
-        calendar=_clip_window(span, calendar),
+        calendar=_clip_window(span, calendar).model_copy(update={"live_id": identity.live_id}),
         cancelled=tuple(sorted({each.encoded for each in cancelled})),
         warnings=(*left_out, *expanded.left_out),
     ).with_skipped(expanded.skipped)
