@@ -15,6 +15,7 @@ from negotiation.parsing.budget import apply_budget
 from negotiation.parsing.given import check_issues, find_duplicate
 from negotiation.parsing.interface import IssueRequest, OptionRequest, ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.offline.parser import parse_question
+from negotiation.tally.registry import get_rule
 from parley.attributes import RoomRules
 from parley.ballots import DisclosureTier, Issue, IssueKind, Proposal, Rule
 from parley.debate import MAX_SMALL_ROOM
@@ -389,6 +390,8 @@ def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest, terms:
 
 
 def _check_terms(request: RoomRequest) -> None:
+    if request.rule is not None:
+        get_rule(request.rule)
     if request.mode == "bargain" and len(request.participants) != 2:
         raise RequestError("a bargain is between two people", what_to_do="name two participants, or another mode")
     named = {*request.electorate, *request.optional, *request.hours}

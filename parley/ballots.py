@@ -681,11 +681,12 @@ class ProposalVersion(Value):
     previous_leader: str | None = None
 
 
-Rule = Literal["star", "schulze", "approval", "least_cost"]
+Rule = str
+"""The name of a voting rule, such as `star`. Plugins can add to the built-in ones."""
 
 
 class Winners(Value):
-    """The ID of the winning option under each voting rule, or None if the rule has no winner."""
+    """The ID of the winning option under each reference rule, or None if the rule has no winner."""
 
     star: str | None
     schulze: str | None

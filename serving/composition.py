@@ -37,6 +37,7 @@ from memory.model_abilities import ModelAbilities
 from memory.model_ledger import ModelLedger
 from memory.postgres import Postgres
 from memory.streams import RedisStreams
+from negotiation.tally.registry import load_server_rules
 from parley.errors import Fenced
 from parley.fallback import LanguageJob
 from parley.liveness import AsyncLazy
@@ -142,6 +143,7 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
     configure(settings)
     start_tracing(settings)
     start_cache_sweeper()
+    load_server_rules(settings.room.voting_rules)
     stores, clock = settings.stores, settings.clock
     postgres = await Postgres(postgres_source(settings), connections=connections or stores.connections).open()
     redis = stores.redis_url or partial(embedded_falkordb.start_or_join, graph_folder(settings))

@@ -4,9 +4,9 @@ Every combination of shortlisted choices is scored for each person. The best com
 turn the best sum, the best minimum, the best Nash product and each person's favourite.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from itertools import combinations, product
+from itertools import combinations, cycle, product
 
 import numpy as np
 from numpy.typing import NDArray
@@ -96,20 +96,27 @@ def compose_options(opinions: Opinions, combined: Combinations) -> list[Option]:
         axis=0
     )
     rational = np.flatnonzero(rejections == rejections.min())
-    choose = _sample_frontier if opinions.proposal.bargaining and len(points) == 2 else _select_best
+    choose = _sample_frontier if opinions.proposal.bargaining and len(points) == 2 else select_best
     return [combined.build_option(int(rational[at])) for at in choose(points[:, rational])]
 
 
-def _select_best(points: FloatArray) -> list[int]:
+def select_best(points: FloatArray) -> list[int]:
+    """Return the columns of up to 16 combinations, given their scores with shape (people, combinations)."""
     total = points.sum(axis=0)
-    rankings = [
-        _rank(total),
-        _rank(points.min(axis=0), total),
-        _rank(np.log(np.maximum(points, 1e-6)).sum(axis=0), total),
-        *(_rank(row, total) for row in points),
-    ]
-    compromises = _rank(_compute_welfare(points), total)[:_MAX_COMPROMISES]
-    return list(dict.fromkeys([*compromises, *_interleave(rankings, MAX_COMPOSED)]))[:MAX_COMPOSED]
+    criteria = [total, points.min(axis=0), np.log(np.maximum(points, 1e-6)).sum(axis=0), *points]
+    chosen = dict.fromkeys(_rank(_compute_welfare(points), total, _MAX_COMPROMISES))
+    rankings = cycle([_rank_lazily(values, total) for values in criteria])
+    while len(chosen) < min(MAX_COMPOSED, len(total)):
+        chosen.setdefault(next(next(rankings)))
+    return list(chosen)
+
+
+def _rank_lazily(values: FloatArray, secondary: FloatArray) -> Iterator[int]:
+    """Yield the indices of `_rank`. The first is usually enough, and needs no sorting."""
+    rounded = values.round(9)
+    [leading] = (rounded == rounded.max()).nonzero()
+    yield int(leading[secondary[leading].round(9).argmax()])
+    yield from _rank(values, secondary)[1:]
 
 
 def _compute_welfare(points: FloatArray) -> FloatArray:

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Mapping
 from math import ceil
 
+from negotiation.config import RoomConfig
 from negotiation.options.opinions import Opinions
 from negotiation.options.subsets import select_members
 from negotiation.outcomes.infeasible import find_remedy, find_subgroups
@@ -81,11 +82,18 @@ def _has_opinion(ballot: Ballot, inputs: TallyInput) -> bool:
     )
 
 
+def count_needed_opinions(config: RoomConfig, silent: int) -> int:
+    """Scale the quorum to the electors who remain without the `silent` ones, who voted but have no opinion."""
+    electors = len(config.electors)
+    others = electors - silent
+    return others // 2 + 1 if config.quorum == electors // 2 + 1 else ceil(config.quorum * others / electors)
+
+
 def _classify_outcome(inputs: TallyInput, verdict: Verdict, with_opinion: int) -> Verdict:
     """Check the quorum and ties. Voters without an opinion lower the quorum; absent ones do not."""
     electors, silent = len(inputs.config.electors), len(verdict.without_opinion)
     quorum, others = inputs.config.quorum, electors - silent
-    needed = others // 2 + 1 if quorum == electors // 2 + 1 else ceil(quorum * others / electors)
+    needed = count_needed_opinions(inputs.config, silent)
     if inputs.excluded and len(inputs.options) == 1:  # The project's context has left no choice.
         return verdict
     if not with_opinion and silent >= quorum:

@@ -10,6 +10,7 @@ from negotiation.options.opinions import Opinions
 from negotiation.tally.bargain import build_table
 from negotiation.tally.explanation import explain_verdict
 from negotiation.tally.inputs import TallyInput
+from negotiation.tally.registry import select_winner
 from negotiation.tally.turn_taking import take_turns_on_tie
 from negotiation.tally.voting_rules import (
     BallotMatrix,
@@ -18,7 +19,6 @@ from negotiation.tally.voting_rules import (
     TieBreaker,
     build_matrix,
     find_condorcet_winner,
-    select_winner,
     tally_approval,
     tally_least_cost,
     tally_schulze,

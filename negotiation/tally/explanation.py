@@ -8,21 +8,14 @@ from negotiation.options.assignment import list_tasks, sum_hours
 from negotiation.options.candidates import list_over_budget
 from negotiation.options.opinions import Opinions
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import NO_OPINION, Ballot, IssueKind, Option, Rule, Verdict, VetoRecord, format_option
+from negotiation.tally.registry import describe_win
+from parley.ballots import NO_OPINION, Ballot, IssueKind, Option, Verdict, VetoRecord, format_option
 from parley.context import describe_checks
 from parley.outcomes import Outcome, PendingReason
 
 _DISSENT_BELOW = 2.25  # an open question alone lowers a neutral 2.5 to 2.3, which is no dissent
 _MAX_LABELS = 6
 _MAX_REASONS = 4
-_RULES: dict[Rule, str] = {
-    "star": "won the runoff between the two highest-scoring options (STAR)",
-    "schulze": "won the head-to-head comparisons (Schulze)",
-    "approval": "had the most approvals (3 points or more)",
-    "least_cost": "had the lowest total cost",
-}
-
-
 _HEADLINES: dict[Outcome, str] = {
     "decided": "Decided",
     "decided_by_few": "Decided by fewer than half",
@@ -174,7 +167,7 @@ def _describe_method(inputs: TallyInput, verdict: Verdict) -> str:
     if sum(option.id not in vetoed for option in inputs.options) == 1:
         return "It was the only option without a veto." if vetoed else "It was the only option."
     if inputs.config.mode != "bargain" or len(inputs.ballots) != 2:
-        return f"It {_RULES[inputs.config.rule]}."
+        return describe_win(inputs.config.rule)
     return describe_bargain(inputs, verdict)
 
 

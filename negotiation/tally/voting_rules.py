@@ -1,9 +1,9 @@
-"""Voting rules: STAR, Schulze, approval, Condorcet and least total cost.
+"""Voting rules: STAR, Schulze, approval, plurality, Borda, Condorcet and least total cost.
 
 Only options without a veto are counted. Ties go to the higher total score, then to a seeded random order.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import combinations, product
@@ -55,7 +55,7 @@ class RuleResult:
     Attributes:
         winner: The winning option's ID.
         tied: All options that the rule ranks first, before any tie-break.
-        margin: The lead over the runner-up, in votes (STAR, Schulze), approvals or cost.
+        margin: The lead over the runner-up, in votes (STAR, Schulze, plurality), approvals, cost or points.
         drawn: The options in the random tie-break. Empty if none was needed.
         turn_taking: Concessions in earlier rooms broke or narrowed a tie.
     """
@@ -108,20 +108,6 @@ def _read_row(ballot: Ballot, options: Sequence[str]) -> list[tuple[float, float
     if missing := [option for option in options if option not in given]:
         raise ValueError(f"the ballot of {ballot.person} has no stance on {missing[0]}")
     return [given[option] for option in options]
-
-
-def select_winner(matrix: BallotMatrix, rule: Rule, tie_breaker: TieBreaker) -> RuleResult | None:
-    """Apply a voting rule.
-
-    Args:
-        matrix: Scores and costs, shape (people, options).
-        rule: The rule to apply.
-        tie_breaker: A seeded order of the options, used only for ties.
-
-    Returns:
-        The winner and its margin, or None if there are no voters or no options.
-    """
-    return _RULES[rule](matrix, tie_breaker) if matrix.options and matrix.people else None
 
 
 def tally_star(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
@@ -195,12 +181,26 @@ def tally_schulze(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
 def tally_approval(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
     """Select the option with the most approvals, where a score of 3 or more approves."""
     approvals = (matrix.scores >= APPROVAL_THRESHOLD).sum(axis=0).astype(np.float64)
-    return _select_highest(matrix, approvals, tie_breaker)
+    return select_highest(matrix, approvals, tie_breaker)
+
+
+def tally_plurality(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
+    """Select the option with the most first choices. A voter with several favourites splits one vote equally."""
+    favourites = matrix.scores == matrix.scores.max(axis=1, keepdims=True)
+    return select_highest(matrix, (favourites / favourites.sum(axis=1, keepdims=True)).sum(axis=0), tie_breaker)
+
+
+def tally_borda(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
+    """Apply the Borda count: on each ballot, a point for every option ranked lower and half a point for every equal.
+
+    Up to a constant, that is half the sum of an option's pairwise margins (Young, 1974).
+    """
+    return select_highest(matrix, (matrix.pairwise - matrix.pairwise.T).sum(axis=1) / 2, tie_breaker)
 
 
 def tally_least_cost(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
     """Select the option with the lowest total cost. Unstated costs are 0."""
-    return _select_highest(matrix, -np.round(matrix.costs.sum(axis=0), 9), tie_breaker)
+    return select_highest(matrix, -matrix.costs.sum(axis=0), tie_breaker)
 
 
 def find_condorcet_winner(matrix: BallotMatrix) -> str | None:
@@ -212,8 +212,10 @@ def find_condorcet_winner(matrix: BallotMatrix) -> str | None:
     return None
 
 
-def _select_highest(matrix: BallotMatrix, values: FloatArray, tie_breaker: TieBreaker) -> RuleResult:
-    best = [at for at in range(len(values)) if values[at] == values.max()]
+def select_highest(matrix: BallotMatrix, values: FloatArray, tie_breaker: TieBreaker) -> RuleResult:
+    """Select by `values`, shape (options,), which are rounded so that summation order cannot break a tie."""
+    values = values.round(9)
+    best: list[int] = np.flatnonzero(values == values.max()).tolist()
     result = _break_tie(matrix, best, tie_breaker)
     at = matrix.options.index(result.winner)
     rivals = [float(values[other]) for other in range(len(values)) if other != at]
@@ -228,11 +230,3 @@ def _break_tie(matrix: BallotMatrix, tied: Sequence[int], tie_breaker: TieBreake
     top = max(totals[at] for at in tied)
     remaining = tuple(matrix.options[at] for at in tied if totals[at] == top)
     return RuleResult(tie_breaker.choose(remaining), names, 0.0, remaining if len(remaining) > 1 else ())
-
-
-_RULES: dict[Rule, Callable[[BallotMatrix, TieBreaker], RuleResult]] = {
-    "star": tally_star,
-    "schulze": tally_schulze,
-    "approval": tally_approval,
-    "least_cost": tally_least_cost,
-}

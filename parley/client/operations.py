@@ -476,7 +476,7 @@ class Operations:
         may_split: bool = NOT_GIVEN,
         expected: int | None = NOT_GIVEN,
         issues: Sequence[models.IssueIn] | None = NOT_GIVEN,
-        rule: Literal["star", "schulze", "approval", "least_cost"] | None = NOT_GIVEN,
+        rule: str | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
         disclosure: Literal["reasons", "scores", "totals"] = NOT_GIVEN,
         hours: Mapping[str, float] = NOT_GIVEN,
@@ -508,7 +508,7 @@ class Operations:
         may_split: bool = NOT_GIVEN,
         expected: int | None = NOT_GIVEN,
         issues: Sequence[models.IssueIn] | None = NOT_GIVEN,
-        rule: Literal["star", "schulze", "approval", "least_cost"] | None = NOT_GIVEN,
+        rule: str | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
         disclosure: Literal["reasons", "scores", "totals"] = NOT_GIVEN,
         hours: Mapping[str, float] = NOT_GIVEN,
@@ -517,6 +517,10 @@ class Operations:
         deadline_s: float | None = NOT_GIVEN,
     ) -> models.Understanding:
         """Show how a question would be understood, without opening a room or asking any twin."""
+
+    @operation("GET", "/voting-rules")
+    def list_voting_rules(self) -> dict[str, str]:
+        """List the voting rules that a room can use, as labels by name. They include the operator's plugins."""
 
     @operation("GET", "/rooms/{id}", query=["as_of", "person"])
     def get_room(

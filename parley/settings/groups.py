@@ -306,4 +306,5 @@ class RoomSettings(SettingsGroup):
 
     answer_s: float = Field(30.0, gt=0, description="Timeout of one call to a twin in seconds")
     speeches: int = Field(2, ge=0, le=10, description="Maximum debate turns per twin and version of a proposal")
+    voting_rules: str = Field("", description="More voting rules, as comma-separated import paths: module:function")
     debate_tokens: int = Field(100_000, ge=1, description="LLM tokens after which the debate of a round ends")

@@ -119,7 +119,7 @@ def _describe_margin(certificate: Certificate) -> CertificateNote:
         "approval": f"{'approval' if one else 'approvals'} over the next best",
         "least_cost": "in cost to the next best",
     }
-    text = f"Ahead by {certificate.margin:g} {units[certificate.rule]}."
+    text = f"Ahead by {certificate.margin:g} {units.get(certificate.rule, 'over the next best')}."
     return CertificateNote(title="Margin", text=text, tone="good")
 
 

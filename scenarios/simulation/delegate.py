@@ -4,7 +4,7 @@ It debates with the same code as a twin. Only the matching of options is replace
 """
 
 from collections.abc import Mapping, Sequence
-from heapq import nlargest
+from functools import lru_cache
 from operator import itemgetter
 
 from actors.moves.bargaining import choose_offer
@@ -44,6 +44,17 @@ def build_dealbreaker(text: str) -> Statement:
     return Statement(value=TextConstraint(text=text), quote=text, origin="form", stated_at=NOW, valid_from=NOW)
 
 
+def _build_veto(person: str, number: int, evidence: Statement | Busy, reason: str) -> tuple[Veto, Episode]:
+    event = build_profile_draft(person, str(number), evidence)
+    kind = "calendar" if isinstance(evidence, Busy) else "dealbreaker"
+    return Veto(kind=kind, evidence_id=str(event.id), reason=reason), build_episode(event, NOW)
+
+
+@lru_cache(maxsize=4096)
+def _build_text_veto(person: str, number: int, text: str, reason: str) -> tuple[Veto, Episode]:
+    return _build_veto(person, number, build_dealbreaker(text), reason)
+
+
 class Delegate:
     """A participant that knows its own utility table and nobody else's."""
 
@@ -56,23 +67,25 @@ class Delegate:
         """
         self.person, self.table = person, table
         self.memory: list[Episode] = []
-        self._issue_maxima = {issue: scale or max(points.values()) for issue, points in table.items()}
-        self._max_points = sum(self._issue_maxima.values()) or 1.0
-        self._vetoes: dict[tuple[str, str], Veto] = {}
-        self._threshold = threshold
-        self._threshold_veto = self._record_veto(build_dealbreaker(_BELOW_THRESHOLD), "a limit") if threshold else None
+        self.maxima = {issue: scale or max(points.values()) for issue, points in table.items()}
+        self.max_points = sum(self.maxima.values()) or 1.0
+        self.importance = {issue: each / self.max_points for issue, each in self.maxima.items()}
+        self.vetoes: dict[tuple[str, str], Veto] = {}
+        self.threshold = threshold
+        self._threshold_veto = self._record_veto(_BELOW_THRESHOLD, "a limit") if threshold else None
 
     def rule_out(self, issue: str, candidate: str, busy: Busy | None = None) -> None:
         """Veto a candidate, citing the appointment `busy` if given, or else a new dealbreaker."""
         reason = "not free at that time" if busy else "a dealbreaker"
-        self._vetoes[issue, candidate] = self._record_veto(busy or build_dealbreaker(f"{issue} {candidate}"), reason)
+        self.vetoes[issue, candidate] = self._record_veto(busy or f"{issue} {candidate}", reason)
 
-    def _record_veto(self, evidence: Statement | Busy, reason: str) -> Veto:
-        event = build_profile_draft(self.person, str(len(self.memory)), evidence)
-        self.memory.append(build_episode(event, NOW))
-        return Veto(
-            kind="calendar" if isinstance(evidence, Busy) else "dealbreaker", evidence_id=str(event.id), reason=reason
-        )
+    def _record_veto(self, evidence: str | Busy, reason: str) -> Veto:
+        if isinstance(evidence, str):
+            veto, event = _build_text_veto(self.person, len(self.memory), evidence, reason)
+        else:
+            veto, event = _build_veto(self.person, len(self.memory), evidence, reason)
+        self.memory.append(event)
+        return veto
 
     async def read_trail(self, evidence_id: str) -> Sequence[Episode]:
         """Return all of the delegate's events, whichever evidence the veto audit asks about."""
@@ -90,17 +103,17 @@ class Delegate:
         """Return the three best deals without a vetoed candidate, best first, as candidate IDs by issue."""
         best: list[tuple[float, dict[str, str]]] = [(0.0, {})]
         for issue, points in self.table.items():
-            allowed = nlargest(
-                _MAX_PROPOSALS, (x for x in points if (issue, x) not in self._vetoes), key=points.__getitem__
-            )
-            extended = [(total + points[each], {**picks, issue: each}) for total, picks in best for each in allowed]
-            best = nlargest(_MAX_PROPOSALS, extended, key=itemgetter(0))
+            allowed = [each for each in points if (issue, each) not in self.vetoes]
+            leading = sorted(allowed, key=points.__getitem__, reverse=True)[:_MAX_PROPOSALS]
+            extended = [(total + points[each], picks, each) for total, picks in best for each in leading]
+            extended.sort(key=itemgetter(0), reverse=True)
+            best = [(total, {**picks, issue: each}) for total, picks, each in extended[:_MAX_PROPOSALS]]
         return [picks for _, picks in best]
 
     def build_stance(self, option: str, points: float, max_points: float, veto: Veto | None) -> Stance:
         """Scale points to a score from 0 to 5. A veto scores 0; a `max_points` of 0 gives the neutral 2.5."""
         score = 0.0 if veto else _MAX_SCORE * points / max_points if max_points else _MAX_SCORE / 2
-        return Stance(option=option, score=round(score, 9), confidence=1, veto=veto)
+        return Stance(option=option, score=round(score * 1e9) / 1e9, confidence=1, veto=veto)  # as NumPy rounds
 
     async def take_position(self, proposal: Proposal) -> Position:
         """Score every candidate, propose the three best deals and state the reservation score."""
@@ -109,12 +122,12 @@ class Delegate:
             [Choice(issue=pick[0], candidates=(candidates[pick],)) for pick in each.items()]
             for each in self.list_favourites()
         )
-        min_score = _MAX_SCORE * min(1.0, self._threshold / self._max_points)
+        min_score = _MAX_SCORE * min(1.0, self.threshold / self.max_points)
         return Position(
             person=self.person,
             stances=tuple(map(self._score_issue, self.table)),
             proposals=tuple(map(make_option, proposed)),
-            importance={issue: max_points / self._max_points for issue, max_points in self._issue_maxima.items()},
+            importance=self.importance,
             reservation=Reservation(score=min_score, evidence_id=self._threshold_veto.evidence_id)
             if self._threshold_veto
             else None,
@@ -123,7 +136,7 @@ class Delegate:
     def _score_issue(self, issue: str) -> IssueStance:
         candidate_points = self.table[issue].items()
         stances = (
-            self.build_stance(each, points, self._issue_maxima[issue], self._vetoes.get((issue, each)))
+            self.build_stance(each, points, self.maxima[issue], self.vetoes.get((issue, each)))
             for each, points in candidate_points
         )
         return IssueStance(issue=issue, stances=tuple(stances))
@@ -135,9 +148,9 @@ class Delegate:
     def _score_option(self, option: Option) -> Stance:
         picks = {choice.issue: choice.candidates[0].id for choice in option.choices}
         points = self.sum_points(picks)
-        threshold_veto = self._threshold_veto if points < self._threshold else None
-        veto = next((self._vetoes[pick] for pick in picks.items() if pick in self._vetoes), threshold_veto)
-        return self.build_stance(option.id, points, self._max_points if self.table else 0.0, veto)
+        threshold_veto = self._threshold_veto if points < self.threshold else None
+        veto = next((self.vetoes[pick] for pick in picks.items() if pick in self.vetoes), threshold_veto)
+        return self.build_stance(option.id, points, self.max_points if self.table else 0.0, veto)
 
     async def speak(self, turn: Turn) -> Speech:
         """Choose moves by the same rules as a twin."""

@@ -80,32 +80,32 @@ class Liar:
 
     def __init__(self, honest: SimulatedParticipant, lie: Lie = list, *, to_the_mediator: bool = True) -> None:
         self.person = honest.person
-        self._honest, self._lie, self._to_the_mediator = honest, lie, to_the_mediator
+        self.honest, self.lie, self.to_the_mediator = honest, lie, to_the_mediator
 
     async def read_trail(self, evidence_id: str) -> Sequence[Episode]:
         """Return the honest participant's evidence. A liar cannot forge its journal."""
-        return await self._honest.read_trail(evidence_id)
+        return await self.honest.read_trail(evidence_id)
 
     async def may_conflict(self, statement: Statement, choice: Choice, proposal: Proposal) -> bool:
         """Return whether a constraint really applies to a choice."""
-        return await self._honest.may_conflict(statement, choice, proposal)
+        return await self.honest.may_conflict(statement, choice, proposal)
 
     async def take_position(self, proposal: Proposal) -> Position:
         """Return the participant's position, with the lie applied if `to_the_mediator` is set."""
-        position = await self._honest.take_position(proposal)
+        position = await self.honest.take_position(proposal)
         reported = tuple(
-            IssueStance(issue=each.issue, stances=tuple(self._lie(each.stances))) for each in position.stances
+            IssueStance(issue=each.issue, stances=tuple(self.lie(each.stances))) for each in position.stances
         )
-        return position.model_copy(update={"stances": reported}) if self._to_the_mediator else position
+        return position.model_copy(update={"stances": reported}) if self.to_the_mediator else position
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
         """Apply the lie to a sealed ballot."""
-        ballot = await self._honest.vote(proposal, options)
-        return ballot.model_copy(update={"stances": tuple(self._lie(ballot.stances))})
+        ballot = await self.honest.vote(proposal, options)
+        return ballot.model_copy(update={"stances": tuple(self.lie(ballot.stances))})
 
     async def speak(self, turn: Turn) -> Speech:
         """Debate as the honest participant would if the false ballot were its own."""
-        return await self._honest.speak(turn)
+        return await self.honest.speak(turn)
 
 
 class Persuader(Liar):

@@ -3,18 +3,19 @@
 By default AutoGen is left out. A test checks that the events are the same with it.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any, Protocol
 
-from negotiation.config import IssueRequest, OptionRequest, RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import IssueRequest, OptionRequest, RoomConfig, RoomEnvironment, RoomRequest, build_room_config
 from negotiation.debate import DebateRunner, take_turns
 from negotiation.history import RoomHistory, parse_payload
 from negotiation.journal import RoomJournal
 from negotiation.mediation.interface import Mediator
 from negotiation.room import Room
 from negotiation.tally.audit import AuditedParticipant, AuditSource
+from negotiation.tally.registry import load_rule
 from parley.ballots import Ballot, IssueKind, Move, Proposal, Verdict
 from parley.clock import FixedClock
 from parley.identity import room_address, twin_address
@@ -86,6 +87,27 @@ def build_choice_issue(name: str, ids: Iterable[object]) -> IssueRequest:
     return IssueRequest(name=name, options=options, kind=IssueKind.CHOICE)
 
 
+def configure_simulation(people: Sequence[str], now: datetime, request_fields: Mapping[str, Any]) -> RoomConfig:
+    """Build the configuration of a simulated room for these person IDs. Its `rule` may be an import path.
+
+    Raises:
+        RequestError: The request is invalid.
+        ValueError: The voting rule cannot be loaded.
+    """
+    if rule := request_fields.get("rule"):
+        load_rule(rule)
+    names = {each: each.title() for each in people}
+    request = {
+        "project": "simulation",
+        "question": "What do we agree on?",
+        "participants": tuple(names),
+        **request_fields,
+    }
+    return build_room_config(
+        RoomRequest.model_validate(request), RoomEnvironment(room="room", names=names, asked_at=now)
+    )
+
+
 async def simulate_room(
     people: Sequence[SimulatedParticipant],
     *,
@@ -109,16 +131,7 @@ async def simulate_room(
     Raises:
         RequestError: The request is invalid.
     """
-    names = {each.person: each.person.title() for each in people}
-    request = {
-        "project": "simulation",
-        "question": "What do we agree on?",
-        "participants": tuple(names),
-        **request_fields,
-    }
-    config = build_room_config(
-        RoomRequest.model_validate(request), RoomEnvironment(room="room", names=names, asked_at=now)
-    )
+    config = configure_simulation([each.person for each in people], now, request_fields)
     clock, leases = FixedClock(now), VolatileLeases()
     journal = VolatileJournal(clock, leases)
     participants = {

@@ -130,6 +130,7 @@ ACCESS_POLICY: dict[str, AccessRule] = {
     "PUT /projects/{id}/planners/{planner:path}": is_member("id"),
     "DELETE /projects/{id}/planners/{planner:path}": is_member("id"),
     # Rooms
+    "GET /voting-rules": SIGNED_IN,
     "POST /rooms": in_project("body.project").with_limit("rooms") & if_present(shares_project, "body.participants"),
     "POST /rooms/preview": in_project("body.project").with_limit("rooms")
     & if_present(shares_project, "body.participants"),

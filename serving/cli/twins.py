@@ -4,7 +4,7 @@ import hashlib
 import sys
 from collections.abc import Iterator, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import TYPE_CHECKING, Annotated
 
 from rich.table import Table
 from typer import Argument, Option, Typer
@@ -93,7 +93,7 @@ def decide(
     participants: Annotated[list[str], Option("--with", metavar="PERSON", help="A participant. Repeatable.")],
     option: Annotated[list[str] | None, Option(help="An option. Repeatable. Default: those in the question.")] = None,
     project: Annotated[str | None, Option(help="An existing project. Default: one for these participants.")] = None,
-    rule: Annotated[Literal["star", "schulze", "approval", "least_cost"] | None, Option(help="Voting rule.")] = None,
+    rule: Annotated[str | None, Option(help="Voting rule, such as star, schulze, approval or borda.")] = None,
     explain: Explain = False,
     url: Url = None,
     as_json: Json = False,

@@ -18,6 +18,7 @@ from negotiation.config import (
 from negotiation.history import RoomHistory
 from negotiation.publication import Reader
 from negotiation.tally.audit import EventLookup, find_own_event
+from negotiation.tally.registry import list_rules
 from negotiation.understanding import Understanding, describe_understanding
 from parley.ballots import Certificate
 from parley.errors import RequestError
@@ -66,6 +67,12 @@ async def preview_room(body: RoomIn, replica: ReplicaDep, access: AccessDep) -> 
     """Show how a question would be understood, without opening a room or asking any twin."""
     config = await configure_room("preview", build_room_request(body, access), replica)
     return describe_understanding(config)
+
+
+@router.get("/voting-rules")
+async def list_voting_rules() -> dict[str, str]:
+    """List the voting rules that a room can use, as labels by name. They include the operator's plugins."""
+    return list_rules()
 
 
 async def create_room(

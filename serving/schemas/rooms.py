@@ -78,7 +78,12 @@ class RoomIn(RoomTerms):
     question: FreeText = Field(min_length=3, max_length=2_000)
     participants: list[PersonId] = Field(min_length=1, max_length=MAX_PARTICIPANTS)
     issues: list[IssueIn] | None = Field(None, max_length=8)
-    rule: Rule | None = Field(None, description="Defaults to `least_cost` for a schedule, otherwise `star`.")
+    rule: Rule | None = Field(
+        None,
+        max_length=100,
+        description="`star`, `schulze`, `approval`, `least_cost`, `plurality`, `borda`, or a plugin from "
+        "GET /voting-rules. Defaults to `least_cost` for a schedule, otherwise `star`.",
+    )
     quorum: int | None = Field(None, description="Voters needed. Defaults to more than half of the electorate.")
     disclosure: DisclosureTier = Field(
         "reasons",

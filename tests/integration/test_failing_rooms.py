@@ -21,7 +21,7 @@ async def harness(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> 
 @pytest.mark.parametrize(
     ("room", "stored", "cause"),
     [
-        ("unknown-rule", {"rule": "borda"}, "(INTERNAL, ValidationError)"),
+        ("unknown-mode", {"mode": "auction"}, "(INTERNAL, ValidationError)"),
         ("no-project", {}, "(REQUEST_ERROR, RequestError)"),
     ],
 )

@@ -15,6 +15,7 @@ from pref_voting.grade_methods import approval, score_voting, star
 from pref_voting.grade_profiles import GradeProfile
 from pref_voting.margin_based_methods import beat_path
 from pref_voting.profiles_with_ties import ProfileWithTies
+from pref_voting.scoring_methods import borda_for_profile_with_ties
 
 
 def compute_winners(ballots: list[str]) -> dict[str, object]:
@@ -27,12 +28,16 @@ def compute_winners(ballots: list[str]) -> dict[str, object]:
     ranked.use_extended_strict_preference()
     graded = GradeProfile([{option: each.get(option, 0) for option in options} for each in marked], list(range(6)))
     approved = GradeProfile([{option: int(each.get(option, 0) >= 3) for option in options} for each in marked], [0, 1])
+    complete = ProfileWithTies([{option: 6 - each.get(option, 0) for option in options} for each in marked])
+    firsts = {option: round(votes, 9) for option, votes in complete.tops_scores(score_type="split").items()}
     return {
         "ballots": ballots,
         "star": star(graded),
         "schulze": beat_path(ranked),
         "approval": approval(approved),
         "least_cost": score_voting(graded),  # where an option costs what it lacks of full marks
+        "plurality": [option for option in options if firsts[option] == max(firsts.values())],
+        "borda": borda_for_profile_with_ties(ranked),
         "condorcet": ranked.condorcet_winner(),
     }
 

@@ -7,13 +7,13 @@ import { optionalCheckbox } from "../room/attendance.js";
 import { createIssueEditor } from "../room/issues.js";
 
 /** The room settings offered to users. The first choice of each is the server's default. */
-const ROOM_SETTINGS = {
+const listSettings = (votingRules) => ({
   mode: ["Mode", [["", "Automatic"], ["deliberate", "Vote, debate, vote again"], ["poll", "A quick poll"], ["schedule", "Find a time"], ["assign", "Assign tasks"], ["bargain", "Bargain, between two"]]],
-  rule: ["Voting rule", [["", "Scores, then a runoff (STAR)"], ["schulze", "Pairwise comparison (Schulze)"], ["approval", "Approval"], ["least_cost", "Least cost to our calendars"]]],
+  rule: ["Voting rule", [["", "Automatic"], ...Object.entries(votingRules)]],
   autonomy: ["Twins may", [["", "Decide for us"], ["ask_first", "Vote once we have agreed"], ["advise", "Only advise: we vote ourselves"]]],
   on_unknown: ["When a twin does not know", [["", "It guesses, and says so"], ["wait", "The room waits for its person"]]],
   disclosure: ["Others learn", [["", "What each person allows"], ["scores", "At most scores, no reasons"], ["totals", "Totals only: all ballots secret"]]],
-};
+});
 
 export const renderParticipants = (members) => [
   h("legend", "Participants"),
@@ -22,7 +22,8 @@ export const renderParticipants = (members) => [
 ];
 
 /** The caller updates `participantFields` when somebody joins, so that typed text is kept. */
-export function renderRoomForm(project, participantFields) {
+export function renderRoomForm(project, participantFields, votingRules) {
+  const settings = listSettings(votingRules);
   const editor = createIssueEditor([]);
   const open = async (data) => {
     if (data.getAll("participant").length < 2) throw fieldProblem("participant", "Choose at least two people.");
@@ -34,7 +35,7 @@ export function renderRoomForm(project, participantFields) {
       optional: data.getAll("optional").filter((uid) => data.getAll("participant").includes(uid)),
       expected: data.getAll("participant").length,
       ...(issues.length > 0 && { issues }),
-      ...Object.fromEntries([...data].filter(([name, value]) => value && [...Object.keys(ROOM_SETTINGS), "confirm", "may_split"].includes(name))),
+      ...Object.fromEntries([...data].filter(([name, value]) => value && [...Object.keys(settings), "confirm", "may_split"].includes(name))),
     });
     navigate(path`#/rooms/${room_id}`);
   };
@@ -42,14 +43,14 @@ export function renderRoomForm(project, participantFields) {
   return form(open,
     field("What shall we decide?", h("textarea", { name: "question", rows: 2, required: true, minlength: 3, maxlength: 1000, placeholder })),
     editor.element,
-    h("details", h("summary", "Participants and rules"), renderSettings(participantFields)),
+    h("details", h("summary", "Participants and rules"), renderSettings(settings, participantFields)),
     actions(h("button.primary", "Open the room"), quietButton("Add options", editor.add)));
 }
 
-function renderSettings(participantFields) {
+function renderSettings(settings, participantFields) {
   return h(".stack.inset",
     participantFields,
-    h(".grid", Object.entries(ROOM_SETTINGS).map(([name, [label, choices]]) => field(label, select(name, choices)))),
+    h(".grid", Object.entries(settings).map(([name, [label, choices]]) => field(label, select(name, choices)))),
     h("div",
       checkbox("Show how it was understood before anybody votes", { name: "confirm" }),
       checkbox("We may split into groups", { name: "may_split" })));

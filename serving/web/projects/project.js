@@ -16,12 +16,13 @@ const PAGE_SIZE = 10;
 
 export async function projectView({ me, id, signal }) {
   const [roomForm, participantFields, rooms, people] = [h(".card"), h("fieldset"), h("div"), h("div")];
+  const votingRules = await get("voting-rules");
   const load = async () => {
     const current = (await get(path`people/${me.uid}/projects`)).find((each) => each.id === id);
     if (!current) throw new Problem({ detail: "You are not a member of this project." });
     const alone = Object.keys(current.members).length < 2;
     const question = roomForm.querySelector("textarea");
-    redraw(roomForm, alone, () => (alone ? form((data) => askQuestion(data.get("question"), id), questionField(""), submitButton("Ask, then invite")) : renderRoomForm(id, participantFields)));
+    redraw(roomForm, alone, () => (alone ? form((data) => askQuestion(data.get("question"), id), questionField(""), submitButton("Ask, then invite")) : renderRoomForm(id, participantFields, votingRules)));
     if (question && !question.isConnected) roomForm.querySelector("textarea").value = question.value;
     redraw(participantFields, current.members, () => renderParticipants(current.members));
     redraw(people, current, () => renderMembers(me, current));

@@ -3,12 +3,13 @@
 import { download, get, path } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { quietButton } from "../lib/widgets.js";
-import { formatList, formatPercent, formatTime, joinParts, pluralise } from "../lib/format.js";
+import { capitalise, formatList, formatPercent, formatTime, joinParts, pluralise } from "../lib/format.js";
 import { renderQuotes } from "../twin/evidence.js";
 
 const RULES = { star: "STAR", schulze: "Schulze", approval: "approval", condorcet: "pairwise comparison", least_cost: "least cost" };
-const MARGINS = { star: ["vote in the runoff", "votes in the runoff"], schulze: ["vote"], approval: ["approval"], least_cost: ["unit of cost", "units of cost"] };
+const MARGINS = { star: ["vote in the runoff", "votes in the runoff"], schulze: ["vote"], plurality: ["vote"], approval: ["approval"], least_cost: ["unit of cost", "units of cost"] };
 
+const nameRule = (rule) => RULES[rule] ?? capitalise(rule.replaceAll("_", " "));
 const finding = (tone, title, ...lines) => h("li.finding", { class: tone }, h("b", title), lines.map((line) => line && h("p", line)));
 
 export function renderCertificate(state) {
@@ -25,7 +26,7 @@ export function renderCertificate(state) {
       changes.length > 0 && finding("", "What would change it", ...changes.map(({ text }) => text)),
       state.history.length > 1 && finding("", `${state.history.length} rounds`, ...state.history.map(({ at, winner }) => `${formatTime(at)}: ${winner ?? "no decision"}`)),
       h("li", h("details", { id: "explanation" }, h("summary", "Full explanation"), h("p", explanation))),
-      h("li.spread", h("small", joinParts(`Configuration ${certificate.charter_hash.slice(0, 12)}`, RULES[certificate.rule])), quietButton("Download the record", save))),
+      h("li.spread", h("small", joinParts(`Configuration ${certificate.charter_hash.slice(0, 12)}`, nameRule(certificate.rule))), quietButton("Download the record", save))),
   ];
 }
 
@@ -51,7 +52,7 @@ function renderStrength({ labels, name }, { rule, margin, lot, contested, winner
   const compromises = regrets.filter(({ points }) => points >= 0.05).sort((one, other) => other.points - one.points);
   return [
     margin > 0
-      ? finding("good", `Ahead by ${pluralise(margin, ...MARGINS[rule])}`)
+      ? finding("good", `Ahead by ${pluralise(margin, ...(MARGINS[rule] ?? ["point"]))}`)
       : finding("fair", "A close call", lot.length ? `Picked at random from ${formatList(lot.map((id) => labels[id]))}.` : "It did not lead in the last comparison."),
     contested
       ? finding("fair", "Other rules choose differently", ...named.map(([rule, option]) => `By ${RULES[rule]}: ${labels[option]}`))

@@ -8,12 +8,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from negotiation.tally.registry import select_winner
 from negotiation.tally.voting_rules import (
     BallotMatrix,
     TieBreaker,
     build_matrix,
     find_condorcet_winner,
-    select_winner,
     tally_approval,
     tally_least_cost,
     tally_schulze,
@@ -128,7 +128,7 @@ def test_cycle_has_no_condorcet_winner() -> None:
 # -- ties and vetoes
 
 
-@pytest.mark.parametrize("rule", ["star", "schulze", "approval", "least_cost"])
+@pytest.mark.parametrize("rule", ["star", "schulze", "approval", "least_cost", "plurality", "borda"])
 @pytest.mark.parametrize("seed", range(5))
 def test_full_tie_uses_tie_breaker(rule: Rule, seed: int) -> None:
     tied_scores = [{"a": 4.0, "b": 4.0, "c": 1.0, "d": 4.0}, {"a": 4.0, "b": 4.0, "c": 1.0, "d": 4.0}]
@@ -143,7 +143,7 @@ def test_tie_break_depends_on_seed() -> None:
     assert len({get_tie_break_order(seed)[0] for seed in range(40)}) == 4
 
 
-@pytest.mark.parametrize("rule", ["star", "schulze", "approval", "least_cost"])
+@pytest.mark.parametrize("rule", ["star", "schulze", "approval", "least_cost", "plurality", "borda"])
 def test_vetoed_option_never_wins(rule: Rule) -> None:
     result = select_winner(
         make_matrix([{"a": 5, "b": 1}, {"a": 5, "b": 1}, {"a": -1, "b": 1}]), rule, make_tie_breaker()

@@ -4,21 +4,21 @@ import json
 from collections.abc import Sequence
 from pathlib import Path
 from random import Random
-from typing import get_args
 
 import numpy as np
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from negotiation.tally.voting_rules import BallotMatrix, RuleResult, TieBreaker, find_condorcet_winner, select_winner
+from negotiation.tally.registry import list_rules, select_winner
+from negotiation.tally.voting_rules import BallotMatrix, RuleResult, TieBreaker, find_condorcet_winner
 from parley.ballots import Rule
 
 type Rows = Sequence[Sequence[int]]
 
 RECORDED = [json.loads(line) for line in Path(__file__).with_name("pref_voting_winners.jsonl").read_text().splitlines()]
 PROFILES = st.lists(st.lists(st.integers(0, 5), min_size=5, max_size=5), min_size=1, max_size=7)
-every_rule = pytest.mark.parametrize("rule", get_args(Rule))
+every_rule = pytest.mark.parametrize("rule", list_rules())
 few_examples = settings(max_examples=60, deadline=None)
 
 
@@ -70,7 +70,7 @@ def test_monotonicity(rule: Rule, rows: Rows, more: int) -> None:
     assert won in result(raised, rule).tied
 
 
-@pytest.mark.parametrize("rule", ["schulze", "approval", "least_cost"])
+@pytest.mark.parametrize("rule", ["schulze", "approval", "least_cost", "plurality", "borda"])
 def test_rule_matches_pref_voting(rule: Rule) -> None:
     ours = [sorted(map(int, result(parse_rows(each["ballots"]), rule).tied)) for each in RECORDED]
     assert ours == [each[rule] for each in RECORDED]
