@@ -5,6 +5,7 @@ invalidate a fact and merge different nodes that share a name, so a replay could
 """
 
 import asyncio
+import copy
 import re
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
@@ -25,6 +26,7 @@ from graph.drivers import (
 )
 
 from graphiti_core import Graphiti  # isort: skip  # after graph.drivers, which switches its telemetry off
+from graphiti_core.driver.driver import GraphDriver
 from graphiti_core.edges import EntityEdge
 from graphiti_core.nodes import EntityNode
 
@@ -32,6 +34,7 @@ from graph import changes, ontology, queries, rows
 from graph.changes import StoredFact
 from graph.ontology import Relation, validate_group
 from graph.search import search_entities, search_facts
+from graph.search_queries import SearchQueries
 from graph.timeline import FactInterval, compute_end_times
 from parley.errors import RequestError, RetrievalError, translate_errors
 from parley.liveness import LivenessMonitor, PeerUnresponsive, SingleFlight
@@ -60,6 +63,7 @@ class GraphitiGraph:
         self._restart = SingleFlight(restart) if restart else None
         self._liveness = LivenessMonitor(database.ping)
         self._write_locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
+        self._readers: dict[str, Graphiti] = {}  # for the groups whose embedder has been checked
 
     @classmethod
     def falkordb(
@@ -147,10 +151,12 @@ class GraphitiGraph:
         """Delete a group, including the record of its embedder, and return the number of its facts."""
         counts = await self.cypher(group, queries.COUNT_FACTS)
         await self._run(lambda: self._database.drop(group))
+        self._readers.pop(group, None)
         return sum(row["facts"] for row in counts)
 
     async def compact(self) -> bool:
         """Rewrite the database's files without deleted data. Return False if that is not possible."""
+        self._readers.clear()  # an erasure may have emptied the database
         return await self._run(self._database.compact)
 
     async def close(self) -> None:
@@ -159,8 +165,11 @@ class GraphitiGraph:
 
     async def open_graphiti(self, group: str) -> Graphiti:
         """Return a `Graphiti` instance for a group, without an LLM. It shares this graph's connections."""
+        return self._build_graphiti(await self._database.get_driver(validate_group(group)))
+
+    def _build_graphiti(self, driver: GraphDriver) -> Graphiti:
         return Graphiti(
-            graph_driver=await self._database.get_driver(validate_group(group)),
+            graph_driver=driver,
             llm_client=DisabledLlm(),
             embedder=GraphitiEmbedder(self._embedder),
             cross_encoder=DisabledReranker(),
@@ -188,11 +197,16 @@ class GraphitiGraph:
             return await operation()
 
     async def _read[T](self, group: str, operation: Callable[[Graphiti], Awaitable[list[T]]]) -> list[T]:
-        """Skip a group that was never written: it has no indices, and on FalkorDB a search would create it."""
+        """Skip a group that was never written: it has no indices."""
 
         async def read() -> list[T]:
-            graphiti = await self.open_graphiti(group)
-            return await operation(graphiti) if await self._check_group(group) else []
+            if (graphiti := self._readers.get(group)) is None:
+                if not await self._check_group(validate_group(group)):
+                    return []
+                driver = copy.copy(await self._database.get_driver(group))
+                driver.search_interface = SearchQueries(group=group, read=self._database.read)
+                graphiti = self._readers[group] = self._build_graphiti(driver)
+            return await operation(graphiti)
 
         return await self._run(read)
 

@@ -35,10 +35,9 @@ FALKORDB_SCHEMA = (
 )
 """The same for FalkorDB. Dates are not indexed: `<=` would then match every row (FalkorDB #2239, Graphiti #1625)."""
 
-ENTITIES = """
-MATCH (n:Entity {group_id: $group}) WHERE n.uuid IN $ids
-RETURN n.uuid AS id, labels(n) AS labels, n.key AS key, n.name AS name, n.attributes AS attributes
-"""
+ENTITY_COLUMNS = "RETURN n.uuid AS id, labels(n) AS labels, n.key AS key, n.name AS name, n.attributes AS attributes"
+
+ENTITIES = "MATCH (n:Entity {group_id: $group}) WHERE n.uuid IN $ids " + ENTITY_COLUMNS
 
 SLOT_FACTS = """
 MATCH (s:Entity {group_id: $group})-[e:RELATES_TO]->(t:Entity)

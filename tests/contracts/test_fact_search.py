@@ -81,3 +81,16 @@ async def test_entities_are_found_by_type_and_name_in_their_group_until_retracte
     assert await graph.search_entities("person-ben", "I met Marta.", by_name=True) == []
     await graph.retract("person-ana", ["e2"])
     assert await graph.search_entities("person-ana", "I met Marta.", by_name=True) == []
+
+
+async def test_ranking_does_not_depend_on_write_order(graph: GraphitiGraph) -> None:
+    facts = [make_fact("LIKES", f"tea number {number}", day(3)) for number in range(10, 35)]
+    rankings: list[list[tuple[str, float]]] = []
+    for ordered in (facts, facts[::-1]):
+        await graph.clear("person-ana")
+        await graph.put_facts(ordered)
+        rankings.append(
+            [(each.text, each.score) for each in await graph.search("person-ana", "tea", anchor=ANA, at=NOW)]
+        )
+    assert len(rankings[0]) == 5
+    assert rankings[0] == rankings[1]

@@ -76,8 +76,7 @@ async def take_snapshot(harness: TwinHarness) -> dict[str, Any]:
             found = await harness.graph.search(
                 person_group(uid), question, anchor=anchor, at=harness.adapters.clock.now()
             )
-            # Graphiti's score comes from ranks, and facts with equal keyword scores are ranked in no fixed order.
-            snapshot[f"{uid}'s facts for {question}"] = sorted(each.text for each in found)
+            snapshot[f"{uid}'s facts for {question}"] = sort_results((each.score, each.text) for each in found)
     return snapshot
 
 
@@ -88,7 +87,7 @@ async def collect_answers(harness: TwinHarness, session: str) -> list[tuple[str,
         for uid in PEOPLE:
             await harness.say(uid, question, session, f"m{index}", sender="saul" if uid == "rita" else None)
             answer = await harness.twins[uid].reply(session, f"m{index}")
-            responses.append((answer.text, sorted(each.id for each in answer.evidence), answer.missing_sources))
+            responses.append((answer.text, [each.id for each in answer.evidence], answer.missing_sources))
     await harness.project_everything()
     return responses
 
