@@ -1,6 +1,7 @@
 """Import one uploaded file into the journal, dead-lettering it if it cannot be parsed.
 
 Event keys derive from content, so an import is idempotent and can be retried after a crash at any point.
+The messages of a large export are journaled in bulk, and left in a backlog for `serving.backlog` to extract.
 """
 
 import asyncio
@@ -8,21 +9,29 @@ import hashlib
 import logging
 import math
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import partial
 from itertools import batched
 
 from ingestion.events.chunking import ChunkBoundaries, Wordpieces
 from ingestion.events.contents import summarize_contents
 from ingestion.events.drafts import UploadContext
-from ingestion.events.items import DocumentItems, build_event_versions, build_fact_versions, list_item_ids
+from ingestion.events.items import (
+    DocumentItems,
+    build_event_versions,
+    build_fact_versions,
+    build_item_id,
+    list_item_ids,
+)
 from ingestion.events.normalise import build_document_drafts, mark_private
 from ingestion.events.removals import build_calendar_retractions, list_cancelled_series
 from ingestion.events.shared_context import build_shared_drafts
 from ingestion.events.statements import build_statement_drafts, collect_sources
 from ingestion.events.versions import ItemVersion, find_private_items, find_settled, reconcile_versions
+from ingestion.extraction.llm import measure_source
 from ingestion.parsers.base import (
     DEFAULT_OCR_LANGUAGES,
     DEFAULT_SPEECH_MODEL,
@@ -32,10 +41,12 @@ from ingestion.parsers.base import (
     RejectedInputError,
 )
 from ingestion.parsers.registry import parse_file
+from ingestion.tiers import needs_tiers, split_recent
+from memory.backlog.store import BacklogStore, Tier
 from memory.encoders.bpe import count_tokens
 from memory.files.originals import OriginalStore
 from memory.journal.documents import DocumentStore
-from memory.journal.events import ItemSelection, PostgresJournal
+from memory.journal.events import AfterAppend, ItemSelection, PostgresJournal
 from memory.journal.registry import Person, Registry
 from memory.journal.uploads import FileContents, FileJob, FileKey
 from parley.clock import Clock
@@ -51,6 +62,7 @@ log = logging.getLogger(__name__)
 
 _DRAFTS_PER_COMMIT = 1000
 _ITEMS_PER_COMMIT = 250  # Each with its extracted statements.
+_DEFERRED_PER_COMMIT = 2000
 _CHUNKS_PER_COMMIT = 20
 _PRIVATE_QUOTES = "private_quotes"
 MAX_ATTEMPTS = 5
@@ -87,6 +99,7 @@ class IngestionStores:
     originals: OriginalStore
     registry: Registry
     journal: PostgresJournal
+    backlog: BacklogStore
     clock: Clock
     wordpieces: Wordpieces
     limit_bytes: int
@@ -213,12 +226,20 @@ class _FileImport:
         self.source = document.source
         self.total = len(chunks) + len(document.items) + len(document.stated) + len(document.events)
         head = [draft for draft in drafts if draft.kind is not EpisodeKind.CHUNK]
+        known, new = await self._split_known(document.items, items)
+        sizes = {item: measure_source(source) for item in new if (source := items.build_source(item))}
+        chars = sum(sizes.values()) + sum(map(measure_source, collect_sources(document, upload)))
+        await self.stores.backlog.report_size(self.job, self.source, self.total, chars)
         event = await self._append_document(head, document, upload)
         for batch in batched(chunks, _CHUNKS_PER_COMMIT):
             await self._append_drafts([mark_private(chunk, event.payload.get(_PRIVATE_QUOTES, ())) for chunk in batch])
             await self._report_progress(len(batch))
-        for batch in batched(document.items, _ITEMS_PER_COMMIT):
-            await self._append_items(batch, items, upload)
+        if await self._is_tiered(list(sizes)):
+            await self._defer_items(new, items, sizes)
+        else:
+            for batch in batched(new, _ITEMS_PER_COMMIT):
+                await self._append_items(batch, items, upload)
+        await self._pass_known(known, items)
         is_repeated_legacy = _is_legacy(event) and event.transaction_id != self.job.transaction_id
         await self._append_versions(
             [] if is_repeated_legacy else list(build_fact_versions(document, upload)), len(document.stated)
@@ -308,6 +329,40 @@ class _FileImport:
                 "To replace it, delete all uploads of this file and upload it again.",
             )
 
+    async def _split_known(self, everything: Sequence[Item], items: DocumentItems) -> tuple[list[Item], list[Item]]:
+        """Separate the items that the journal holds already, from another export or attempt, from the new ones."""
+        known, new = list[Item](), list[Item]()
+        for batch in batched(everything, _DRAFTS_PER_COMMIT):
+            names = [build_item_id(item) for item in batch]
+            stored = await self.stores.journal.read_items(twin_address(self.job.person), names)
+            self._track_version(stored)
+            settled = find_settled(stored)
+            for item in batch:
+                (known if settled and items.identify(item) in settled else new).append(item)
+        return known, new
+
+    async def _pass_known(self, known: Sequence[Item], items: DocumentItems) -> None:
+        """Known items cost nothing more, unless a project may still lack them."""
+        for batch in batched(known, _DRAFTS_PER_COMMIT):
+            if self.job.project:
+                await self._append_versions([items.build_version(item, ()) for item in batch], len(batch))
+            else:
+                await self._report_progress(len(batch))
+
+    async def _is_tiered(self, own: Sequence[Item]) -> bool:
+        """An interrupted import stays tiered, however little is left of it."""
+        return needs_tiers(own) or self.job.sha256 in await self.stores.backlog.count(self.job.upload)
+
+    async def _defer_items(self, new: Sequence[Item], items: DocumentItems, sizes: Mapping[Item, int]) -> None:
+        """Journal items without extracting them. The recent ones go first, and their extraction starts at once."""
+        recent, older = split_recent(new, items.list_own())
+        tiers: dict[Tier, list[Item]] = {"recent": recent, "ranking": older}
+        for tier, members in tiers.items():
+            for batch in batched(members, _DEFERRED_PER_COMMIT):
+                versions = [items.build_version(item, (), deferred=True) for item in batch]
+                own = {each.item: sizes[item] for item, each in zip(batch, versions, strict=True) if item in sizes}
+                await self._append_versions(versions, len(batch), partial(self.stores.backlog.add, self.job, tier, own))
+
     async def _append_items(self, batch: Sequence[Item], items: DocumentItems, upload: UploadContext) -> None:
         """Journal messages or posts with their statements. Those already in the journal are not extracted again."""
         sources = {item: source for item in batch if (source := items.build_source(item))}
@@ -339,21 +394,37 @@ class _FileImport:
                 )
             )
 
-    async def _append_versions(self, versions: Sequence[ItemVersion], count: int) -> None:
+    async def _append_versions(
+        self, versions: Sequence[ItemVersion], count: int, after: AfterAppend | None = None
+    ) -> None:
         if not count:
             return
-        scope = ItemSelection(items=list_item_ids(versions))
-        private_items: set[tuple[str, str]] = set()
+        stream, scope = twin_address(self.job.person), ItemSelection(items=list_item_ids(versions))
+        earlier: list[Episode] = []
 
         def decide(stored: Sequence[Episode]) -> list[Draft]:
-            private_items.update(find_private_items(stored))
+            earlier[:] = stored
             return reconcile_versions(versions, stored)
 
-        stream = twin_address(self.job.person)
-        self._track_version(await self.stores.journal.reconcile(stream, scope, decide, self.job.transaction_id))
-        shareable = [each for each in versions if (each.item, each.drafts[0].payload.get("text")) not in private_items]
-        await self._share([draft for version in shareable for draft in version.drafts])
+        self._track_version(await self.stores.journal.reconcile(stream, scope, decide, self.job.transaction_id, after))
+        if self.job.project:
+            await self._share_versions(versions, earlier)
         await self._report_progress(count)
+
+    async def _share_versions(self, versions: Sequence[ItemVersion], earlier: Sequence[Episode]) -> None:
+        """Hold back what is private, and the person's messages that extraction may still find private."""
+        outcomes = await self.stores.backlog.load_outcomes(self.job.person, earlier)
+        if extracted := {version for version, outcome in outcomes.items() if outcome in ("llm", "offline")}:
+            stream = twin_address(self.job.person)  # Their statements may have arrived since `earlier` was read.
+            earlier = [*earlier, *await self.stores.journal.read_items(stream, list_item_ids(versions))]
+        private = find_private_items(earlier, extracted)
+
+        def is_shareable(draft: Draft) -> bool:
+            payload = draft.payload
+            is_waiting = payload.get("deferred") and payload["own"] and payload["kind"] != "repost"
+            return not is_waiting and (payload["item"], payload.get("text")) not in private
+
+        await self._share([each.drafts[0] for each in versions if is_shareable(each.drafts[0])])
 
     async def _append_drafts(self, drafts: Sequence[Draft]) -> None:
         for batch in batched(drafts, _DRAFTS_PER_COMMIT):

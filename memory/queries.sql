@@ -572,7 +572,8 @@ WHERE upload = %(upload)s AND place = %(place)s AND state = 'set_aside';
 -- name: files_read
 SELECT f.upload, f.place, u.person, f.version
 FROM upload_file f JOIN upload u ON u.id = f.upload
-WHERE f.state = 'reading' AND f.version IS NOT NULL
+WHERE f.state = 'reading' AND f.version IS NOT NULL AND NOT EXISTS (
+    SELECT FROM import_backlog b WHERE b.upload = f.upload AND b.place = f.place AND b.outcome IS NULL)
 ORDER BY f.number;
 
 -- Unread files have an empty source.
@@ -588,8 +589,11 @@ SELECT id, person, project, uploaded_at, left_out FROM upload WHERE id = %(id)s;
 
 -- name: upload_files
 SELECT place, found, owned, since, until, left_out, name, sha256, state, code, reason, source, items, done,
-       rejected, fallbacks
-FROM upload_file WHERE upload = %(id)s ORDER BY place;
+       rejected, fallbacks, new_chars,
+       (SELECT count(*) FROM import_backlog b WHERE b.upload = f.upload AND b.place = f.place AND b.outcome = 'skipped'),
+       CASE WHEN state = 'reading' THEN least(done, (SELECT count(*) FROM outbox o WHERE o.transaction_id = f.transaction_id))
+            ELSE 0 END
+FROM upload_file f WHERE upload = %(id)s ORDER BY place;
 
 -- name: files_held
 SELECT DISTINCT f.sha256 FROM upload_file f JOIN upload u ON u.id = f.upload

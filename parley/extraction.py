@@ -38,6 +38,7 @@ class SourceText(Value):
         hearsay: Somebody else wrote it about the author.
         to_assistant: The text is a prompt for another AI assistant, so it may hold pasted material.
         to_twin: The author wrote it to their twin, whose reply shows what was recorded.
+        ahead_of_history: Older texts are extracted later, so this one may end something that is not known yet.
     """
 
     text: str
@@ -48,6 +49,7 @@ class SourceText(Value):
     hearsay: bool = False
     to_twin: bool = False
     to_assistant: bool = False
+    ahead_of_history: bool = False
 
 
 class ExtractedStatement(Value):

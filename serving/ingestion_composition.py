@@ -10,6 +10,7 @@ from ingestion.connectors.missing import MissingConnector
 from ingestion.events.mentions import ExtractEntities
 from ingestion.extraction.fallback import build_extractor
 from ingestion.pipeline import IngestionStores
+from memory.backlog.store import BacklogStore
 from memory.encoders.bpe import count_tokens
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.journal.events import PostgresJournal
@@ -33,6 +34,7 @@ def build_ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -
         originals=adapters.originals,
         registry=adapters.registry,
         journal=adapters.journal,
+        backlog=BacklogStore(adapters.postgres),
         clock=adapters.clock,
         wordpieces=_wordpieces().offsets,
         limit_bytes=limit,

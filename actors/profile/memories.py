@@ -180,7 +180,7 @@ def _project_item(person: str, episode: Episode) -> Iterator[NewMemory]:
             sha256=payload["sha256"],
             start=passage["start"],
             end=passage["end"],
-            project=payload.get("project"),
+            project=None if payload.get("deferred") else payload.get("project"),  # guests get the project's copy
             private=payload.get("private"),
         )
         if payload["kind"] == "message":

@@ -156,6 +156,10 @@ class DocumentItems:
             return is_home_page(f"{self._upload.name} {item.thread}", item.text, self._upload.person)
         return item.author in self._own_authors
 
+    def list_own(self) -> list[Item]:
+        """List the items that the uploader wrote."""
+        return list(filter(self.is_own, self._document.items))
+
     def _is_guest_post(self, item: Item) -> bool:
         """Return whether a page's author has a full name that shares no word with the user's."""
         author = {word for name in split_author(item.author) for word in _normalize_name(name).split()}
@@ -183,8 +187,10 @@ class DocumentItems:
         """Return the item's name and revision. A request for secrecy next to it makes a new revision."""
         return build_item_id(item), hash_parts(item.text, *(["hushed"] if self._is_confidential(item) else []))
 
-    def build_version(self, item: Item, statements: Sequence[ExtractedStatement]) -> ItemVersion:
-        """Build the events for an item and for the statements that were extracted from it."""
+    def build_version(
+        self, item: Item, statements: Sequence[ExtractedStatement], *, deferred: bool = False
+    ) -> ItemVersion:
+        """Build the events for an item and its statements. A `deferred` item is journaled before its extraction."""
         upload, (name, revision) = self._upload, self.identify(item)
         stated = item.revised_at or self._get_time(item)
         if confidential := self._is_confidential(item):  # The confidential version wins in any import order.
@@ -193,6 +199,7 @@ class DocumentItems:
         version = {"item": name, "revision": revision, "rank": rank.encoded}
         is_private = confidential or any(extracted.statement.private for extracted in statements)
         payload = with_project(version | self._build_payload(item, is_private), upload.project)
+        payload |= {"deferred": True} if deferred else {}
         drafts = [
             build_draft(
                 upload.person, EpisodeKind.ITEM, f"item:{shorten_key(name)}:{revision}", self._get_time(item), payload

@@ -4,7 +4,7 @@ An item has a stable ID, and each version has a content hash. The highest-ranked
 order. A `retracted` event withdraws superseded events: the journal keeps both, projections only the current.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Sequence, Set
 from datetime import UTC, datetime
 from hashlib import sha256
 
@@ -94,10 +94,20 @@ def find_settled(stored: Sequence[Episode]) -> set[tuple[str, str]]:
     return {(str(event.payload["item"]), str(event.payload["revision"])) for event in _filter_active(stored)}
 
 
-def find_private_items(stored: Sequence[Episode]) -> set[tuple[str, str]]:
-    """Return the (item, text) pairs stored as private, which a later export must not make public."""
+def find_private_items(stored: Sequence[Episode], extracted: Set[int] = frozenset()) -> set[tuple[str, str]]:
+    """Return the (item, text) pairs that a later export must not make public.
+
+    These are private, have a private statement, or were deferred and their version is not among the `extracted`.
+    """
+    marked = {(each.payload["item"], each.payload["revision"]) for each in stored if each.payload.get("private")}
     private = (
-        event for event in _filter_active(stored) if event.kind is EpisodeKind.ITEM and event.payload.get("private")
+        event
+        for event in _filter_active(stored)
+        if event.kind is EpisodeKind.ITEM
+        and (
+            (event.payload["item"], event.payload["revision"]) in marked
+            or (event.payload.get("deferred") and event.payload["own"] and event.version not in extracted)
+        )
     )
     return {(str(event.payload["item"]), str(event.payload["text"])) for event in private}
 
@@ -106,7 +116,7 @@ def _filter_active(stored: Sequence[Episode]) -> list[Episode]:
     """Return the events that are neither retracted nor were superseded on arrival."""
     retracted_ids = {id for event in stored if event.kind is EpisodeKind.RETRACTED for id in event.payload["ids"]}
     events = (event for event in stored if event.kind in VERSIONED_KINDS and not event.payload.get("overtaken"))
-    return [event for event in events if str(event.id) not in retracted_ids]
+    return [event for event in events if not retracted_ids or str(event.id) not in retracted_ids]
 
 
 def _get_rank(episode: Episode) -> tuple[datetime, datetime]:

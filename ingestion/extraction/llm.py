@@ -25,6 +25,10 @@ _CONTEXT_CHARS = 500
 _TAG_CHARS = 40
 _HEARSAY = "Somebody else wrote the next text. It may describe or quote the author."
 _PROMPT = "A prompt for an AI assistant."
+_AHEAD_OF_HISTORY = (
+    "\n\nThis history is read newest first. Write a `fact` for whatever a text says has ended, even if it is not "
+    "known yet, and check each statement against newer known entries for `replaced_by`."
+)
 _TAG_START = re.compile(r"<(?=\s*/?\s*(?:text|context|question|known|author)\b)", re.IGNORECASE)
 _KEYWORD = re.compile(r"\w{4,}")
 
@@ -111,8 +115,9 @@ class LlmExtractor:
             yield batch
 
     async def _request(self, segments: Sequence[Segment], author: Author, known: Sequence[Statement]) -> GroundedBatch:
+        note = _AHEAD_OF_HISTORY if segments[0].parent.source.ahead_of_history else ""
         messages = [
-            ChatMessage(role="system", content=SYSTEM_PROMPT),
+            ChatMessage(role="system", content=SYSTEM_PROMPT + note),
             ChatMessage(role="user", content="\n".join(_render_request(segments, author, known))),
         ]
         answer = await self._model.complete(messages, schema=ExtractionResponse)
@@ -135,13 +140,18 @@ def merge_batches(batches: Sequence[GroundedBatch]) -> Extraction:
     )
 
 
+def measure_source(source: SourceText) -> int:
+    """Return the characters that a text takes in a request, with its context and markup."""
+    return len(source.text) + len(source.question) + len(source.context) + _TAG_CHARS
+
+
 def _build_batches(texts: Sequence[SourceText]) -> Iterator[list[Segment]]:
     batch, total = list[Segment](), 0
     for index, source in enumerate(texts):
         for segment in _split_segment(Segment(IndexedText(index, source), 0, len(source.text)), MAX_BATCH_CHARS):
             if not segment.text.strip():
                 continue
-            size = len(segment.text) + len(source.question) + len(source.context) + _TAG_CHARS
+            size = measure_source(source) - len(source.text) + len(segment.text)
             if batch and total + size > MAX_BATCH_CHARS:
                 yield batch
                 batch, total = [], 0

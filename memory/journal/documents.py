@@ -7,6 +7,7 @@ from typing import Any
 
 from pydantic_core import to_json
 
+from memory.backlog.store import build_backlog_job
 from memory.files.originals import OriginalStore
 from memory.files.references import FileReferences
 from memory.jobs import NewJob, enqueue
@@ -140,11 +141,22 @@ class DocumentStore:
         return await self._update_file("return_file", file, code=code, reason=_sanitise_reason(reason))
 
     async def mark_read(self, file: FileKey, version: int) -> bool:
-        """Record that a file's events are journalled up to `version`. Return False if it was not being read."""
-        return await self._update_file("file_read", file, version=version)
+        """Record that a file's events are journalled up to `version`, and start on its owner's backlog.
+
+        Returns:
+            False if the file was not being read.
+        """
+
+        async def work(connection: Connection) -> bool:
+            updated = await connection.execute(SQL["file_read"], dict(file) | {"version": version})
+            if owner := await (await connection.execute(SQL["owner_with_backlog"], dict(file))).fetchone():
+                await enqueue(connection, [build_backlog_job(owner[0])])
+            return bool(updated.rowcount)
+
+        return await self._postgres.run(work)
 
     async def list_unprojected_files(self) -> list[JournalledFile]:
-        """List the files that are journalled but not yet marked as ingested, oldest first."""
+        """List the files that are journalled and extracted but not yet marked as ingested, oldest first."""
         rows = await self._postgres.fetch_all("files_read")
         return [parse_row(JournalledFile, row) for row in rows]
 

@@ -1,6 +1,6 @@
 """The journal in Postgres. Events commit with their outbox rows, and versions are gapless and in commit order."""
 
-from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
+from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
@@ -30,6 +30,9 @@ PROJECTED_KINDS: dict[str, frozenset[EpisodeKind]] = {
 """The event kinds that get an outbox row, by type of stream."""
 
 _CONTENT = "content"
+
+type AfterAppend = Callable[[Connection, Sequence[Episode]], Awaitable[None]]
+"""A write that takes the appended events and commits with them."""
 
 type _EventKey = tuple[str, str]
 """An event's stream and key."""
@@ -109,6 +112,7 @@ class PostgresJournal:
         selection: "ItemSelection",
         decide: Callable[[Sequence[Episode]], Sequence[Draft]],
         transaction_id: str,
+        after: AfterAppend | None = None,
     ) -> list[Episode]:
         """Read the events of some items and append their updates, with the stream locked in between.
 
@@ -117,6 +121,7 @@ class PostgresJournal:
             selection: The items whose events are read.
             decide: Maps those events to new drafts. It must be pure, because it may be retried.
             transaction_id: The correlation ID stored with every row.
+            after: Runs in the same transaction, even if nothing is appended.
 
         Returns:
             The stored event for each new draft.
@@ -127,8 +132,7 @@ class PostgresJournal:
             await _lock_streams(connection, [stream], transaction_id)
             items = [*selection.items, *await _find_busy_items(connection, stream, selection)]
             stored = await _fetch_events(connection, "events_of_items", {"stream": stream, "items": items})
-            drafts = decide(stored)
-            return await writer.append(connection, _DraftBatch.from_drafts(drafts)) if drafts else []
+            return await writer.append_then(connection, decide(stored), after)
 
         return await self._postgres.run(work)
 
@@ -139,14 +143,14 @@ class PostgresJournal:
         keys: Sequence[str],
         decide: Callable[[Sequence[Episode]], Sequence[Draft]],
         transaction_id: str,
+        after: AfterAppend | None = None,
     ) -> None:
         """Like `reconcile`, but `decide` gets the result of `read_selection`."""
         writer = _EventWriter(transaction_id, self._clock.now())
 
         async def work(connection: Connection) -> None:
             await _lock_streams(connection, [stream], transaction_id)
-            if drafts := decide(await _fetch_selection(stream, kinds, keys, connection)):
-                await writer.append(connection, _DraftBatch.from_drafts(drafts))
+            await writer.append_then(connection, decide(await _fetch_selection(stream, kinds, keys, connection)), after)
 
         await self._postgres.run(work)
 
@@ -287,6 +291,14 @@ class _EventWriter:
         if new_drafts := [draft for name, draft in batch.first.items() if name not in stored]:
             stored |= await self._write(connection, new_drafts, None)
         return batch.order_like_drafts(stored)
+
+    async def append_then(
+        self, connection: Connection, drafts: Sequence[Draft], after: AfterAppend | None
+    ) -> list[Episode]:
+        events = await self.append(connection, _DraftBatch.from_drafts(drafts)) if drafts else []
+        if after is not None:
+            await after(connection, events)
+        return events
 
     async def try_fast_append(self, batch: _DraftBatch, fence: Fence | None, connection: Connection) -> list[Episode]:
         """Append in one round trip. Write and return nothing if a key exists or the fence is stale."""

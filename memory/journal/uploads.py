@@ -147,6 +147,9 @@ class FileStatus(FileContents):
         done: How many of them are in the journal.
         rejected: The number of extraction results that failed a check, by reason.
         fallbacks: Why some or all of the file was extracted offline although an LLM is configured.
+        new_chars: The size of the person's new text, with its context.
+        not_sent: How many of the person's messages the LLM has skipped.
+        unprojected: How many items are journaled but not embedded.
     """
 
     name: str
@@ -159,6 +162,9 @@ class FileStatus(FileContents):
     done: int = 0
     rejected: dict[str, int] = Field(default_factory=dict)
     fallbacks: tuple[Fallback, ...] = ()
+    new_chars: int = Field(default=0, exclude=True)
+    not_sent: int = 0
+    unprojected: int = Field(default=0, exclude=True)
 
     @computed_field
     @property

@@ -21,8 +21,11 @@ SELECT f.upload, f.place, f.reread_queued, f.reread_error,
 FROM upload u
 JOIN upload_file f ON f.upload = u.id
 JOIN event e ON e.transaction_id = f.transaction_id AND e.payload ->> 'sha256' = f.sha256
+LEFT JOIN import_backlog b ON b.person = u.person AND b.version = e.version
 WHERE u.person = %(person)s AND e.stream = 'twin/' || %(person)s
-  AND f.version IS NOT NULL AND (f.had_llm IS NOT TRUE OR f.fallbacks <> '[]')
+  AND f.version IS NOT NULL AND (f.upload, f.place) NOT IN (
+      SELECT upload, place FROM import_backlog WHERE person = %(person)s AND outcome IS NULL)
+  AND coalesce(b.outcome <> 'llm' OR e.version <= f.reread_version, f.had_llm IS NOT TRUE OR f.fallbacks <> '[]')
   AND (e.kind = 'item' AND e.payload -> 'own' = 'true'
        OR e.kind = 'chunk' AND f.source NOT IN ('table', 'linkedin') AND f.own IS NOT FALSE AND NOT e.payload ? 'calendar')
 GROUP BY f.upload, f.place;

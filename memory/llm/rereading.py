@@ -10,7 +10,7 @@ from parley.identity import twin_address
 
 REREAD_TASK = "reread"
 ITEMS_PER_STEP = 250
-_CONTEXT_ITEMS = 4
+CONTEXT_ITEMS = 4
 
 
 class OfflineFile(FileKey):
@@ -66,7 +66,7 @@ class RereadingStore:
     async def list_keys(self, person: str, file: QueuedFile) -> list[str]:
         """List the event keys of the next step: a whole document, or the next items with a few before them."""
         rows = await self._postgres.fetch_all(
-            "keys_to_reread", **dict(file), stream=twin_address(person), limit=ITEMS_PER_STEP, context=_CONTEXT_ITEMS
+            "keys_to_reread", **dict(file), stream=twin_address(person), limit=ITEMS_PER_STEP, context=CONTEXT_ITEMS
         )
         return [key for (key,) in rows]
 

@@ -540,6 +540,10 @@ class FileStatus(Model):
     """Extraction results that failed a check, by reason."""
     fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
     """Why it was read offline although an LLM is configured."""
+    progress: ImportProgress | None = None
+    """Set while a parsed file is being imported."""
+    not_sent: int = 0
+    """Older messages that the LLM has not read. POST /people/{uid}/rereading sends them."""
 
 
 class FindingOut(Model):
@@ -616,6 +620,18 @@ class ImportOut(Model):
     """Number of new journal events."""
     done: bool
     """False while the twin is still processing. The profile's `stats` show progress."""
+
+
+class ImportProgress(Model):
+    """What an import is doing, and a rough estimate of what it still needs."""
+
+    tier: Literal["journal", "recent", "ranking", "likely", "rest", "embedding"]
+    """The first unfinished stage. Small files have only `journal` and `embedding`."""
+    seconds_left: int
+    tokens_left: int
+    """LLM input and output tokens. 0 in offline mode."""
+    cost_left: float | None
+    """Their price in US dollars. Null if it is unknown."""
 
 
 class Inbox(Model):

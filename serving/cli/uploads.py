@@ -17,6 +17,14 @@ from serving.cli.console import build_table
 _MAX_BATCH_FILES = 100
 _MAX_BATCH_BYTES = 100 * 1024 * 1024
 _POLL_INTERVAL_S = 0.3
+_TIERS = {
+    "journal": "Storing",
+    "recent": "Reading recent messages",
+    "ranking": "Looking for constraints",
+    "likely": "Reading likely constraints",
+    "rest": "Checking the other messages",
+    "embedding": "Indexing",
+}
 
 type _NamedFile = tuple[str, Path]
 
@@ -56,7 +64,7 @@ class FileImport:
             for index, upload in enumerate(uploads):
                 while not (status := self.client.get_upload(upload)).done:
                     finished = sum(file.state in ("ingested", "set_aside") for file in status.files)
-                    description = f"Processing ({sum(file.done for file in status.files):,} items)"
+                    description = _describe_progress(status.files)
                     progress.update(
                         task, completed=index + finished / (len(status.files) or 1), description=description
                     )
@@ -78,6 +86,11 @@ class FileImport:
                 yield f"failed: {file.name} ({file.code}): {file.reason}"
             if file.warning:
                 yield f"warning: {file.name}: {file.warning}"
+            if file.not_sent:
+                yield (
+                    f"{file.name}: {file.not_sent:,} older messages are searchable, but were not sent to the LLM. "
+                    f"To send them, open Sources on the page or POST /people/{self.person}/rereading."
+                )
             yield from (f"{file.name}: {note}" for note in file.left_out)
         yield from self.skipped
         outcome = "can be imported; nothing was stored" if self.dry_run else "ingested"
@@ -126,6 +139,17 @@ class FileImport:
         else:
             code, reason = "unreadable", f"{error.strerror or type(error).__name__}."
         self.files.append(models.FileStatus(name=name, state="set_aside", code=code, reason=reason))
+
+
+def _describe_progress(files: Sequence[models.FileStatus]) -> str:
+    if not (running := [file.progress for file in files if file.progress]):
+        return "Waiting"
+    left = [f"{max(1, round(sum(each.seconds_left for each in running) / 60))} min"]
+    if tokens := sum(each.tokens_left for each in running):
+        left.append(f"{round(tokens, -3):,} tokens")
+    if cost := sum(each.cost_left or 0 for each in running):
+        left.append(f"US${cost:.2f}")
+    return f"{_TIERS[running[0].tier]} ({sum(file.done for file in files):,} items; about {', '.join(left)} left)"
 
 
 def _split_batches(files: Sequence[_NamedFile]) -> Iterator[list[_NamedFile]]:

@@ -18,7 +18,12 @@ _OUTPUT_CHARS_PER_REQUEST = 400
 def estimate_tokens(files: Sequence[OfflineFile]) -> tuple[int, int]:
     """Return the expected input and output tokens for the unread text, without reasoning and retries."""
     sizes = [file.unread_chars + file.unread_items * _CONTEXT_CHARS_PER_ITEM for file in files]
+    return estimate_request_tokens(sizes, sum(file.unread_chars for file in files))
+
+
+def estimate_request_tokens(sizes: Sequence[int], own_chars: int) -> tuple[int, int]:
+    """Return the input and output tokens for files of `sizes` characters, of which the person wrote `own_chars`."""
     requests = sum(math.ceil(size / MAX_BATCH_CHARS) for size in sizes)
     overhead = len(SYSTEM_PROMPT) + len(json.dumps(ExtractionResponse.model_json_schema())) + _PROFILE_CHARS
-    output = sum(file.unread_chars for file in files) * _OUTPUT_PER_TEXT_CHAR + requests * _OUTPUT_CHARS_PER_REQUEST
+    output = own_chars * _OUTPUT_PER_TEXT_CHAR + requests * _OUTPUT_CHARS_PER_REQUEST
     return (sum(sizes) + requests * overhead) // _CHARS_PER_TOKEN, int(output) // _CHARS_PER_TOKEN

@@ -1,12 +1,14 @@
 """One step of rereading: a document or a batch of items. Each step queues the next, and is safe to repeat."""
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 
 from actors.profile.corrections import fingerprint_statements
 from actors.profile.fold import ProfileFold
 from ingestion.events.drafts import UploadContext, build_draft, build_preference_draft
 from ingestion.events.versions import hash_parts
 from ingestion.extraction.fallback import build_extractor
+from memory.backlog.store import BacklogStore
 from memory.llm.rereading import QueuedFile, RereadingStore
 from parley.errors import LlmError, SyncError
 from parley.extraction import Author, Extraction
@@ -17,15 +19,7 @@ from parley.profile.entries import Statement
 from parley.records import Draft, Episode, EpisodeKind
 from serving.composition import Adapters
 from serving.rereading.merge import StatementMerger
-from serving.rereading.texts import StoredText, rebuild_texts
-
-_PROFILE_KINDS = (
-    EpisodeKind.DOCUMENT,
-    EpisodeKind.PREFERENCE,
-    EpisodeKind.CORRECTION,
-    EpisodeKind.RETRACTED,
-    EpisodeKind.CONSENT,
-)
+from serving.rereading.texts import PROFILE_KINDS, StoredText, rebuild_texts
 
 
 async def reread_next(adapters: Adapters, uid: str, model: ChatModel | None) -> None:
@@ -57,11 +51,14 @@ class _Step:
     def __init__(self, adapters: Adapters, author: Author, file: QueuedFile) -> None:
         self._journal, self._now, self._author, self._file = adapters.journal, adapters.clock.now(), author, file
         self._upload = UploadContext.model_validate(dict(file) | {"person": author, "size": 0}, extra="ignore")
+        self._backlog, self._already_read = BacklogStore(adapters.postgres), set[int]()
 
     async def run(self, keys: Sequence[str], model: ChatModel) -> int:
         """Read the events with these keys, and return the version of the last."""
         stream = twin_address(self._author.uid)
-        events = await self._journal.read_selection(stream, _PROFILE_KINDS, keys)
+        events = await self._journal.read_selection(stream, PROFILE_KINDS, keys)
+        outcomes = await self._backlog.load_outcomes(self._author.uid, events)
+        self._already_read = {version for version, outcome in outcomes.items() if outcome == "llm"}
         fold, texts = self._rebuild(events)
         if texts:
             own = {id for id, each in fold.statements.items() if any(text.contains(each) for text in texts)}
@@ -71,17 +68,19 @@ class _Step:
                 raise LlmError(extraction.fallback.reason)
             await self._journal.revise(
                 stream,
-                _PROFILE_KINDS,
+                PROFILE_KINDS,
                 keys,
                 lambda current: list(self._plan(current, texts, extraction)),
                 self._file.transaction_id,
+                partial(self._backlog.finish, self._author.uid, self._file, outcomes.keys(), "llm", 0),
             )
-        return max((each.version for each in events if each.kind not in _PROFILE_KINDS), default=0)
+        return max((each.version for each in events if each.kind not in PROFILE_KINDS), default=0)
 
     def _rebuild(self, events: Sequence[Episode]) -> tuple[ProfileFold, list[StoredText]]:
         fold = ProfileFold(self._author.uid, self._author.name, self._author.timezone)
-        fold.read(each for each in events if each.kind in _PROFILE_KINDS)
-        return fold, rebuild_texts(events, self._file, self._upload, fold)
+        fold.read(each for each in events if each.kind in PROFILE_KINDS)
+        texts = rebuild_texts(events, self._file, self._upload, fold)
+        return fold, [text for text in texts if text.events[0].version not in self._already_read]
 
     def _plan(self, events: Sequence[Episode], sent: Sequence[StoredText], extraction: Extraction) -> Iterator[Draft]:
         """Merge with the journal as it is now: the person may have changed it while the LLM was reading."""
@@ -89,8 +88,11 @@ class _Step:
         if texts != sent:
             raise SyncError("part of the text was forgotten or erased while it was being read", retryable=True)
         merger = StatementMerger(fold, events)
+        private = [each for each in fold.statements.values() if each.private]
         for index, text in enumerate(texts):
-            found = (text.locate(each) for each in extraction.statements if each.source == index)
+            found = [text.locate(each) for each in extraction.statements if each.source == index]
+            if not any(each.private for each in found) and not any(map(text.contains, private)):
+                yield from text.build_project_copies(self._upload)
             added, retracted = merger.merge(text, found)
             for statement in added:
                 yield from self._build_drafts(statement, text)

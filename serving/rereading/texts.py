@@ -7,13 +7,22 @@ from actors.profile.corrections import remove_withheld
 from actors.profile.fold import ProfileFold
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
+from ingestion.events.shared_context import build_shared_drafts
 from ingestion.events.versions import hash_parts
 from ingestion.parsers.base import Item, ParsedDocument
 from memory.llm.rereading import QueuedFile
 from parley.extraction import ExtractedStatement, SourceText
 from parley.profile.entries import Statement
-from parley.records import Episode, EpisodeKind, Span
+from parley.records import Draft, Episode, EpisodeKind, Span
 from parley.text.quotation import split_quotable
+
+PROFILE_KINDS = (
+    EpisodeKind.DOCUMENT,
+    EpisodeKind.PREFERENCE,
+    EpisodeKind.CORRECTION,
+    EpisodeKind.RETRACTED,
+    EpisodeKind.CONSENT,
+)
 
 
 @dataclass(frozen=True)
@@ -36,6 +45,13 @@ class StoredText:
             return False
         return bool(self.source.text.encode()[span.start - self.start : span.end - self.start].strip())
 
+    def build_project_copies(self, upload: UploadContext) -> list[Draft]:
+        """Share a message that was held back until its extraction, unless part of it has been forgotten."""
+        payload = self.events[0].payload
+        if not (upload.project and payload.get("deferred") and payload["text"] == self.source.text):
+            return []
+        return build_shared_drafts(upload.project, upload.person.uid, self.events)
+
     def locate(self, extracted: ExtractedStatement) -> Statement:
         """Give a statement its place in the file, and the privacy of its item."""
         start, end = self.start + extracted.start, self.start + extracted.end
@@ -56,7 +72,9 @@ def rebuild_texts(
 ) -> list[StoredText]:
     """Return the person's unread texts among `events`, oldest first. Retracted ones are left out."""
     retracted = {id for each in events if each.kind is EpisodeKind.RETRACTED for id in each.payload["ids"]}
-    active = [each for each in events if str(each.id) not in retracted and not each.payload.get("overtaken")]
+    active = [
+        each for each in events if not (retracted and str(each.id) in retracted) and not each.payload.get("overtaken")
+    ]
     if chunks := [each for each in active if each.kind is EpisodeKind.CHUNK]:
         return [_join_chunks(chunks, fold)]
     items = _rebuild_items([each for each in active if each.kind is EpisodeKind.ITEM], file, upload, fold.silenced)
@@ -78,6 +96,8 @@ def _join_chunks(chunks: Sequence[Episode], fold: ProfileFold) -> StoredText:
 def _rebuild_items(
     events: Sequence[Episode], file: QueuedFile, upload: UploadContext, silenced: Set[str]
 ) -> Iterator[StoredText]:
+    if any(each.payload.get("deferred") for each in events):  # The newest were journaled first.
+        events = sorted(events, key=lambda each: (each.payload["thread"], each.occurred_at))
     items = tuple(
         Item(
             text=_blank_silenced(each.payload["text"], silenced),

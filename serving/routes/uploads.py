@@ -7,11 +7,13 @@ from fastapi import APIRouter, File, Form, Query, Response, UploadFile
 
 from ingestion.parsers.base import RejectedInputError
 from ingestion.unpacking import UnpackedFile, Unpacker
+from memory.backlog.store import BacklogStore
 from memory.journal.registry import Person
 from memory.journal.uploads import NewUpload
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, new_transaction
 from serving.api.dependencies import Replica, ReplicaDep, require_member
+from serving.backlog.progress import estimate_progress
 from serving.schemas.ingestion import FileStatus, UploadOut, UploadStatus
 from serving.workers.hosts import wake_projector
 from serving.workers.received_files import describe_rejection, read_parts, store_part
@@ -94,7 +96,14 @@ async def _preview_part(replica: Replica, person: Person, part: UnpackedFile) ->
 async def get_upload(id: str, replica: ReplicaDep) -> UploadStatus:
     """Get the status of each file. Once a file is `ingested`, answers take it into account."""
     status = await replica.adapters.documents.get_upload(id)
-    files = [FileStatus(**file.model_dump(exclude={"sha256"})) for file in status.files]
-    done = all(file.state in ("ingested", "set_aside") for file in files)
+    done = all(file.state in ("ingested", "set_aside") for file in status.files)
+    counts = {} if done else await BacklogStore(replica.adapters.postgres).count(id)
+    files = [
+        FileStatus(
+            **file.model_dump(exclude={"sha256"}),
+            progress=estimate_progress(file, counts.get(file.sha256, ()), replica.adapters.llm),
+        )
+        for file in status.files
+    ]
     left_out, cost = list(status.left_out), await replica.adapters.ledger.get_upload_cost(id)
     return UploadStatus(upload_id=id, person=status.person, done=done, left_out=left_out, files=files, cost=cost)

@@ -17,6 +17,17 @@ class UploadOut(Schema):
     upload_id: str
 
 
+class ImportProgress(Schema):
+    """What an import is doing, and a rough estimate of what it still needs."""
+
+    tier: Literal["journal", "recent", "ranking", "likely", "rest", "embedding"] = Field(
+        description="The first unfinished stage. Small files have only `journal` and `embedding`."
+    )
+    seconds_left: int
+    tokens_left: int = Field(description="LLM input and output tokens. 0 in offline mode.")
+    cost_left: float | None = Field(description="Their price in US dollars. Null if it is unknown.")
+
+
 class FileStatus(Schema):
     """The ingestion status of one file."""
 
@@ -39,6 +50,10 @@ class FileStatus(Schema):
     )
     rejected: dict[str, int] = Field(default={}, description="Extraction results that failed a check, by reason.")
     fallbacks: list[Fallback] = Field(default=[], description="Why it was read offline although an LLM is configured.")
+    progress: ImportProgress | None = Field(default=None, description="Set while a parsed file is being imported.")
+    not_sent: int = Field(
+        default=0, description="Older messages that the LLM has not read. POST /people/{uid}/rereading sends them."
+    )
 
 
 class SourceCounts(Schema):

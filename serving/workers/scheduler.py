@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Callable
 from typing import Any
 
 from ingestion.pipeline import JobOutcome
+from memory.backlog.store import BACKLOG_TASK
 from memory.jobs import Job, JobHandler, JobRunner, RetryJob
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
@@ -16,6 +17,7 @@ from memory.monitoring.metrics import MetricsStore
 from memory.subscriptions.webhooks import WebhookStore
 from parley.errors import SyncError
 from parley.resilience.backoff import Backoff
+from serving.backlog.job import abandon_next_file
 from serving.composition import Adapters, resolve_conninfo
 from serving.notifications.worker import NotificationWorker
 from serving.workers.nightly_jobs import PERIODIC_TASKS, RECONCILE, SUMMARISE, TRIM
@@ -62,7 +64,9 @@ class Scheduler:
 
     async def _work(self, held: Callable[[], Awaitable[bool]]) -> None:
         await self._adapters.documents.enqueue_orphaned_files()
-        handlers: dict[str, JobHandler] = dict.fromkeys((READ_FILE_TASK, REREAD_TASK, *PERIODIC_TASKS), self._handle)
+        handlers: dict[str, JobHandler] = dict.fromkeys(
+            (READ_FILE_TASK, BACKLOG_TASK, REREAD_TASK, *PERIODIC_TASKS), self._handle
+        )
         nightly: dict[str, str] = dict.fromkeys(
             (EXTRACT_ENTITIES_TASK, TRIM, SUMMARISE), self._adapters.settings.ingestion.nightly
         )
@@ -116,6 +120,9 @@ class Scheduler:
         if job.task == POLL_TASK:
             connection = ConnectionKey.model_validate(job.args)
             person, source, name = connection.person, connection.kind, connection.name
+        elif job.task == BACKLOG_TASK:
+            await abandon_next_file(self._adapters, job.args["person"], outcome.reason)
+            return
         elif job.task == REREAD_TASK:
             await RereadingStore(self._adapters.postgres).skip_next(job.args["person"], outcome.reason)
             return  # The person sees the reason, and can continue.

@@ -17,6 +17,7 @@ from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from ingestion.pipeline import DONE, IngestionPipeline, JobOutcome, preview_file
 from ingestion.polling import ConnectorPoller
+from memory.backlog.store import BACKLOG_TASK
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.registry import Person
@@ -27,6 +28,7 @@ from parley.errors import TwinError
 from parley.identity import new_transaction, room_address
 from parley.log import bind_scope
 from parley.settings import Settings
+from serving.backlog.job import work_on_backlog
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.ingestion_composition import build_ingestion_stores, extractor, load_connectors
 from serving.integrations.calendar_events import build_calendar_events, render_icalendar
@@ -133,6 +135,11 @@ async def _read_file(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
     return await IngestionPipeline(build_ingestion_stores(adapters, model)).import_file(file)
 
 
+async def _extract_backlog(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
+    await work_on_backlog(adapters, args["person"], adapters.model_for("extract"))
+    return DONE
+
+
 async def _reread(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
     await reread_next(adapters, args["person"], adapters.model_for("extract"))
     return DONE
@@ -182,6 +189,7 @@ async def _summarise(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
 TASKS: dict[str, Callable[[Adapters, dict[str, Any]], Awaitable[JobOutcome]]] = {
     READ_FILE_TASK: _read_file,
     EXTRACT_ENTITIES_TASK: _find_names,
+    BACKLOG_TASK: _extract_backlog,
     REREAD_TASK: _reread,
     POLL_TASK: _poll,
     TRIM: _trim,

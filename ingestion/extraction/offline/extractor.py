@@ -88,7 +88,9 @@ class OfflineExtractor:
             except ValidationError:  # an endless name or number fits no profile value
                 continue
             for finding in dict.fromkeys(findings):
-                if finding.denied and not _ends_something(finding.value, segment.text, earlier):
+                if finding.denied and not (
+                    source.ahead_of_history or _ends_something(finding.value, segment.text, earlier)
+                ):
                     continue
                 statement = Statement(
                     value=finding.value,

@@ -32,7 +32,7 @@ function renderState({ model, files, running, progress, input_tokens, output_tok
   }
   const tokens = Number((input_tokens + output_tokens).toPrecision(2));
   return [
-    h("p", `You imported ${pluralise(files, "file")} without an LLM. Now ${model} can read the text again. Your corrections stay, and nothing forgotten comes back.`),
+    h("p", `You imported ${pluralise(files, "file")} wholly or partly without an LLM. Now ${model} can read the rest. Your corrections stay, and nothing forgotten comes back.`),
     h("p", h("b", `About ${formatNumber(tokens)} tokens, ${describeCost(cost)}.`), " ", h("small", "A reasoning model needs more.")),
     tokens > tokens_left_today && h("p.fallback", "That exceeds what is left of your daily budget. Reading will stop there, and you can continue the next day."),
     error && h("p.error", `Reading stopped: ${error}`),
@@ -40,7 +40,8 @@ function renderState({ model, files, running, progress, input_tokens, output_tok
   ];
 }
 
-function describeCost(cost) {
+/** Describe a price in US dollars, which may be unknown. */
+export function describeCost(cost) {
   if (!cost) return cost === 0 ? "free of charge" : "at an unknown price";
   return cost < 0.01 ? "less than US$0.01" : `roughly US$${cost.toFixed(2)}`;
 }

@@ -4,10 +4,18 @@ import { del, get, path, poll, post, upload } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { checkbox, confirmErasure, field, input, openFormDialog, quietButton, select, showErasureResult, submitButton, tag, toast } from "../lib/widgets.js";
 import { capitalise, formatList, formatNumber, formatTime, joinParts, pluralise } from "../lib/format.js";
-import { renderRereading } from "../settings/rereading.js";
+import { describeCost, renderRereading } from "../settings/rereading.js";
 import { CONNECTORS, renderConnectors } from "./connectors.js";
 
 const STATES = { queued: ["waiting"], reading: ["reading", "fair"], ingested: ["read", "good"], set_aside: ["not read", "bad"] };
+const TIERS = {
+  journal: "Storing",
+  recent: "Reading recent messages",
+  ranking: "Looking for constraints",
+  likely: "Reading likely constraints",
+  rest: "Checking the other messages",
+  embedding: "Indexing",
+};
 const PAGE_SIZE = 20;
 
 export async function sourcesView({ me, id, signal }) {
@@ -79,13 +87,21 @@ function renderUpload({ upload_id, files, left_out }, reload) {
   return h("li.spread", { "aria-label": label }, h(".stack", files.map(renderFile), left_out.map((why) => h("small", why))), quietButton("Erase", erase));
 }
 
-function renderFile({ name, state, source, items, done, found, owned, reason, warning, left_out }) {
+function renderFile({ name, state, source, items, done, found, owned, reason, warning, left_out, progress, not_sent }) {
   const contents = found > 1 && `${pluralise(found, "entry", "entries")}, ${owned === found ? "all" : formatNumber(owned)} your own`;
   return h("div",
     h(".spread", h("div", h("b", name), h("small", joinParts(capitalise(source.replaceAll("_", " ")), contents))), tag(...STATES[state])),
     left_out.map((why) => h("div", h("small", why))),
     state === "reading" && h("progress", { max: items || null, value: done < items ? done : null, "aria-label": `Reading ${name}` }),
+    progress && h("div", h("small", describeProgress(progress))),
+    not_sent > 0 && h("div", h("small", `Searchable, but not read by the LLM or shared: ${pluralise(not_sent, "older message")}.`)),
     h("p.error", reason ?? warning));
+}
+
+function describeProgress({ tier, seconds_left, tokens_left, cost_left }) {
+  const time = seconds_left < 60 ? "less than a minute" : `about ${pluralise(Math.round(seconds_left / 60), "minute")}`;
+  const tokens = tokens_left > 0 && `about ${formatNumber(Number(tokens_left.toPrecision(2)))} more tokens, ${describeCost(cost_left)}`;
+  return joinParts(TIERS[tier], `${time} left`, tokens);
 }
 
 function renderConnection(me, { kind, name, polled_at, reason }, reload) {

@@ -1,0 +1,1 @@
+"""The messages of large imports that are journaled and wait for extraction."""

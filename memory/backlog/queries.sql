@@ -1,0 +1,69 @@
+-- name: add_to_backlog
+INSERT INTO import_backlog (person, version, upload, place, written_at, chars, tier, transaction_id)
+SELECT %(person)s, version, %(upload)s, %(place)s, written_at, chars, %(tier)s, %(transaction_id)s
+FROM unnest(%(versions)s::bigint[], %(times)s::timestamptz[], %(chars)s::int[]) AS given (version, written_at, chars)
+ON CONFLICT DO NOTHING;
+
+-- name: file_size
+UPDATE upload_file SET source = %(source)s, items = %(items)s, new_chars = %(chars)s
+WHERE upload = %(upload)s AND place = %(place)s;
+
+-- name: owner_with_backlog
+SELECT u.person FROM upload u
+WHERE u.id = %(upload)s AND EXISTS (SELECT FROM import_backlog b WHERE b.person = u.person AND b.outcome IS NULL);
+
+-- Only recent messages are read while their file is still being journaled. A file that failed comes last.
+-- name: next_in_backlog
+SELECT f.upload, f.place, f.name, f.sha256, f.source, u.project, u.uploaded_at, f.transaction_id, 0, b.tier
+FROM (SELECT DISTINCT upload, place, tier FROM import_backlog WHERE person = %(person)s AND outcome IS NULL) b
+JOIN upload_file f USING (upload, place) JOIN upload u ON u.id = f.upload
+WHERE b.tier = 'recent' OR f.version IS NOT NULL OR f.state = 'set_aside'
+ORDER BY f.state = 'set_aside', array_position(ARRAY['recent', 'ranking', 'likely', 'rest'], b.tier), f.until DESC, f.number
+LIMIT 1;
+
+-- name: backlog_batch
+SELECT version FROM (
+    SELECT version, sum(chars) OVER newest AS total, row_number() OVER newest AS number FROM import_backlog
+    WHERE upload = %(upload)s AND place = %(place)s AND tier = %(tier)s AND outcome IS NULL
+      AND (tier <> 'ranking' OR score IS NULL)
+    WINDOW newest AS (ORDER BY written_at DESC, version DESC)) waiting
+WHERE total <= %(chars)s OR number = 1;
+
+-- name: backlog_keys
+SELECT key FROM event
+WHERE stream = 'twin/' || %(person)s AND version = ANY(%(versions)s::bigint[])
+  AND kind = 'item' AND payload ->> 'sha256' = %(sha256)s;
+
+-- name: score_backlog
+UPDATE import_backlog b SET score = given.score
+FROM unnest(%(versions)s::bigint[], %(scores)s::real[]) AS given (version, score)
+WHERE b.person = %(person)s AND b.version = given.version;
+
+-- name: split_backlog
+UPDATE import_backlog b SET tier = CASE WHEN ranked.is_likely THEN 'likely' ELSE 'rest' END
+FROM (
+    SELECT person, version,
+           sum(chars) OVER (ORDER BY score DESC, version DESC) <= %(share)s::float8 * sum(chars) OVER () AS is_likely
+    FROM import_backlog WHERE upload = %(upload)s AND place = %(place)s AND tier = 'ranking') ranked
+WHERE (b.person, b.version) = (ranked.person, ranked.version);
+
+-- The file is ingested only once the new statements are projected too.
+-- name: finish_backlog_batch
+WITH finished AS (
+    UPDATE import_backlog SET outcome = %(outcome)s, seconds = %(seconds)s
+    WHERE person = %(person)s AND version = ANY(%(versions)s::bigint[]))
+UPDATE upload_file SET version = greatest(version, %(head)s)
+WHERE upload = %(upload)s AND place = %(place)s AND version IS NOT NULL AND state = 'reading';
+
+-- name: reopen_file
+UPDATE upload_file SET version = NULL WHERE upload = %(upload)s AND place = %(place)s AND state = 'reading';
+
+-- name: backlog_outcomes
+SELECT version, outcome FROM import_backlog WHERE person = %(person)s AND version = ANY(%(versions)s::bigint[]);
+
+-- name: backlog_counts
+SELECT sha256, tier,
+       coalesce(sum(chars) FILTER (WHERE outcome IS NULL), 0),
+       coalesce(sum(chars) FILTER (WHERE tier = 'ranking' AND score IS NULL), 0),
+       sum(seconds) / nullif(sum(chars) FILTER (WHERE outcome IS NOT NULL), 0)
+FROM import_backlog JOIN upload_file USING (upload, place) WHERE upload = %(upload)s GROUP BY sha256, tier;

@@ -1,0 +1,127 @@
+"""Stores each waiting message's tier, score and outcome. The text itself stays in the journal."""
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Literal
+
+from memory.jobs import NewJob, enqueue
+from memory.journal.uploads import FileJob, FileKey
+from memory.llm.rereading import CONTEXT_ITEMS, QueuedFile
+from memory.postgres import SQL, Connection, Postgres, parse_row
+from parley.identity import twin_address
+from parley.records import Episode, Value
+
+BACKLOG_TASK = "extract_backlog"
+
+type Tier = Literal["recent", "ranking", "likely", "rest"]
+"""In the order of work. Messages in `ranking` are scored, and then move to `likely` or `rest`."""
+
+type ReadingOutcome = Literal["llm", "offline", "skipped"]
+"""Who read a message. `skipped`: there is an LLM, but the message was not sent to it."""
+
+
+class BacklogFile(QueuedFile):
+    """A file with its most urgent tier."""
+
+    tier: Tier
+
+
+class TierCounts(Value):
+    """The work that is left in one tier of a file, and the speed so far, if any of it is done."""
+
+    tier: Tier
+    waiting_chars: int
+    unscored_chars: int
+    seconds_per_char: float | None
+
+
+def build_backlog_job(person: str) -> NewJob:
+    """Build the job for the next step of a person's backlog. Their steps never overlap."""
+    key = f"{BACKLOG_TASK}/{person}"
+    return NewJob(task=BACKLOG_TASK, args={"person": person}, lock=key, dedupe_key=key)
+
+
+class BacklogStore:
+    """Messages are identified by their version in the twin's stream. All methods raise `SyncError`."""
+
+    def __init__(self, postgres: Postgres) -> None:
+        self._postgres = postgres
+
+    async def report_size(self, file: FileKey, source: str, items: int, chars: int) -> None:
+        """Record a parsed file's source type, its number of items, and how much new text it has to extract from."""
+        await self._postgres.execute("file_size", **dict(file), source=source, items=items, chars=chars)
+
+    async def add(
+        self, file: FileJob, tier: Tier, sizes: Mapping[str, int], connection: Connection, events: Sequence[Episode]
+    ) -> None:
+        """Queue the events whose item has a size, in characters, in the transaction that journals them."""
+        waiting = [each for each in events if each.payload.get("deferred") and each.payload["item"] in sizes]
+        columns = {
+            "versions": [each.version for each in waiting],
+            "times": [each.occurred_at for each in waiting],
+            "chars": [sizes[each.payload["item"]] for each in waiting],
+        }
+        await connection.execute(SQL["add_to_backlog"], dict(file) | columns | {"tier": tier})
+        if waiting and tier == "recent":
+            await enqueue(connection, [build_backlog_job(file.person)])
+
+    async def schedule(self, person: str) -> None:
+        """Queue the person's next step."""
+        await self._postgres.run(lambda connection: enqueue(connection, [build_backlog_job(person)]))
+
+    async def find_next(self, person: str) -> BacklogFile | None:
+        """Return the file with the most urgent work that can be done now, if any."""
+        row = await self._postgres.fetch_one("next_in_backlog", person=person)
+        return parse_row(BacklogFile, row) if row else None
+
+    async def list_batch(self, file: BacklogFile, chars: int) -> set[int]:
+        """List the tier's newest waiting messages that fit into `chars`, or one that is longer."""
+        return {version for (version,) in await self._postgres.fetch_all("backlog_batch", **dict(file), chars=chars)}
+
+    async def list_keys(self, person: str, file: QueuedFile, versions: Collection[int]) -> list[str]:
+        """List the event keys of these messages and of a few before each."""
+        wanted = list({version - back for version in versions for back in range(CONTEXT_ITEMS + 1)})
+        rows = await self._postgres.fetch_all("backlog_keys", person=person, sha256=file.sha256, versions=wanted)
+        return [key for (key,) in rows]
+
+    async def save_scores(self, person: str, scores: Mapping[int, float]) -> None:
+        """Record how likely each message is to state a constraint."""
+        await self._postgres.execute("score_backlog", person=person, versions=[*scores], scores=[*scores.values()])
+
+    async def split(self, file: FileKey, share: float) -> None:
+        """Move the best-scored `share` of the ranked text to `likely`, and the remainder to `rest`."""
+        await self._postgres.execute("split_backlog", **dict(file), share=share)
+
+    async def finish(
+        self,
+        person: str,
+        file: FileKey,
+        versions: Collection[int],
+        outcome: ReadingOutcome,
+        seconds: float,
+        connection: Connection,
+        events: Sequence[Episode],
+    ) -> None:
+        """Record that a batch was read in `seconds`, in the transaction that journals the resulting `events`."""
+        head = max((each.version for each in events if each.stream == twin_address(person)), default=0)
+        result = {"outcome": outcome, "seconds": seconds / max(1, len(versions)), "head": head}
+        await connection.execute(
+            SQL["finish_backlog_batch"], dict(file) | result | {"person": person, "versions": list(versions)}
+        )
+
+    async def reopen(self, file: FileKey) -> None:
+        """Return a journaled file to the state in which it can be dead-lettered."""
+        await self._postgres.execute("reopen_file", **dict(file))
+
+    async def load_outcomes(self, person: str, events: Sequence[Episode]) -> dict[int, ReadingOutcome | None]:
+        """Return the outcome, by version, of each event that was ever queued. It is None while the message waits."""
+        versions = [each.version for each in events if each.payload.get("deferred")]
+        if not versions:
+            return {}
+        return dict(await self._postgres.fetch_all("backlog_outcomes", person=person, versions=versions))
+
+    async def count(self, upload: str) -> dict[str, list[TierCounts]]:
+        """Count the remaining work of an upload, by the SHA-256 of each file."""
+        counts: dict[str, list[TierCounts]] = {}
+        for sha256, *row in await self._postgres.fetch_all("backlog_counts", upload=upload):
+            counts.setdefault(sha256, []).append(parse_row(TierCounts, row))
+        return counts

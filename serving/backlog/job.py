@@ -1,0 +1,151 @@
+"""One step of a person's backlog: rank or extract a batch of messages.
+
+Text comes from the journal, so what was forgotten or erased in the meantime is not read. A batch's statements commit
+together with its progress, so a finished step is never repeated.
+"""
+
+import asyncio
+import time
+from collections.abc import Iterator, Sequence, Set
+from functools import partial
+
+from actors.profile.fold import ProfileFold
+from ingestion.events.drafts import UploadContext, build_preference_draft
+from ingestion.extraction.fallback import IsolatedExtractor, build_extractor
+from ingestion.extraction.llm import MAX_BATCH_CHARS
+from ingestion.extraction.offline.extractor import OfflineExtractor
+from ingestion.extraction.triage import score_messages
+from memory.backlog.store import BacklogFile, BacklogStore, ReadingOutcome
+from parley.errors import SyncError
+from parley.extraction import Author, Extraction
+from parley.identity import twin_address
+from parley.legacy.migration import read_statement
+from parley.log import bind_scope
+from parley.ports import ChatModel
+from parley.profile.entries import ProfileEntry
+from parley.profile.values import Allergy
+from parley.records import Draft, Episode, EpisodeKind
+from serving.backlog.progress import get_likely_share
+from serving.composition import Adapters
+from serving.rereading.texts import PROFILE_KINDS, StoredText, rebuild_texts
+
+_BULK_CHARS = 500_000  # of a step that needs neither the LLM nor the stance model
+_OFFLINE_CHARS = 50_000
+
+
+async def work_on_backlog(adapters: Adapters, uid: str, model: ChatModel | None) -> None:
+    """Run the person's next step, if there is one, and queue the one after it.
+
+    Raises:
+        SyncError: Postgres failed, or the text changed while it was being read. Retry.
+        RetrievalError: A local model cannot be loaded.
+    """
+    store = BacklogStore(adapters.postgres)
+    if (file := await store.find_next(uid)) is None:
+        return
+    author = Author.model_validate(dict(await adapters.registry.get_person(uid)), extra="ignore")
+    step = _BacklogStep(adapters, author, file, model)
+    with bind_scope(twin=uid, transaction=file.transaction_id):
+        if file.tier == "ranking":
+            await step.rank()
+        else:
+            async with adapters.postgres.hold_lock(f"extract/{uid}"):
+                await step.extract()
+    await store.schedule(uid)
+
+
+async def abandon_next_file(adapters: Adapters, uid: str, reason: str) -> None:
+    """Dead-letter the file whose step keeps failing, and go on with the others. A redrive continues it."""
+    store = BacklogStore(adapters.postgres)
+    if file := await store.find_next(uid):
+        await store.reopen(file)
+        if job := await adapters.documents.start_file(file):
+            await adapters.documents.dead_letter_file(job, "gave_up", reason)
+            await store.schedule(uid)
+
+
+class _BacklogStep:
+    def __init__(self, adapters: Adapters, author: Author, file: BacklogFile, model: ChatModel | None) -> None:
+        self._adapters, self._author, self._file, self._model = adapters, author, file, model
+        self._store, self._stream = BacklogStore(adapters.postgres), twin_address(author.uid)
+        self._upload = UploadContext.model_validate(dict(file) | {"person": author, "size": 0}, extra="ignore")
+
+    async def rank(self) -> None:
+        """Score a batch or, once all messages have a score, select the likely constraints."""
+        store, uid, has_llm = self._store, self._author.uid, self._model is not None
+        if not (versions := await store.list_batch(self._file, _BULK_CHARS)):
+            await store.split(self._file, get_likely_share(self._adapters.settings, has_llm=has_llm))
+            return
+        keys = await store.list_keys(uid, self._file, versions)
+        _, texts = self._rebuild(await self._adapters.journal.read_selection(self._stream, (), keys), versions)
+        scores = await asyncio.to_thread(score_messages, [text.source for text in texts], thorough=has_llm)
+        scored = {text.events[0].version: score for text, score in zip(texts, scores, strict=True)}
+        await store.save_scores(uid, dict.fromkeys(versions, 0.0) | scored)
+
+    async def extract(self) -> None:
+        """Extract the tier's newest waiting messages. With an LLM, they fill one request."""
+        journal, file, uid, started = self._adapters.journal, self._file, self._author.uid, time.monotonic()
+        chars = _BULK_CHARS if file.tier == "rest" else MAX_BATCH_CHARS if self._model else _OFFLINE_CHARS
+        versions = await self._store.list_batch(file, chars)
+        keys = await self._store.list_keys(uid, file, versions)
+        events = await journal.read_selection(self._stream, PROFILE_KINDS, keys)
+        fold, texts = self._rebuild(events, versions)
+        extraction, outcome = await self._read(texts, fold.profile.current)
+        if extraction.rejected or extraction.fallback:
+            await self._adapters.documents.report_extraction(file, extraction.rejected, extraction.fallback)
+
+        def plan(current: Sequence[Episode]) -> list[Draft]:
+            if current != events and self._rebuild(current, versions)[1] != texts:
+                raise SyncError("part of the text was forgotten or erased while it was being read", retryable=True)
+            return list(self._build_drafts(texts, extraction, outcome, self._list_forgotten_keys(current)))
+
+        finish = partial(self._store.finish, uid, file, versions, outcome, time.monotonic() - started)
+        await journal.revise(self._stream, PROFILE_KINDS, keys, plan, file.transaction_id, finish)
+
+    def _rebuild(self, events: Sequence[Episode], versions: Set[int]) -> tuple[ProfileFold, list[StoredText]]:
+        fold = ProfileFold(self._author.uid, self._author.name, self._author.timezone)
+        fold.read(each for each in events if each.kind in PROFILE_KINDS)
+        texts = rebuild_texts(events, self._file, self._upload, fold)
+        return fold, [text for text in texts if text.events[0].version in versions]
+
+    async def _read(
+        self, texts: Sequence[StoredText], known: Sequence[ProfileEntry]
+    ) -> tuple[Extraction, ReadingOutcome]:
+        """The rest is read with the tables alone. Beside an LLM, they are trusted only with plain allergies."""
+        sources = [text.source.model_copy(update={"ahead_of_history": True}) for text in texts]
+        if self._file.tier != "rest":
+            extraction = await build_extractor(self._model).extract(sources, self._author, known)
+            return extraction, "llm" if self._model and not extraction.fallback else "offline"
+        extraction = await IsolatedExtractor(OfflineExtractor(load_model=None)).extract(sources, self._author, known)
+        if self._model is None:
+            return extraction, "offline"
+        allergies = (each for each in extraction.statements if isinstance(each.statement.value, Allergy))
+        return Extraction(statements=tuple(each for each in allergies if not each.statement.is_ending)), "skipped"
+
+    def _list_forgotten_keys(self, events: Sequence[Episode]) -> set[str]:
+        """What the person has removed since the upload must not come back from an older message."""
+        ids: set[str] = set()
+        for each in events:
+            if each.payload.get("asked") and each.recorded_at >= self._file.uploaded_at:
+                ids = ids.union(each.payload["ids"]).difference(each.payload.get("restores", ()))
+        forgotten = (each for each in events if ids and each.kind is EpisodeKind.PREFERENCE and str(each.id) in ids)
+        return {read_statement(each.payload, self._author.timezone).value.key for each in forgotten}
+
+    def _build_drafts(
+        self, texts: Sequence[StoredText], extraction: Extraction, outcome: ReadingOutcome, forgotten: Set[str]
+    ) -> Iterator[Draft]:
+        """Nothing of a skipped message is shared, because the LLM might have found it private."""
+        upload = self._upload.model_copy(update={"project": None}) if outcome == "skipped" else self._upload
+        withheld: set[int] = set()
+        for each in extraction.statements:
+            text = texts[each.source]
+            statement = text.locate(each)
+            assert statement.span is not None
+            if statement.private or statement.value.key in forgotten:
+                withheld.add(each.source)
+            if statement.value.key not in forgotten:
+                place = f"{upload.sha256}:{statement.span.start}"
+                yield build_preference_draft(upload, statement, statement.span, place, text.version)
+        for index, text in enumerate(texts):
+            if index not in withheld:
+                yield from text.build_project_copies(upload)

@@ -1,0 +1,175 @@
+"""Large imports on real stores, with a lowered threshold. LLM answers and ranking scores are scripted."""
+
+from collections.abc import AsyncIterator, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+import pytest
+import pytest_asyncio
+
+from actors.profile.memories import build_memories
+from ingestion.pipeline import IngestionPipeline
+from memory.backlog.store import BacklogStore
+from memory.journal.documents import DocumentStore
+from memory.journal.uploads import FileKey, FileStatus, NewFile
+from memory.llm.rereading import RereadingStore
+from parley.errors import LlmError, SyncError
+from parley.extraction import SourceText
+from parley.identity import new_transaction, project_address
+from parley.records import EpisodeKind
+from serving.backlog.job import abandon_next_file, work_on_backlog
+from serving.backlog.progress import estimate_progress
+from serving.ingestion_composition import build_ingestion_stores
+from tests.fakes.extraction import ScriptedExtraction, claim
+from tests.integration.test_items import events, message, telegram
+from tests.integration.test_llm_import import receive
+from tests.integration.test_rereading import Owner
+from tests.integration.twin_fixtures import TwinHarness, open_harness
+
+LIKELY, RECENT = "I am vegan.", "I love sushi."
+FILLER = [f"Look at photo number {number}." for number in range(6)]
+HISTORY = [LIKELY, *FILLER, RECENT]
+FINDS_SUSHI = claim("like", RECENT, "sushi")
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def harness(
+    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
+) -> AsyncIterator[TwinHarness]:
+    async with open_harness(tmp_path_factory.mktemp("tiers"), fresh_database, falkordb_socket) as harness:
+        yield harness
+
+
+@dataclass
+class Uploader(Owner):
+    backlog: BacklogStore
+
+    async def upload(
+        self, texts: Sequence[str], model: ScriptedExtraction | None = None, project: str | None = None
+    ) -> FileKey:
+        """Journal one message a month. Questions are somebody else's."""
+        messages = (
+            message(number, "Bo" if "?" in text else self.uid.title(), text)
+            | {"date_unixtime": str(1_700_000_000 + number * 2_600_000)}
+            for number, text in enumerate(texts, 1)
+        )
+        file = NewFile("result.json", "application/json", telegram(*messages))
+        place = await receive(self.harness, self.uid, file, project)
+        pipeline = IngestionPipeline(build_ingestion_stores(self.harness.adapters, model))
+        while (await pipeline.import_file(place)).again:
+            pass
+        return place
+
+    async def step(self, model: ScriptedExtraction | None = None) -> None:
+        await work_on_backlog(self.harness.adapters, self.uid, model)
+
+    async def finish(self, model: ScriptedExtraction | None = None) -> None:
+        while await self.backlog.find_next(self.uid):
+            await self.step(model)
+
+    async def get_status(self, place: FileKey) -> FileStatus:
+        return (await self.harness.adapters.documents.get_upload(place.upload)).files[0]
+
+    async def list_shared(self, project: str) -> set[str]:
+        shared = await self.harness.adapters.journal.read_kinds(project_address(project), [EpisodeKind.CONTEXT])
+        return {each.payload["text"] for each in shared}
+
+
+@pytest.fixture
+async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Uploader:
+    def score(messages: Sequence[SourceText], **_: bool) -> list[float]:
+        return [float(each.text == LIKELY) for each in messages]
+
+    monkeypatch.setattr("ingestion.tiers.MAX_UNTIERED_MESSAGES", 6)
+    monkeypatch.setattr("serving.backlog.job.score_messages", score)
+    uid, postgres = await harness.person(f"p{new_transaction()[-12:]}"), harness.adapters.postgres
+    return Uploader(harness, uid, await harness.wake(uid), RereadingStore(postgres), BacklogStore(postgres))
+
+
+def list_sent(model: ScriptedExtraction) -> list[list[str]]:
+    return [[text for text in HISTORY if f">{text}</text>" in prompt] for prompt in model.prompts]
+
+
+async def test_reads_recent_then_likely_messages_and_the_rest_on_request(owner: Uploader) -> None:
+    model, again = ScriptedExtraction([FINDS_SUSHI]), ScriptedExtraction()
+    place = await owner.upload(["Steak?", LIKELY, "I am allergic to peanuts.", *FILLER, RECENT], model)
+    await owner.harness.project_everything()
+    status = await owner.get_status(place)
+    assert (status.state, status.done, model.prompts) == ("reading", 10, [])
+    counts = await owner.backlog.count(place.upload)
+    progress = estimate_progress(status, counts[status.sha256], owner.harness.adapters.llm)
+    assert progress and progress.tier == "recent"
+
+    await owner.finish(model)
+    assert list_sent(model) == [[RECENT], [LIKELY]] and "<question>Steak?" in model.prompts[1]
+    assert [each.value.type for each in (await owner.twin.profile()).current] == ["allergy", "preference"]
+    await owner.harness.project_everything()
+    status = await owner.get_status(place)
+    assert (status.state, status.not_sent) == ("ingested", 7)
+
+    await owner.reread(again)
+    assert list_sent(again) == [FILLER] and (await owner.get_status(place)).not_sent == 0
+
+
+async def test_a_message_is_shared_only_after_it_was_found_not_to_be_private(owner: Uploader) -> None:
+    first, second = [await owner.harness.project(name, owner.uid) for name in ("choir", "club")]
+    await owner.upload(["Steak?", *HISTORY], project=first)
+    assert await owner.list_shared(first) == {"Steak?"}
+    memories = build_memories(owner.uid, await events(owner.harness, owner.uid, EpisodeKind.ITEM))
+    assert memories and not any("project" in each.extra for each in memories)
+
+    await owner.finish(ScriptedExtraction([FINDS_SUSHI | {"private": True}]))
+    await owner.upload(["Steak?", *HISTORY], project=second)
+    assert await owner.list_shared(first) == await owner.list_shared(second) == {"Steak?", LIKELY}
+    await owner.reread(ScriptedExtraction([claim("like", FILLER[0], "photos", private=True)]))
+    assert await owner.list_shared(first) == {"Steak?", LIKELY, *FILLER[1:]}
+
+
+@pytest.mark.parametrize(("last", "constraints"), [("I am not vegan.", 0), (RECENT, 1)])
+async def test_a_newer_statement_ends_one_that_is_extracted_later(owner: Uploader, last: str, constraints: int) -> None:
+    await owner.upload([LIKELY, *FILLER, last])
+    await owner.finish()
+    assert len((await owner.twin.profile()).constraints) == constraints
+
+
+async def test_crashes_and_a_newer_export_repeat_no_request(owner: Uploader, monkeypatch: pytest.MonkeyPatch) -> None:
+    async def crash(*_: Any) -> None:
+        raise SyncError("the worker was lost")
+
+    async def crash_once(*_: Any) -> None:
+        monkeypatch.setattr(DocumentStore, "report_progress", report)
+        await crash()
+
+    model, report = ScriptedExtraction(), DocumentStore.report_progress
+    monkeypatch.setattr(DocumentStore, "report_progress", crash_once)
+    await owner.upload(HISTORY, model)
+    with monkeypatch.context() as broken:
+        broken.setattr(BacklogStore, "schedule", crash)
+        with pytest.raises(SyncError):
+            await owner.step(model)
+    await owner.finish(model)
+    await owner.upload([*HISTORY, "Hello again."], model)
+    await owner.finish(model)
+    assert list_sent(model) == [[RECENT], [LIKELY], []] and "Hello again." in model.prompts[2]
+
+
+async def test_an_older_message_does_not_restore_a_removed_entry(owner: Uploader) -> None:
+    await owner.upload(["I really like sushi.", "I like jazz.", *FILLER, RECENT])
+    await owner.step()
+    await owner.twin.correct((await owner.find(RECENT)).id, "not_me", new_transaction())
+    await owner.finish()
+    assert await owner.list_subjects() == ["jazz"]
+
+
+async def test_a_batch_that_the_llm_fails_is_read_offline_and_offered_again(owner: Uploader) -> None:
+    place = await owner.upload(HISTORY)
+    await owner.finish(ScriptedExtraction(LlmError("it is down")))
+    assert await owner.list_subjects() == ["sushi"] and (await owner.get_status(place)).fallbacks
+    assert RECENT in await owner.reread(ScriptedExtraction())
+
+
+async def test_a_step_that_keeps_failing_dead_letters_its_file(owner: Uploader) -> None:
+    place = await owner.upload(HISTORY)
+    await abandon_next_file(owner.harness.adapters, owner.uid, "no model")
+    assert (await owner.get_status(place)).reason == "no model"
+    assert not await owner.harness.adapters.documents.has_unfinished_import(owner.uid)
