@@ -22,7 +22,7 @@ from parley.disclosure import DisclosureChange, Permissions
 from parley.errors import Fenced, RetrievalError, SyncError, TwinError, VoteError
 from parley.extraction import ProfileUpdate
 from parley.profile.entries import Change, Profile, ProfileEntry
-from parley.records import Episode
+from parley.records import Episode, Memory
 from parley.resilience.backoff import Backoff
 from parley.settings import Settings
 from parley.style import StyleTally
@@ -144,6 +144,10 @@ class TwinHandle:
     async def observe(self, batch: Sequence[Episode]) -> int:
         """Write all pending journal events to Mem0 and the graph."""
         return await self._ask(SyncError, "observe", list(batch))
+
+    async def search_memories(self, query: str, limit: int) -> list[Memory]:
+        """Return the memories closest to a query, including messages that are not embedded yet."""
+        return await self._ask(RetrievalError, "search_memories", query, limit)
 
     async def repair_projections(self) -> bool:
         """Repair Mem0 and the graph from the journal, and return whether they now agree with it."""

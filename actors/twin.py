@@ -6,7 +6,7 @@ It does not depend on Ray.
 import asyncio
 import logging
 from collections.abc import AsyncGenerator, Collection, Sequence
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
 from typing import Self
 
@@ -43,7 +43,7 @@ from parley.extraction import ProfileUpdate
 from parley.identity import derive_id, make_chat_key, new_transaction, person_group, twin_address
 from parley.log import bind_scope
 from parley.profile.entries import Change, Profile, ProfileEntry
-from parley.records import Draft, Episode, EpisodeKind, Fence, Value
+from parley.records import Draft, Episode, EpisodeKind, Fence, Memory, Value
 from parley.style import StyleTally, describe_style
 from parley.text.quotation import sanitise_name
 
@@ -97,6 +97,7 @@ class Twin:
         self._read_lock, self._projection_lock, self._edit_lock = asyncio.Lock(), asyncio.Lock(), asyncio.Lock()
         self._session_locks: dict[str, asyncio.Lock] = {}
         self._unprojected: list[Episode] = []  # read, but not yet projected
+        self._skipped_to, self._backlog_lock = 0, asyncio.Lock()  # see `_load_backlog`
         self._style_text = ""  # the text of the stored style memory
         self._position = self._snapshot_position = 0  # the last journal version in the projections, and in the snapshot
         self._fence: Fence | None = None
@@ -122,11 +123,22 @@ class Twin:
         for key in state.unanswered:
             if (message := await self._dependencies.journal.find(self._stream, key)) is not None:
                 self._mailbox.read([message])
-        after = self._position  # The snapshot may be ahead of the projections.
-        while after < self._snapshot_position:
-            episodes = await self._dependencies.journal.read(self._stream, after=after, limit=_BATCH_SIZE)
-            self._unprojected += [episode for episode in episodes if episode.version <= self._snapshot_position]
-            after = episodes[-1].version
+        self._skipped_to = state.fold.position
+
+    async def _load_backlog(self) -> None:
+        """Read the unprojected events that the snapshot skipped. The profile and rooms do not need them."""
+        async with self._backlog_lock:
+            skipped, after = list[Episode](), self._position
+            while after < self._skipped_to:
+                limit = min(_BATCH_SIZE, self._skipped_to - after)
+                skipped += await self._dependencies.journal.read(self._stream, after=after, limit=limit)
+                after += limit
+            self._unprojected[:0], self._skipped_to = skipped, 0
+
+    async def _index_backlog(self) -> None:
+        await self._load_backlog()
+        with suppress(RetrievalError):  # The search that follows reports it.
+            await self._retrieval.index_backlog(self._unprojected)
 
     async def _save_snapshot(self) -> None:
         """Save a snapshot if enough events have been read since the last one."""
@@ -201,8 +213,11 @@ class Twin:
         if batch and batch[-1].version > self._fold.position:
             raise SyncError(f"{self._stream} has no event {batch[-1].version} yet", retryable=True)
         async with self._projection_lock:
+            await self._load_backlog()
             if not self._unprojected:  # Check the lease even if nothing is new: only its owner may acknowledge.
                 await self._dependencies.leases.advance(self.fence, self._position, self._position)
+            if len(self._unprojected) > _BATCH_SIZE:  # A restart need not fold a long backlog again.
+                await self._save_snapshot()
             while self._unprojected:
                 await self._project(self._unprojected[:_BATCH_SIZE])
             await self._update_style_memory()
@@ -266,6 +281,12 @@ class Twin:
         await self._refresh()
         return await self._recorder.report(event_id)
 
+    async def search_memories(self, query: str, limit: int) -> list[Memory]:
+        """Return the memories closest to a query, including messages that are not embedded yet."""
+        await self._catch_up()
+        await self._index_backlog()
+        return await self._retrieval.find_similar(query, limit)
+
     # --- chat
 
     async def reply(self, session_id: str, message_id: str) -> Answer:
@@ -279,6 +300,7 @@ class Twin:
         async with self._session_locks.setdefault(session_id, asyncio.Lock()):
             await self._refresh()
             await self._load_message(session_id, message_id)
+            await self._index_backlog()
             for question in self._mailbox.list_pending(session_id, message_id):
                 with bind_scope(transaction=question.transaction_id):
                     await self._answer(question)
@@ -339,6 +361,7 @@ class Twin:
     async def examine(self, fact: GoldenFact) -> GoldenFactResult:
         """Test whether the twin retrieves a known fact and uses it in its answer. Nothing is journaled."""
         await self._catch_up()
+        await self._index_backlog()
         return await self._conversation.examine(fact, self._fold)
 
     async def correct(self, entry: str, change: Change, transaction: str) -> Profile:
@@ -466,6 +489,8 @@ class Twin:
     async def _enter_room(self, proposal: Proposal, *, is_preview: bool = False) -> AsyncGenerator[RoomContext]:
         """Yield the person's rules for a room, and turn any failure into a VoteError."""
         try:
+            if self._fold.state.has_deferred_items:  # first, so that a finished import's statements are all read
+                self._fold.is_importing = await self._dependencies.is_importing(self.principal.uid)
             await self._refresh()
             policy = await self._load_policy(proposal.project, proposal)
             uses = self._limit_uses.setdefault(

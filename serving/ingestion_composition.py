@@ -57,7 +57,7 @@ async def _load_entries(journal: PostgresJournal, author: Author) -> Sequence[Pr
     return fold.profile.current
 
 
-@lru_cache(maxsize=1)
+@lru_cache(maxsize=2)  # with and without the LLM
 def extractor(settings: Settings, model: ChatModel | None = None) -> ExtractEntities | None:
     """Return the process's entity extractor, or None if entity extraction is turned off."""
     if not settings.ingestion.entities:

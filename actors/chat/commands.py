@@ -134,7 +134,7 @@ class CommandRunner:
         """Return the cosine of sentences that are close to the topic, by fingerprint."""
         if not self.command.topic:
             return {}
-        found = await self.dependencies.recall.search(self.fold.person, self.command.topic, limit=_MAX_SIMILAR)
+        found = await self.retrieval.find_similar(self.command.topic, _MAX_SIMILAR)
         close = (memory for memory in reversed(found) if memory.score >= _MIN_COSINE)
         return {key: memory.score for memory in close for key in _split_sentences(memory.text)}
 

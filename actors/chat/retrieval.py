@@ -7,12 +7,13 @@ from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
-from itertools import accumulate, islice
+from itertools import accumulate, batched, islice
+from math import sumprod
 
 from actors.chat.entities import EntitySearch, Redactor
 from actors.chat.project_context import SharedContext
 from actors.dependencies import Principal, TwinDependencies
-from actors.profile.memories import cite_memory
+from actors.profile.memories import build_memories, cite_memory, list_retracted_ids
 from graph.ontology import twin
 from memory.retrieval.namespace import MemoryQuery, Namespace
 from memory.retrieval.query import RewrittenQuery, rewrite_query
@@ -20,7 +21,7 @@ from memory.retrieval.surroundings import find_surrounding
 from parley.errors import RetrievalError
 from parley.identity import derive_id, person_group, project_group
 from parley.ports import NewMemory
-from parley.records import Episode, Evidence, Fact, Memory
+from parley.records import Episode, EpisodeKind, Evidence, Fact, Memory
 from parley.text.credentials import has_credentials
 from parley.text.quotation import split_quotable
 
@@ -31,6 +32,7 @@ MAX_MEMORIES = 30
 
 _MAX_TURNS, _MAX_FACTS, _MAX_SHARED, _MAX_SURROUNDING = 6, 5, 3, 300
 _MAX_CHARS = 9_000  # of the best memories together
+_INDEX_BATCH_SIZE = 200
 _GRACE_DAYS = 90  # for which a fact that has ended is still found
 
 
@@ -110,6 +112,8 @@ class Retrieval:
         self._shared = SharedContext(principal.uid, dependencies)
         self._namespace: Namespace | None = None
         self._indexing = asyncio.Lock()
+        self._indexed_version = 0  # of the last event that `index_backlog` has handled
+        self._indexed_early: set[str] = set()  # journal IDs that the index got before the store
 
     async def load_namespace(self) -> Namespace:
         """Return the index, which is built on first use. Raises `RetrievalError`."""
@@ -126,8 +130,42 @@ class Retrieval:
         async with self._indexing:
             if self._namespace is not None:
                 for new in memories:
-                    self._namespace.add(as_stored(self._principal.uid, new))
+                    if new.journal_id not in self._indexed_early:
+                        self._namespace.add(as_stored(self._principal.uid, new))
+                self._indexed_early.difference_update(new.journal_id for new in memories)
                 self._namespace.forget(removed)
+
+    async def index_backlog(self, unprojected: Sequence[Episode]) -> None:
+        """Make imported items searchable by keyword before they are embedded. Raises `RetrievalError`."""
+        events = [each for each in unprojected if each.version > self._indexed_version and _changes_item(each)]
+        for batch in batched(events, _INDEX_BATCH_SIZE):
+            namespace = await self.load_namespace()
+            if new_events := [each for each in batch if each.version > self._indexed_version]:
+                for new in build_memories(self._principal.uid, new_events):
+                    namespace.add(as_stored(self._principal.uid, new))
+                    self._indexed_early.add(new.journal_id)
+                namespace.forget(list_retracted_ids(new_events))
+                self._indexed_version = batch[-1].version
+            await asyncio.sleep(0)  # other twins share this event loop
+
+    async def find_similar(self, text: str, limit: int) -> list[Memory]:
+        """Return the owner's memories that are closest to a text, best first, each with its own cosine as `score`.
+
+        An imported message may share its vector with a window or have none yet, so candidates are embedded here.
+
+        Raises:
+            RetrievalError: The store or the embedder is unavailable.
+        """
+        if not text.strip():
+            return []
+        dense = await self._dependencies.recall.search(self._principal.uid, text, limit=limit)
+        keyword = (await self.load_namespace()).search_keywords(text, _is_imported_message)
+        found = {each.id: each for each in (*dense, *keyword)}
+        if messages := list(filter(_is_imported_message, found.values())):
+            query, *vectors = await self._dependencies.embedder.embed([text, *(each.text for each in messages)])
+            for message, vector in zip(messages, vectors, strict=True):
+                found[message.id] = message.model_copy(update={"score": max(0.0, sumprod(query, vector))})
+        return sorted(found.values(), key=lambda each: (-each.score, each.id))[:limit]
 
     def is_indexed(self, new: NewMemory) -> bool:
         """Whether the index has this memory with the same text. No store is queried."""
@@ -217,6 +255,15 @@ class Retrieval:
                     found.surrounding += await self._shared.search(project, query.keywords, _MAX_SURROUNDING)
             except RetrievalError:
                 found.missing.append(f"project {project}")
+
+
+def _changes_item(event: Episode) -> bool:
+    """A request to forget is left to the fold, which hides its targets at once and can undo that."""
+    return event.kind is EpisodeKind.ITEM or (event.kind is EpisodeKind.RETRACTED and not event.payload.get("asked"))
+
+
+def _is_imported_message(memory: Memory) -> bool:
+    return memory.metadata["domain"] == "message"
 
 
 def _is_question(memory: Memory) -> bool:

@@ -21,6 +21,7 @@ from parley.text.credentials import has_credentials
 
 _MAX_RATINGS = 50
 _MAX_LIMIT_USES = 2_000
+_ENOUGH_STYLE_TEXTS, _STYLE_SAMPLE_STEP = 1_000, 17  # after that many texts, every 17th imported one is counted
 
 
 class UndoBuffer(Value):
@@ -72,6 +73,7 @@ class FoldState(BaseModel):
     last_message: _LastMessage | None = None
     confidential_transactions: frozenset[str] = frozenset()
     unextracted: tuple[str, ...] = ()
+    has_deferred_items: bool = False
     undated: dict[str, datetime] = Field(default_factory=dict)
     forgotten: frozenset[str] = frozenset()
     silenced: frozenset[str] = frozenset()
@@ -86,6 +88,7 @@ class ProfileFold:
     def __init__(self, person: str, name: str, timezone: str) -> None:
         self.person, self.name, self.timezone = person, name, timezone
         self.state = FoldState()
+        self.is_importing = True  # if so, extraction may still find that a deferred item is private
         self._profile: Profile | None = None
         self._memberships: frozenset[str] | None = None
 
@@ -220,6 +223,8 @@ class ProfileFold:
                 self._add_message(episode)
             case EpisodeKind.EXTRACTION:
                 state.unextracted = tuple(each for each in state.unextracted if each not in payload["evidence"])
+            case EpisodeKind.ITEM if payload.get("deferred"):
+                state.has_deferred_items = True
             case EpisodeKind.BUSY:
                 busy = Busy.model_validate(payload, extra="ignore")
                 state.busy[event_id] = KnownBusy(
@@ -351,7 +356,8 @@ class ProfileFold:
                 items.pop(event_id, None)
 
     def _count_style(self, episode: Episode) -> None:
-        if not (text := extract_own_writing(episode)):
+        is_sampled = episode.kind is EpisodeKind.ITEM and self.state.style.texts >= _ENOUGH_STYLE_TEXTS
+        if (is_sampled and episode.version % _STYLE_SAMPLE_STEP) or not (text := extract_own_writing(episode)):
             return
         if episode.kind is EpisodeKind.PREFERENCE:
             place = (episode.payload["span"]["document"], episode.payload["span"]["start"])

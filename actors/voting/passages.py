@@ -86,12 +86,24 @@ class _VisibleText:
         subjects = (entry.value.subject for entry in (*private, *ended) if isinstance(entry.value, Preference))
         quotes = (sentence for entry in private for sentence in split_quotable(entry.quote))
         self._hidden = set(map(_normalise, chain(subjects, quotes))) - {""}
+        self._is_importing = fold.is_importing
+        self._private_spans = [entry.span for entry in profile.entries if entry.private and entry.span]
 
     def is_searchable(self, memory: Memory) -> bool:
         """Other people's messages are searched too: a reply is often found by its question."""
         data = memory.metadata
+        if data.get("deferred") and not self._for_owner and (self._is_importing or self._has_private_entry(memory)):
+            return False
         is_text = data["source"] in ("document", "context") or (self._for_owner and data["domain"] == "talk")
         return is_text and not data.get("calendar") and data["journal_id"] not in self._forgotten
+
+    def _has_private_entry(self, memory: Memory) -> bool:
+        """A message that was journaled before its extraction is not marked as private itself."""
+        data = memory.metadata
+        return any(
+            span.document == data["sha256"] and span.start < data["end"] and data["start"] < span.end
+            for span in self._private_spans
+        )
 
     def is_own(self, memory: Memory) -> bool:
         """A shared page without a first person, such as minutes or a plan, belongs to the group."""

@@ -25,7 +25,10 @@ def load_pipeline(model: str | None = None) -> Any:
         import spacy
 
         unused = ["tagger", "parser", "attribute_ruler", "lemmatizer", "senter"]
-        return spacy.load(model or fetch_spacy_model(), exclude=unused)
+        pipeline: Any = spacy.load(model or fetch_spacy_model(), exclude=unused)
+        if pipeline.has_pipe("tok2vec") and not pipeline.get_pipe("tok2vec").listening_components:
+            pipeline.remove_pipe("tok2vec")  # the recogniser has its own
+        return pipeline
     except (DownloadError, ImportError, OSError, ValueError) as cause:
         raise NerError(f"spaCy cannot be used: {cause}") from cause
 

@@ -3,6 +3,7 @@
 Tagging runs after the import, so a twin can answer from a file before its entities are known.
 """
 
+import re
 from collections.abc import Awaitable, Callable, Sequence
 from itertools import groupby
 from typing import Any
@@ -11,12 +12,14 @@ from ingestion.entities import EntityExtraction
 from ingestion.events.drafts import shorten_key
 from memory.journal.entity_progress import EntityProgress
 from memory.journal.events import PostgresJournal
+from memory.retrieval.windows import MIN_BULK_MESSAGES
 from parley.identity import twin_address
 from parley.records import Draft, Episode, EpisodeKind
 from parley.text.sentences import ByteOffsets
 
 TEXTS_PER_JOB = 60  # Keeps jobs short, so that other work can run in between.
-_EVENTS_PER_READ = 500
+_EVENTS_PER_READ = 2000
+_WORD = re.compile(r"[^\W\d_]{2,}")
 
 
 ExtractEntities = Callable[[Sequence[str]], Awaitable[Sequence[EntityExtraction]]]
@@ -24,13 +27,23 @@ ExtractEntities = Callable[[Sequence[str]], Awaitable[Sequence[EntityExtraction]
 
 
 class MentionTagger:
-    """Works through a person's journal in batches, resuming from a stored position."""
+    """Works through a person's journal in batches, resuming from a stored position.
 
-    def __init__(self, journal: PostgresJournal, names: EntityProgress, extract: ExtractEntities) -> None:
+    The items of a tiered import go to `extract_deferred` if it is given, so that they cost no LLM tokens.
+    """
+
+    def __init__(
+        self,
+        journal: PostgresJournal,
+        names: EntityProgress,
+        extract: ExtractEntities,
+        extract_deferred: ExtractEntities | None = None,
+    ) -> None:
         self._journal, self._names, self._extract = journal, names, extract
+        self._extract_deferred = extract_deferred or extract
 
     async def tag_next_batch(self, person: str) -> bool:
-        """Tag up to `TEXTS_PER_JOB` texts and advance the position. Safe to retry after a crash.
+        """Tag up to `TEXTS_PER_JOB` texts, or a run of messages, and advance the position. Safe to retry after a crash.
 
         Returns:
             True if a follow-up job was queued, or False at the end of the journal.
@@ -44,21 +57,46 @@ class MentionTagger:
         if not episodes:
             return False
         texts, last = _take_batch(episodes)
-        for transaction, batch in groupby(texts, key=lambda episode: episode.transaction_id):
-            drafts = await build_mention_drafts(list(batch), self._extract)
+        for (transaction, is_deferred), batch in groupby(
+            texts, lambda e: (e.transaction_id, e.payload.get("deferred"))
+        ):
+            drafts = await build_mention_drafts(list(batch), self._extract_deferred if is_deferred else self._extract)
             await self._journal.append(drafts, transaction)
         return await self._names.advance(person, position, last)
 
 
 def _take_batch(episodes: Sequence[Episode]) -> tuple[list[Episode], int]:
-    """Return the first taggable events and the last stream version that they cover."""
-    texts: list[Episode] = []
-    for episode in episodes:
-        if _is_taggable(episode):
-            if len(texts) == TEXTS_PER_JOB:
-                return texts, texts[-1].version
-            texts.append(episode)
-    return texts, episodes[-1].version
+    """Return the first events to tag and the last stream version that they cover."""
+    taggable = list(filter(_is_taggable, episodes))
+    texts, is_bulk = select_texts(taggable), _is_bulk(taggable)
+    counted = [each for each in texts if not (is_bulk and _is_message(each))]
+    last = (counted[TEXTS_PER_JOB - 1] if len(counted) > TEXTS_PER_JOB else episodes[-1]).version
+    return [each for each in texts if each.version <= last], last
+
+
+def select_texts[T: Draft](sources: Sequence[T]) -> list[T]:
+    """Return the chunks and items to tag. Of messages in bulk, only those that may introduce a name are kept.
+
+    Such a message is the first with a word that none of them writes in lower case. One mention of a name is enough,
+    because retrieval looks the graph's names up in all texts.
+    """
+    if not _is_bulk(sources):
+        return list(sources)
+    words = [set(_WORD.findall(each.payload["text"])) if _is_message(each) else set[str]() for each in sources]
+    seen, selected = {word for each in words for word in each if word.islower()}, list[T]()
+    for source, own in zip(sources, words, strict=True):
+        if (new := {word.lower() for word in own} - seen) or not _is_message(source):
+            selected.append(source)
+            seen |= new
+    return selected
+
+
+def _is_bulk(sources: Sequence[Draft]) -> bool:
+    return sum(map(_is_message, sources)) >= MIN_BULK_MESSAGES
+
+
+def _is_message(source: Draft) -> bool:
+    return source.payload.get("kind") == "message"
 
 
 def _is_taggable(episode: Episode) -> bool:

@@ -1,8 +1,10 @@
 """The local sentence embedder, and the choice between it and an endpoint."""
 
+import logging
 import threading
 from collections.abc import Sequence
 from functools import cache, partial
+from typing import TYPE_CHECKING, override
 
 import numpy as np
 
@@ -11,9 +13,15 @@ from memory.encoders.foreign import is_foreign
 from memory.encoders.multilingual import MultilingualEncoder
 from memory.encoders.priority import run_in_thread
 from memory.encoders.tokenizer import WordPieceTokenizer
+from parley.errors import DownloadError
 from parley.inference.loader import ENGLISH_ENCODER, open_onnx_session
 from parley.ports import Embedder
 from parley.settings import Settings
+
+if TYPE_CHECKING:
+    from onnxruntime import InferenceSession
+
+log = logging.getLogger(__name__)
 
 _ENGLISH_WEIGHT = 0.6  # in a foreign text's vector, against 1 for the multilingual model: keeps names and rare words
 _MAX_INTERACTIVE_TEXTS = 256  # no answer needs more, so larger batches run at low priority
@@ -70,7 +78,31 @@ class LocalEmbedder:
             token_ids[index, : len(row)] = row
             mask[index, : len(row)] = 1
         inputs = {"input_ids": token_ids, "attention_mask": mask, "token_type_ids": segments}
-        return np.asarray(self._session.run(["last_hidden_state"], inputs)[0], dtype=np.float32)
+        return np.asarray(self._get_session().run(["last_hidden_state"], inputs)[0], dtype=np.float32)
+
+    def _get_session(self) -> "InferenceSession":
+        return self._session
+
+
+class QuantisedEmbedder(LocalEmbedder):
+    """The same model with 8-bit weights, loaded on first use: twice as fast, at a cosine of 0.99 to the exact vector.
+
+    A vector depends slightly on the other texts in its batch.
+    """
+
+    @override
+    def _get_session(self) -> "InferenceSession":
+        with _LOAD_LOCK:
+            return _load_quantised() or self._session
+
+
+@cache
+def _load_quantised() -> "InferenceSession | None":
+    try:
+        return open_onnx_session(ENGLISH_ENCODER.fetch("onnx/model_quantized.onnx"))
+    except DownloadError as error:  # The model folders of earlier releases do not have it.
+        log.warning("Large imports use the slower embedding model", exc_info=error)
+        return None
 
 
 def make_embedder(settings: Settings, *, threads: int = 1) -> Embedder:

@@ -7,6 +7,8 @@ Texts are stored verbatim (`infer=False`), so replaying the journal gives the sa
     created_at          ISO time. `created_epoch` is the same in seconds, for filters.
     expiration_date     ISO date, absent if it never expires. `expires_epoch` is the end of that UTC day.
     other keys          From `NewMemory.extra`.
+
+Messages that are imported in bulk share rows: see `memory.retrieval.windows`.
 """
 
 import asyncio
@@ -17,11 +19,13 @@ from contextlib import suppress
 from contextvars import ContextVar
 from datetime import UTC, date, datetime, time, timedelta
 from typing import Any, Self, override
+from weakref import WeakValueDictionary
 
 from psycopg.errors import UniqueViolation
 from psycopg_pool import ConnectionPool
 
 from memory.postgres import PostgresSource, ping
+from memory.retrieval import windows
 from memory.retrieval.vector_collection import CollectionSpec, VectorCollection
 from parley.compat import disable_mem0_history, disable_mem0_spacy
 from parley.errors import RetrievalError, translate_errors
@@ -33,6 +37,7 @@ from parley.settings import configure_vendors
 
 _COLLECTION = "memory"
 _NO_LIMIT = 1_000_000_000
+_MAX_WINDOW_LOOKUPS = 8  # for more events, reading all windows is faster
 _RESERVED_KEYS = frozenset({"user_id", "agent_id", "run_id", "actor_id", "role", "data", "hash", "updated_at"})
 
 _next_vector: ContextVar[list[float]] = ContextVar("next_vector")
@@ -51,6 +56,7 @@ class Mem0Recall:
         source: A Postgres connection string, or a function that starts the server and returns one.
         embedder: Embeds memories and queries.
         clock: Decides which memories have expired.
+        window_embedder: A faster embedder with the same vector space, for conversation windows.
         connections: The maximum pool size.
         deadline_s: How long an operation keeps retrying an unavailable server.
     """
@@ -61,14 +67,17 @@ class Mem0Recall:
         embedder: Embedder,
         clock: Clock,
         *,
+        window_embedder: Embedder | None = None,
         connections: int = 4,
         deadline_s: float = 10.0,
     ) -> None:
         self._embedder, self._clock = embedder, clock
+        self._window_embedder = window_embedder or embedder
         spec = CollectionSpec(collection=_COLLECTION, model=embedder.model, dimension=embedder.dimension)
         self._collection = VectorCollection(source, spec, connections=connections, deadline_s=deadline_s)
         self._liveness = LivenessMonitor(lambda: ping(self._collection.conninfo))
         self._client: tuple[ConnectionPool, Any] | None = None
+        self._write_locks = WeakValueDictionary[str, asyncio.Lock]()  # by person; a window is rewritten in steps
         self._client_lock = threading.Lock()  # a second client would close the shared pool when it is collected
 
     async def open(self) -> Self:
@@ -93,24 +102,37 @@ class Mem0Recall:
         unique index rejects the duplicates of concurrent or retried writes.
         """
         ids = [derive_memory_id(person, memory) for memory in memories]
-        rows = await self._list_rows(user_id=person, journal_id={"in": [memory.journal_id for memory in memories]})
-        stored = {_parse_memory(row).id for row in rows}
-        missing = [memory for id, memory in dict(zip(ids, memories, strict=True)).items() if id not in stored]
-        if not missing:
-            return ids
-        vectors = await self._embedder.embed([memory.embedded_text or memory.text for memory in missing])
+        keys = {memory.journal_id for memory in memories} | {
+            windows.make_window_key(each.extra.get("thread"), each.created_at)
+            for each in filter(windows.is_message, memories)
+        }
+        async with self._write_locks.setdefault(person, asyncio.Lock()):
+            rows = await self._list_rows(user_id=person, journal_id={"in": list(keys)})
+            stored = {each.id for each in windows.unpack_rows(map(_parse_memory, rows))}
+            missing = [memory for id, memory in dict(zip(ids, memories, strict=True)).items() if id not in stored]
+            single, packed = await asyncio.to_thread(plan_rows, person, missing)
+            await self._add(person, single, self._embedder)
+            await self._add(person, packed, self._window_embedder)
+        return ids
+
+    async def _add(self, person: str, memories: Sequence[NewMemory], embedder: Embedder) -> None:
+        if not memories:
+            return
+        vectors = await embedder.embed([memory.embedded_text or memory.text for memory in memories])
 
         def add(client: Any) -> None:
-            for memory, vector in zip(missing, vectors, strict=True):
+            for memory, vector in zip(memories, vectors, strict=True):
                 _next_vector.set(vector)
                 with suppress(UniqueViolation):
                     client.add(memory.text, user_id=person, metadata=build_metadata(memory), infer=False)
 
         await self._run(add)
-        return ids
 
     async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
-        """Return the most similar unexpired memories, best first, with the cosine (>= 0) as `score`."""
+        """Return the most similar unexpired memories, best first, with the cosine (>= 0) as `score`.
+
+        A window counts once toward `limit`, and its messages share its score.
+        """
         if not query.strip() or limit < 1:
             return []
         [vector] = await self._embedder.embed([query])
@@ -123,19 +145,39 @@ class Mem0Recall:
 
         rows = (await self._run(search))["results"]
         found = [_parse_memory(row, row["score_details"]["semantic_score"]) for row in rows]
-        return sorted(found, key=lambda memory: (-memory.score, memory.id))
+        return windows.unpack_hits(sorted(found, key=lambda memory: (-memory.score, memory.id)), limit)
 
     async def list_memories(self, person: str) -> list[Memory]:
         """Return all of a person's memories, including expired ones, in no particular order."""
-        return [_parse_memory(row) for row in await self._list_rows(user_id=person)]
+        return await asyncio.to_thread(windows.unpack_rows, map(_parse_memory, await self._list_rows(user_id=person)))
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
-        """Delete the memories of these journal events and return their number."""
-        if NO_EVENT not in journal_ids:
-            return await self._delete(await self._list_rows(user_id=person, journal_id={"in": list(journal_ids)}))
-        selected = {*journal_ids, None}  # Mem0 has no filter for a missing key
-        rows = await self._list_rows(user_id=person)
-        return await self._delete([row for row in rows if (row["metadata"] or {}).get("journal_id") in selected])
+        """Delete the memories of these journal events and return their number.
+
+        The other messages of their windows are embedded and stored again first, so that a crash loses none.
+        """
+        selected, outdated, kept, removed = set(journal_ids), list[_Row](), list[NewMemory](), set[str]()
+        async with self._write_locks.setdefault(person, asyncio.Lock()):
+            for row in await self._list_candidate_rows(person, selected):
+                memories = windows.unpack_row(_parse_memory(row))
+                if ids := {each.id for each in memories if (each.metadata.get("journal_id") or NO_EVENT) in selected}:
+                    outdated.append(row)
+                    kept += windows.pack_messages(each for each in memories if each.id not in ids)
+                    removed |= ids
+            await self._add(person, kept, self._window_embedder)
+            await self._delete(outdated)
+        return len(removed)
+
+    async def _list_candidate_rows(self, person: str, journal_ids: set[str]) -> list[_Row]:
+        """List at least the rows that hold a memory of these events."""
+        if NO_EVENT in journal_ids:  # Mem0 has no filter for a missing key
+            return await self._list_rows(user_id=person)
+        rows = await self._list_rows(user_id=person, journal_id={"in": list(journal_ids)})
+        if len(journal_ids) > _MAX_WINDOW_LOOKUPS:
+            return rows + await self._list_rows(user_id=person, domain=windows.WINDOW_DOMAIN)
+        for id in journal_ids:
+            rows += await self._list_rows(user_id=person, members={"contains": id})
+        return list({row["id"]: row for row in rows}.values())
 
     async def delete_expired(self, at: datetime) -> int:
         """Delete everyone's memories that have expired by `at` and return their number."""
@@ -143,7 +185,9 @@ class Mem0Recall:
 
     async def clear(self, person: str) -> int:
         """Delete all of a person's memories and return their number."""
-        return await self._delete(await self._list_rows(user_id=person))
+        async with self._write_locks.setdefault(person, asyncio.Lock()):
+            await self._delete(rows := await self._list_rows(user_id=person))
+        return len(await asyncio.to_thread(windows.unpack_rows, map(_parse_memory, rows)))
 
     async def drop(self) -> None:
         """Drop all namespaces and the record of their embedding model, before a rebuild."""
@@ -183,6 +227,17 @@ class Mem0Recall:
         if connected is not None:
             connected[1].close()
         self._collection.close()
+
+
+def plan_rows(person: str, memories: Sequence[NewMemory]) -> tuple[list[NewMemory], list[NewMemory]]:
+    """Return the memories that get a row each, and the windows that hold messages in bulk."""
+    if sum(map(windows.is_message, memories)) < windows.MIN_BULK_MESSAGES:
+        return list(memories), []
+    messages = (
+        Memory(id=derive_memory_id(person, each), person=person, text=each.text, metadata=build_metadata(each))
+        for each in filter(windows.is_message, memories)
+    )
+    return [each for each in memories if not windows.is_message(each)], windows.pack_messages(messages)
 
 
 def derive_memory_id(person: str, memory: NewMemory) -> str:

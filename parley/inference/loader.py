@@ -71,7 +71,9 @@ class HubModel:
 
 
 ENGLISH_ENCODER = HubModel(
-    "Xenova/all-MiniLM-L6-v2", "751bff37182d3f1213fa05d7196b954e230abad9", ("onnx/model.onnx", "vocab.txt")
+    "Xenova/all-MiniLM-L6-v2",
+    "751bff37182d3f1213fa05d7196b954e230abad9",
+    ("onnx/model.onnx", "onnx/model_quantized.onnx", "vocab.txt"),
 )
 MULTILINGUAL_ENCODER = HubModel(
     "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2",

@@ -36,7 +36,7 @@ async def list_memories(
     """List or search a twin's memories, with the IDs needed to erase them."""
     await replica.adapters.registry.get_person(uid)
     if about:
-        memories = await replica.stores.recall.search(uid, about, limit=limit)
+        memories = await replica.twin(uid).search_memories(about, limit)
     else:
         memories = sorted(
             await replica.stores.recall.list_memories(uid), key=lambda each: (each.metadata["created_at"], each.id)

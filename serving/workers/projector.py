@@ -65,6 +65,9 @@ class Projector:
         projected = await self._collect_finished()
         batches = await self._deps.outbox.fetch_pending(_BATCH_ROWS, exclude=[*self._running])
         keeping_up = sum(len(batch.rows) for batch in batches) < _BATCH_ROWS
+        if not keeping_up:  # One long import can fill the page, and must not hide the other streams.
+            busy = [*self._running, *(batch.stream for batch in batches)]
+            batches += await self._deps.outbox.fetch_pending(_BATCH_ROWS, exclude=busy)
         chat_batches = {batch.stream: batch for batch in batches if keeping_up and _is_chat_only(batch)}
         for batch in batches:
             if batch.stream not in chat_batches:

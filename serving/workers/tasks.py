@@ -153,7 +153,8 @@ async def _find_names(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
         await adapters.names.enqueue_all()
     else:
         with bind_scope(twin=person):  # LLM usage counts against their budget
-            await MentionTagger(adapters.journal, adapters.names, extract).tag_next_batch(person)
+            tagger = MentionTagger(adapters.journal, adapters.names, extract, extractor(adapters.settings, None))
+            await tagger.tag_next_batch(person)
     return DONE
 
 

@@ -175,3 +175,12 @@ async def test_nightly_run_queues_one_job_per_person(harness: TwinHarness) -> No
     assert await harness.adapters.names.enqueue_all() >= 1
     await harness.adapters.names.enqueue_all()
     assert await count_jobs(harness, uid) == 1
+
+
+async def test_bulk_messages_are_tagged_once_per_name(harness: TwinHarness) -> None:
+    uid = await harness.person("bulk")
+    texts = [*(f"Met OTTO on day {number}" for number in range(200)), "we met", "ILSE called", "We called"]
+    await harness.upload(uid, "WhatsApp Chat with Ben.txt", make_whatsapp_export([("Bulk", each) for each in texts]))
+    assert await make_tagger(harness).tag_next_batch(uid)
+    assert [each.payload["mentions"][0]["text"] for each in await mentions(harness, uid)] == ["OTTO", "ILSE"]
+    assert await harness.adapters.names.count_pending(uid) == 0

@@ -1,7 +1,7 @@
 """`parley bench locomo`: import a long conversation as a chat and ask its twins about it.
 
 Recall: the first speaker's twin gets every question, through the product's chat retrieval with spaCy's entities in
-Graphiti. Exact cosine search replaces Mem0.
+Graphiti. Exact cosine search over the same conversation windows replaces Mem0.
 
 Abstention: the offline twin of the person that a question names answers it.
 """
@@ -24,7 +24,7 @@ from ingestion.entities import EntityExtractor
 from ingestion.entities.spacy_pipeline import SpacyExtractor
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
-from ingestion.events.mentions import build_mention_drafts
+from ingestion.events.mentions import build_mention_drafts, select_texts
 from ingestion.parsers.base import Item, ParsedDocument
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
 from memory.retrieval.ranking import normalise_scores
@@ -183,7 +183,7 @@ async def _build_twin(
     drafts = [draft for each in turns for draft in items.build_version(each, ()).drafts]
     if graph is not None:
         messages = [draft for draft in drafts if draft.kind is EpisodeKind.ITEM]
-        drafts += await build_mention_drafts(messages, EntityExtractor([SpacyExtractor()]).extract)
+        drafts += await build_mention_drafts(select_texts(messages), EntityExtractor([SpacyExtractor()]).extract)
     await person.learn(drafts)
     return person
 

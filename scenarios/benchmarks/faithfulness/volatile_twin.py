@@ -16,7 +16,9 @@ from actors.twin import Twin
 from actors.voting.recommendation import RecommendationRecord, RecommendationRequest, record_choice
 from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
 from ingestion.extraction.fallback import build_extractor
-from memory.encoders.embedding import LocalEmbedder
+from memory.encoders.embedding import LocalEmbedder, QuantisedEmbedder
+from memory.retrieval.mem0_recall import plan_rows
+from memory.retrieval.windows import unpack_hits, unpack_rows
 from parley.clock import FixedClock
 from parley.extraction import Author
 from parley.identity import twin_address
@@ -40,29 +42,37 @@ class BenchEmbedder(LocalEmbedder):
         self._vectors |= zip(new, np.array(await super().embed(new), dtype=np.float32), strict=True)
         return np.array([self._vectors[text] for text in texts]).reshape(len(texts), self.dimension)
 
+    async def cache_windows(self, texts: Sequence[str]) -> None:
+        """Embed conversation windows with the quantised model, as the server does."""
+        new = [text for text in texts if text not in self._vectors]
+        self._vectors |= zip(new, np.array(await QuantisedEmbedder().embed(new), dtype=np.float32), strict=True)
+
     @override
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
         return (await self.embed_matrix(texts)).tolist()
 
 
 class _Recall:
-    """One namespace."""
+    """One namespace, with the same rows as `Mem0Recall`. It cannot forget a message inside a window."""
 
     def __init__(self, embedder: BenchEmbedder) -> None:
         self._embedder = embedder
         self._stored: list[tuple[Memory, str]] = []
 
     async def write(self, person: str, memories: Sequence[NewMemory]) -> None:
-        self._stored += [(as_stored(person, new), new.embedded_text or new.text) for new in memories]
+        single, packed = plan_rows(person, memories)
+        await self._embedder.cache_windows([each.embedded_text or each.text for each in packed])
+        self._stored += [(as_stored(person, new), new.embedded_text or new.text) for new in (*single, *packed)]
 
     async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
         vectors = await self._embedder.embed_matrix([query, *(text for _, text in self._stored)])
         cosines = vectors[1:] @ vectors[0]
         best: list[int] = np.argsort(-cosines, kind="stable")[:limit].tolist()
-        return [self._stored[index][0].model_copy(update={"score": float(cosines[index])}) for index in best]
+        rows = (self._stored[index][0].model_copy(update={"score": float(cosines[index])}) for index in best)
+        return unpack_hits(rows, limit)
 
     async def list_memories(self, person: str) -> list[Memory]:
-        return [memory for memory, _ in self._stored]
+        return unpack_rows(memory for memory, _ in self._stored)
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> None:
         self._stored = [each for each in self._stored if each[0].metadata["journal_id"] not in journal_ids]

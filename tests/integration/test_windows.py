@@ -1,0 +1,139 @@
+"""Messages in bulk share rows in Mem0, but are found, cited and deleted one by one."""
+
+from collections.abc import AsyncIterator, Sequence
+from datetime import timedelta
+from functools import partial
+from typing import Any
+
+import psycopg
+import pytest
+import pytest_asyncio
+
+from actors.chat.retrieval import as_stored
+from actors.reconciliation import ProjectionAuditor
+from memory.retrieval.mem0_recall import build_metadata, plan_rows
+from memory.retrieval.windows import unpack_row
+from parley.errors import RetrievalError, SyncError
+from parley.identity import new_transaction, twin_address
+from parley.ports import NewMemory
+from parley.records import Draft, EpisodeKind
+from tests.contracts.test_recall import NOW, make_memory
+from tests.e2e.exports import make_whatsapp_export
+from tests.integration.twin_fixtures import TwinHarness, open_harness
+
+KAYAK = "The kayak is in the boathouse."
+CHAT = "WhatsApp Chat with Ben.txt"
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def harness(
+    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
+) -> AsyncIterator[TwinHarness]:
+    async with open_harness(tmp_path_factory.mktemp("windows"), fresh_database, falkordb_socket) as harness:
+        yield harness
+
+
+def make_messages(count: int) -> list[NewMemory]:
+    return [
+        make_memory(
+            f"event-{number}",
+            KAYAK if number == 10 else "schön 👍\nok",
+            domain="message",
+            whose="other" if number % 2 else "own",
+            speaker="Ben" if number % 2 else None,
+            created_at=NOW + timedelta(hours=number),
+            extra={"part": 0, "thread": "Ben", "start": number},
+        )
+        for number in range(count)
+    ]
+
+
+def make_export(name: str, count: int) -> Any:
+    return make_whatsapp_export([(name, KAYAK) if n == 10 else ("Ben", f"ok {n}") for n in range(count)])
+
+
+def read_rows(database: str, person: str) -> list[str]:
+    with psycopg.connect(database) as connection:
+        query = "SELECT payload::text FROM memory WHERE payload->>'user_id' = %s"
+        return [payload for (payload,) in connection.execute(query, [person])]
+
+
+async def assert_stored(harness: TwinHarness, person: str, expected: Sequence[NewMemory]) -> None:
+    stored = sorted(await harness.recall.list_memories(person), key=lambda each: each.metadata["start"])
+    assert [(each.text, each.metadata) for each in stored] == [(each.text, build_metadata(each)) for each in expected]
+
+
+async def fail(*_: object) -> None:
+    raise RetrievalError("interrupted")
+
+
+async def test_overlapping_writes_store_each_message_once(harness: TwinHarness, fresh_database: str) -> None:
+    messages = make_messages(450)
+    for batch in (messages[:3], messages[:230], messages[1:], messages[300:302]):  # the first get a row each
+        await harness.recall.write("retry", batch)
+    await assert_stored(harness, "retry", messages)
+    rows = read_rows(fresh_database, "retry")
+    assert len(rows) < 30 and "".join(rows).count("event-") == 450
+    assert await harness.recall.clear("retry") == 450
+
+
+@pytest.mark.parametrize(("count", "step"), [(1, "_add"), (40, "_delete")])
+async def test_interrupted_forget_keeps_only_the_neighbours(
+    harness: TwinHarness, fresh_database: str, monkeypatch: pytest.MonkeyPatch, count: int, step: str
+) -> None:
+    person, messages = f"forget{count}", make_messages(200)
+    await harness.recall.write(person, messages)
+    before = (await harness.recall.search(person, "kayak"))[0].score
+    forget = partial(harness.recall.forget, person, [each.journal_id for each in messages[10 : 10 + count]])
+    with monkeypatch.context() as patch, pytest.raises(RetrievalError):
+        patch.setattr(harness.recall, step, fail)
+        await forget()
+    await assert_stored(harness, person, messages)
+    assert await forget() == count
+    await assert_stored(harness, person, messages[:10] + messages[10 + count :])
+    assert "kayak" not in "".join(read_rows(fresh_database, person))
+    assert (await harness.recall.search(person, "kayak"))[0].score < before - 0.2
+
+
+@pytest.mark.parametrize("difference", [{"private": True}, {"project": "trip"}, {"thread": "Cleo"}])
+def test_audiences_and_threads_share_no_window(difference: dict[str, Any]) -> None:
+    messages = make_messages(200)
+    messages[10].extra.update(difference)
+    (window,) = (row for row in plan_rows("ana", messages)[1] if "kayak" in str(row.embedded_text))
+    assert [each.text for each in unpack_row(as_stored("ana", window))] == [KAYAK]
+
+
+async def test_message_is_cited_before_and_after_embedding(harness: TwinHarness) -> None:
+    uid, adapters = await harness.person("early"), harness.adapters
+    await harness.upload(uid, CHAT, make_export("Early", 210))
+    for session in ("before", "after"):
+        twin = await harness.wake(uid)
+        assert [each.text for each in await twin.search_memories("kayak boathouse", 1)] == [KAYAK]
+        await harness.say(uid, "Where is the kayak?", session, "1")
+        evidence = (await twin.reply(session, "1")).evidence[0]
+        event = await adapters.journal.find_by_id(evidence.id.partition(":")[0])
+        assert event and (evidence.quote, evidence.whose, event.payload["text"]) == (KAYAK, "own", KAYAK)
+        position = await twin.observe([])
+        auditor = ProjectionAuditor(adapters.journal, harness.recall, harness.graph, adapters.clock)
+        assert not any(await auditor.compare(uid, "Early", position))
+    assert KAYAK in [each.text for each in await harness.twins[uid].search_memories("canoe in a shed", 3)]
+
+
+async def test_backlog_survives_a_restart_and_follows_retractions(
+    harness: TwinHarness, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    uid, journal = await harness.person("late"), harness.adapters.journal
+    await harness.upload(uid, CHAT, make_export("Late", 210))
+    monkeypatch.setattr("actors.twin._BATCH_SIZE", 205)
+    with monkeypatch.context() as patch, pytest.raises(SyncError):
+        patch.setattr(harness.recall, "write", fail)
+        await (await harness.wake(uid)).observe([])  # leaves a snapshot that is ahead of the projections
+    twin = await harness.wake(uid)
+    (found,) = await twin.search_memories("kayak", 1)
+    payload = {"item": "any", "ids": [found.metadata["journal_id"]]}
+    draft = Draft(stream=twin_address(uid), kind=EpisodeKind.RETRACTED, key="gone", occurred_at=NOW, payload=payload)
+    await journal.append([draft], new_transaction())
+    assert await twin.search_memories("kayak", 1) == []
+    await twin.observe([])
+    stored = [each.text for each in await harness.recall.list_memories(uid) if each.metadata["domain"] == "message"]
+    assert len(stored) == 209 and KAYAK not in stored
