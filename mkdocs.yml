@@ -54,6 +54,7 @@ nav:
       - reference/offline.md
       - reference/formats.md
       - reference/integrations.md
+      - reference/studies.md
       - reference/failures.md
       - reference/results.md
       - reference/architecture.md

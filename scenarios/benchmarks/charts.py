@@ -1,9 +1,14 @@
 """Line charts as SVG, drawn with Matplotlib (the `plots` extra)."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Generator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from io import StringIO
 from pathlib import Path
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from matplotlib.figure import Figure
 
 type Point = tuple[float, float]
 
@@ -32,12 +37,7 @@ def write_chart(file: Path, chart: Chart) -> None:
 
 def render_svg(chart: Chart) -> str:
     """Return an `<svg>` element that can be embedded in HTML. The same chart always gives the same text."""
-    from matplotlib import style
-    from matplotlib.figure import Figure
-
-    options = {"svg.fonttype": "none", "svg.hashsalt": "parley", "text.parse_math": False, "grid.alpha": 0.3}
-    with style.context(["default", "seaborn-v0_8-colorblind", options]):
-        figure = Figure(figsize=(8.5, 4.4), layout="constrained")
+    with open_figure(8.5, 4.4) as figure:
         axes = figure.add_subplot(title=chart.title, xlabel=chart.x_label, ylabel=chart.y_label)
         for index, (label, points) in enumerate(chart.lines.items()):
             axes.plot([x for x, _ in points], [y for _, y in points], ".-", label=label, linewidth=1.5 if index else 3)
@@ -49,5 +49,21 @@ def render_svg(chart: Chart) -> str:
         axes.grid()
         if chart.lines:
             figure.legend(loc="outside right center", frameon=False)
-        figure.savefig(output := StringIO(), format="svg", metadata={"Title": chart.title, "Date": None})
+        return export_svg(figure, chart.title)
+
+
+@contextmanager
+def open_figure(width: float, height: float) -> Generator["Figure"]:
+    """Provide a figure of this size in inches. Draw and export it inside the block, where the shared style applies."""
+    from matplotlib import style
+    from matplotlib.figure import Figure
+
+    options = {"svg.fonttype": "none", "svg.hashsalt": "parley", "text.parse_math": False, "grid.alpha": 0.3}
+    with style.context(["default", "seaborn-v0_8-colorblind", options]):
+        yield Figure(figsize=(width, height), layout="constrained")
+
+
+def export_svg(figure: "Figure", title: str) -> str:
+    """Return a figure as an `<svg>` element without a timestamp."""
+    figure.savefig(output := StringIO(), format="svg", metadata={"Title": title, "Date": None})
     return "<svg" + output.getvalue().partition("<svg")[2]

@@ -5,11 +5,10 @@ from statistics import fmean
 from textwrap import wrap
 from typing import override
 
-from parley.ballots import Ballot, Choice, IssueStance, Move, Option, Position, Proposal, Stance, Veto
+from parley.ballots import Move, Position, Proposal, Stance, Veto
 from parley.debate import Speech, Turn
 from parley.identity import derive_id
-from parley.profile.entries import Statement
-from parley.records import Episode
+from scenarios.simulation.policy import TwinPolicy
 from scenarios.simulation.room import SimulatedParticipant
 
 type Lie = Callable[[Sequence[Stance]], Sequence[Stance]]
@@ -72,40 +71,25 @@ def _keep_top_scores(stances: Sequence[Stance], veto: Veto | None) -> list[Stanc
     ]
 
 
-class Liar:
+class Liar(TwinPolicy):
     """Applies a lie to its sealed ballot, then debates in line with that ballot.
 
     With `to_the_mediator`, it also lies in the position from which the room builds its options.
     """
 
     def __init__(self, honest: SimulatedParticipant, lie: Lie = list, *, to_the_mediator: bool = True) -> None:
-        self.person = honest.person
-        self.honest, self.lie, self.to_the_mediator = honest, lie, to_the_mediator
+        super().__init__(honest)
+        self.lie, self.to_the_mediator = lie, to_the_mediator
 
-    async def read_trail(self, evidence_id: str) -> Sequence[Episode]:
-        """Return the honest participant's evidence. A liar cannot forge its journal."""
-        return await self.honest.read_trail(evidence_id)
+    @override
+    def report(self, stances: Sequence[Stance]) -> Sequence[Stance]:
+        return self.lie(stances)
 
-    async def may_conflict(self, statement: Statement, choice: Choice, proposal: Proposal) -> bool:
-        """Return whether a constraint really applies to a choice."""
-        return await self.honest.may_conflict(statement, choice, proposal)
-
+    @override
     async def take_position(self, proposal: Proposal) -> Position:
-        """Return the participant's position, with the lie applied if `to_the_mediator` is set."""
-        position = await self.honest.take_position(proposal)
-        reported = tuple(
-            IssueStance(issue=each.issue, stances=tuple(self.lie(each.stances))) for each in position.stances
-        )
-        return position.model_copy(update={"stances": reported}) if self.to_the_mediator else position
-
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
-        """Apply the lie to a sealed ballot."""
-        ballot = await self.honest.vote(proposal, options)
-        return ballot.model_copy(update={"stances": tuple(self.lie(ballot.stances))})
-
-    async def speak(self, turn: Turn) -> Speech:
-        """Debate as the honest participant would if the false ballot were its own."""
-        return await self.honest.speak(turn)
+        if self.to_the_mediator:
+            return await super().take_position(proposal)
+        return await self.twin.take_position(proposal)
 
 
 class Persuader(Liar):

@@ -94,7 +94,7 @@ def _read_strategy(participant: SimulatedParticipant) -> _Strategy | None:
     """Subclasses may vote differently, so only the exact types qualify."""
     lie = None
     if type(participant) is Liar and participant.to_the_mediator and participant.lie in LIES.values():
-        participant, lie = participant.honest, participant.lie
+        participant, lie = participant.twin, participant.lie
     return _Strategy(participant, lie) if type(participant) is Delegate and not participant.threshold else None
 
 

@@ -8,7 +8,15 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any, Protocol
 
-from negotiation.config import IssueRequest, OptionRequest, RoomConfig, RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import (
+    WEEK_S,
+    IssueRequest,
+    OptionRequest,
+    RoomConfig,
+    RoomEnvironment,
+    RoomRequest,
+    build_room_config,
+)
 from negotiation.debate import DebateRunner, take_turns
 from negotiation.history import RoomHistory, parse_payload
 from negotiation.journal import RoomJournal
@@ -116,6 +124,7 @@ async def simulate_room(
     now: datetime = NOW,
     debate: DebateRunner = take_turns,
     mediator: Mediator | None = None,
+    answer_s: float | None = None,
     **request_fields: Any,
 ) -> RoomRun:
     """Run a room in this process until it reaches a verdict.
@@ -126,12 +135,15 @@ async def simulate_room(
         now: The room's fixed clock.
         debate: Runs the debate phase.
         mediator: Drafts compromises. By default it works offline.
+        answer_s: Seconds allowed for each answer, instead of the usual limits per answer and per room.
         **request_fields: Fields of a `RoomRequest`, such as `issues` or `rule`.
 
     Raises:
         RequestError: The request is invalid.
     """
     config = configure_simulation([each.person for each in people], now, request_fields)
+    if answer_s:
+        config = config.model_copy(update={"answer_s": answer_s, "deadline_s": WEEK_S})
     clock, leases = FixedClock(now), VolatileLeases()
     journal = VolatileJournal(clock, leases)
     participants = {

@@ -2,118 +2,108 @@
 
 import asyncio
 import subprocess
-from collections.abc import Sequence
+from contextlib import AsyncExitStack
 from pathlib import Path
 from random import Random
-from statistics import fmean
 from typing import Any, NamedTuple
 
+from negotiation.mediation.fallback import build_mediator
 from parley.errors import RequestError
-from parley.records import Value
+from parley.ports import ChatModel
+from parley.settings import Settings
 from scenarios.simulation.liars import LIES, Liar
 from scenarios.simulation.negmas import run_alternating_offers, start_negmas
+from scenarios.simulation.poll import simulate_poll
 from scenarios.simulation.room import simulate_room
+from scenarios.studies.condition import StudyCondition
+from scenarios.studies.guards import GuardedMediator, GuardedPolicy, PluginGuard
+from scenarios.studies.plugins import Plugin, PluginError
 from scenarios.studies.populations import SampledGroup, load_population
-from scenarios.studies.study import Study
+from scenarios.studies.responses import ReplayingModel, ResponseStore
+from scenarios.studies.tables import StudyTables, TableBuilder
+from scenarios.studies.trial import ScoreSheet, Trial
 
-
-class RoomResult(Value):
-    """One row of rooms.csv. A utility is a person's honest score for the winner, from 0 to 1; 0 if none.
-
-    Attributes:
-        members: The participants' IDs in the population, separated by spaces.
-        messages: The number of messages or offers sent.
-        mean: The mean utility.
-        worst_off: The lowest utility.
-        first: The utility of the first participant, who is the liar in variants that have one.
-    """
-
-    variant: str
-    room: int
-    members: str
-    outcome: str
-    winner: str
-    messages: int
-    mean: float
-    worst_off: float
-    first: float
+_LLM_ANSWER_S = 3600  # a slow model must give the same results as its saved responses
 
 
 class StudyBatch(NamedTuple):
-    """A range of room numbers for one variant. `negmas` is the path of NegMAS's environment."""
+    """A range of room numbers under one condition.
 
-    study: Study
-    variant: str
+    Attributes:
+        label: Names the condition in progress and error messages.
+        negmas: The path of NegMAS's environment.
+        settings: The LLM endpoint, if the study uses one.
+    """
+
+    label: str
+    condition: StudyCondition
     rooms: range
     negmas: Path
+    settings: Settings | None
 
 
-class _Outcome(NamedTuple):
-    outcome: str
-    winner: str
-    messages: int
-    utilities: Sequence[float] = (0.0,)
-
-
-def run_batch(batch: StudyBatch) -> list[RoomResult]:
-    """Simulate a batch in this process and return one result per room, in order.
+def run_batch(batch: StudyBatch, responses: ResponseStore) -> StudyTables:
+    """Simulate a batch in this process. The result does not depend on where or when it runs.
 
     Raises:
-        ValueError: The population cannot be loaded or the room request is invalid.
+        ValueError: The population cannot be loaded, the room request is invalid, or a plugin or the LLM failed.
     """
     try:
-        with start_negmas(batch.negmas if batch.study.variants[batch.variant].negmas else None) as negmas:
-            return asyncio.run(_simulate_rooms(batch, negmas))
-    except (RequestError, OSError) as cause:
-        raise ValueError(f"{batch.variant}: {cause}") from cause
+        return asyncio.run(_simulate_rooms(batch, responses))
+    except (RequestError, OSError, ValueError) as cause:
+        raise ValueError(f"{batch.label}: {cause}") from cause
 
 
-async def _simulate_rooms(batch: StudyBatch, negmas: subprocess.Popen[str] | None) -> list[RoomResult]:
-    study, rows = batch.study, list[RoomResult]()
-    people = load_population(study.population, study.seed, study.now)
-    for room in batch.rooms:
-        rng = Random(f"{study.seed}/{room}")
-        group = people.draw(study.size, rng, study.variants[batch.variant].says)
-        result = _run_negmas(group, negmas) if negmas else await _run_room(batch, group, rng.getrandbits(32))
-        mean, worst_off, first = (
-            round(each, 6) for each in (fmean(result.utilities), min(result.utilities), result.utilities[0])
-        )
-        rows.append(
-            RoomResult(
-                variant=batch.variant,
-                room=room,
-                members=" ".join(map(str, group.members)),
-                outcome=result.outcome,
-                winner=result.winner,
-                messages=result.messages,
-                mean=mean,
-                worst_off=worst_off,
-                first=first,
-            )
-        )
-    return rows
+async def _simulate_rooms(batch: StudyBatch, responses: ResponseStore) -> StudyTables:
+    condition, tables, model = batch.condition, TableBuilder(batch.condition.metrics), None
+    population = load_population(condition.population, condition.seed, condition.now)
+    async with AsyncExitStack() as stack:
+        negmas = stack.enter_context(start_negmas(batch.negmas if condition.negmas else None))
+        if condition.llm and batch.settings:
+            model = ReplayingModel(condition.llm, condition.seed, batch.settings, responses)
+            stack.push_async_callback(model.close)
+        for room in batch.rooms:
+            rng = Random(f"{condition.seed}/{room}")
+            group, seed = population.draw(condition.size, rng, condition.says, model), rng.getrandbits(32)
+            trial = _run_negmas(group, negmas) if negmas else await _run_room(condition, group, seed, model)
+            if model and model.outage:
+                raise ValueError(f"the LLM is unavailable ({model.outage}). Run the study again to resume.")
+            tables.add(room, group.members, trial)
+    return tables.build()
 
 
-async def _run_room(batch: StudyBatch, group: SampledGroup, seed: int) -> _Outcome:
-    variant = batch.study.variants[batch.variant]
-    first, *others = group.people
-    people = [Liar(first, LIES[variant.liar]) if variant.liar else first, *others]
-    request_fields: dict[str, Any] = {"issues": group.issues, "seed": seed} | batch.study.get_request_fields(
-        batch.variant
-    )
-    absent = [each.person for each in people[::-1][: variant.absent]]
-    run = await simulate_room(people, audit=True, absent=absent, now=batch.study.now, **request_fields)
-    outcome, winner, proposal = run.verdict.outcome, run.verdict.winner, run.proposal
-    if winner is None:
-        return _Outcome(outcome, "", run.messages)
-    honest = [await each.vote(proposal, [winner]) for each in group.people]
-    return _Outcome(outcome, winner.label, run.messages, [each.stances[0].score / 5 for each in honest])
+async def _run_room(condition: StudyCondition, group: SampledGroup, seed: int, model: ChatModel | None) -> Trial:
+    people, failures = list(group.people), list[PluginError]()
+
+    def build(plugin: Plugin, role: str, *arguments: object) -> PluginGuard:
+        return PluginGuard(plugin, plugin.call(*arguments, rng=Random(f"{seed}/{role}"), model=model), failures)
+
+    if condition.liar:
+        people[0] = Liar(people[0], LIES[condition.liar])
+    if policy := condition.policy:
+        adopters = slice(condition.adopters)
+        people[adopters] = [GuardedPolicy(twin, build(policy, twin.person, twin)) for twin in people[adopters]]
+    absent = [each.person for each in people[::-1][: condition.absent]]
+    request: dict[str, Any] = {**group.request_fields, "seed": seed, **condition.request_fields}
+    if poll := simulate_poll(people, absent=absent, now=condition.now, **request):
+        sheet = ScoreSheet(poll.voters, poll.options, poll.scores, poll.vetoes)
+        return Trial(poll.outcome, poll.winner.label if poll.winner else "", poll.messages, [*poll.utilities], [sheet])
+
+    mediator = GuardedMediator(build(condition.mediator, "")) if condition.mediator else build_mediator(model)
+    answer_s = _LLM_ANSWER_S if model else None
+    run = await simulate_room(people, absent=absent, now=condition.now, mediator=mediator, answer_s=answer_s, **request)
+    if failures:
+        raise failures[0]
+    for each in run.verdict.certificate.absences:
+        if each.person not in absent:
+            raise ValueError(f"{each.person} gave no valid answer ({each.phase}): {each.reason}")
+    return Trial.from_run(run, await group.measure_utilities(run))
 
 
-def _run_negmas(group: SampledGroup, negmas: subprocess.Popen[str]) -> _Outcome:
+def _run_negmas(group: SampledGroup, negmas: subprocess.Popen[str]) -> Trial:
     assert group.game is not None, "NegMAS needs a random population"
     deal, offers = run_alternating_offers(group.game, negmas)
     if deal is None:
-        return _Outcome("no_agreement", "", offers)
+        return Trial("no_agreement", "", offers, [0.0] * len(group.people))
     label = " · ".join(issue.options[value].label for issue, value in zip(group.issues, deal, strict=True))
-    return _Outcome("decided", label, offers, [float(utilities[deal]) for utilities in group.game.utilities])
+    return Trial("decided", label, offers, [float(utilities[deal]) for utilities in group.game.utilities])

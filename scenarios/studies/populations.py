@@ -3,28 +3,65 @@
 import sys
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 from random import Random
-from typing import NamedTuple, Protocol
+from typing import Any, Literal, NamedTuple, Protocol
 
 import numpy as np
+from pydantic import ConfigDict, Field
+from pydantic.dataclasses import dataclass
 
 from ingestion.parsers.base import RejectedInputError
 from negotiation.config import IssueRequest
 from parley.identity import twin_address
+from parley.ports import ChatModel
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile, Statement
 from parley.profile.values import Preference, TextConstraint
 from parley.records import Draft, EpisodeKind
 from scenarios.benchmarks.faithfulness.polis_data import read_conversations
+from scenarios.benchmarks.negotiation.generated.families import FAMILIES, generate_world
+from scenarios.benchmarks.negotiation.generated.rooms import build_request_fields, build_twin, read_result
+from scenarios.benchmarks.negotiation.generated.world import World
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import Game, build_issues, generate_game
 from scenarios.simulation.profile_twin import ProfileTwin, read_files
-from scenarios.simulation.room import NOW, SimulatedParticipant, build_profile_draft
-from scenarios.studies.study import PopulationSource
+from scenarios.simulation.room import NOW, RoomRun, SimulatedParticipant, build_profile_draft
+
+type PopulationKind = Literal["random", "invented", "tasks", "polis", "files", "profiles", "cards"]
 
 _POLIS_STATEMENTS = 8
+
+
+@dataclass(frozen=True, config=ConfigDict(extra="forbid"))
+class PopulationSource:
+    """Where a study's people come from.
+
+    Attributes:
+        kind: `random` generates utility tables, `invented` twins with preferences about `things`, and `tasks` a group
+            and a question of one `family` for each room. The others read `path`: `polis` one Polis export, `files` a
+            folder per person, and `profiles` (formerly `cards`) a JSON profile per person.
+        people: The size of a random or invented population.
+        path: A folder, relative to the study file.
+    """
+
+    kind: PopulationKind
+    people: int = Field(default=10_000, ge=2, le=1_000_000)
+    path: Path = Path()
+    things: tuple[str, ...] = ()
+    family: str = "hidden_profile"
+
+    def __post_init__(self) -> None:
+        if self.kind == "invented" and not self.things:
+            raise ValueError("invented people need things to like or dislike: things: [sushi, pizza]")
+        if self.family not in FAMILIES:
+            raise ValueError(f"family must be one of {', '.join(FAMILIES)}")
+
+    def list_files(self) -> list[Path]:
+        """Return the files that the population is read from, if any."""
+        is_generated = self.kind in ("random", "invented", "tasks")
+        return [] if is_generated else sorted(filter(Path.is_file, self.path.rglob("*")))
 
 
 class SampledGroup(NamedTuple):
@@ -34,22 +71,40 @@ class SampledGroup(NamedTuple):
         members: The population's ID for each of `people`.
         issues: The issues in their utility tables, if they have tables.
         game: The underlying game, for random populations.
+        world: The true facts and tastes, for tasks.
     """
 
     members: Sequence[object]
     people: Sequence[SimulatedParticipant]
     issues: tuple[IssueRequest, ...] = ()
     game: Game | None = None
+    world: World | None = None
+
+    @property
+    def request_fields(self) -> dict[str, Any]:
+        """The fields of the room request that come with the group."""
+        return build_request_fields(self.world) if self.world else {"issues": self.issues}
+
+    async def measure_utilities(self, run: RoomRun) -> list[float]:
+        """Return each person's utility from 0 to 1: the true one in a task, or else their twin's honest score."""
+        if (winner := run.verdict.winner) is None:
+            return [0.0] * len(self.people)
+        if self.world:
+            result = read_result(self.world, run)
+            return [self.world.compute_utility(each.person, result) for each in self.people]
+        proposal = run.proposal
+        return [(await each.vote(proposal, [winner])).stances[0].score / 5 for each in self.people]
 
 
 class Population(Protocol):
     """A source of simulated participants."""
 
-    def draw(self, size: int, rng: Random, says: Mapping[str, str]) -> SampledGroup:
+    def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
         """Sample `size` participants.
 
         Args:
             says: By person ID, a text that the twin learns first. Ignored by populations with utility tables.
+            model: The twins' LLM, which those populations ignore too.
 
         Raises:
             ValueError: The population is too small, or `says` names an unknown person.
@@ -57,9 +112,9 @@ class Population(Protocol):
         ...
 
 
-@cache
+@lru_cache(maxsize=4)
 def load_population(source: PopulationSource, seed: int, now: datetime) -> Population:
-    """Load or generate a population, once per process.
+    """Load or generate a population. The last few are kept in memory.
 
     Raises:
         ValueError: The population's files are invalid.
@@ -74,6 +129,8 @@ def load_population(source: PopulationSource, seed: int, now: datetime) -> Popul
             return _Twins(
                 {each: _invent_journal(each, source.things, Random(f"{seed}/{each}")) for each in people}, now
             )
+        case "tasks":
+            return _TaskGroups(source.family, seed)
         case "polis":
             return _PolisPeople(path)
         case "files":
@@ -132,11 +189,20 @@ def _sample[Member](members: Sequence[Member], size: int, rng: Random) -> list[M
 class _RandomPeople(NamedTuple):
     everybody: Game
 
-    def draw(self, size: int, rng: Random, says: Mapping[str, str]) -> SampledGroup:
+    def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
         members = _sample(range(len(self.everybody.points)), size, rng)
         game = self.everybody.select_people(members)
         people = game.build_delegates()
         return SampledGroup(members, people, build_issues(people[0]), game)
+
+
+class _TaskGroups(NamedTuple):
+    family: str
+    seed: int
+
+    def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
+        _, world = generate_world(self.family, "study", self.seed, rng.getrandbits(32))
+        return SampledGroup(world.people, [build_twin(world, each, model=model) for each in world.people], world=world)
 
 
 class _PolisPeople:
@@ -150,7 +216,7 @@ class _PolisPeople:
             self._votes[person, statement] = value
         self._voters: list[int] = np.flatnonzero(np.abs(self._votes).sum(axis=1) >= _POLIS_STATEMENTS).tolist()
 
-    def draw(self, size: int, rng: Random, says: Mapping[str, str]) -> SampledGroup:
+    def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
         members = _sample(self._voters, size, rng)
         statements = np.argsort(-np.abs(self._votes[members]).sum(axis=0), kind="stable")[:_POLIS_STATEMENTS]
         tables = (
@@ -166,12 +232,13 @@ class _Twins:
         self._journals, self._names, self._now = journals, sorted(journals), now
         self._twin = cache(self._build_twin)
 
-    def draw(self, size: int, rng: Random, says: Mapping[str, str]) -> SampledGroup:
+    def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
         if unknown := says.keys() - self._journals.keys():
             raise ValueError(f"{min(unknown)} is not in the population")
         members = _sample(self._names, size, rng)
-        return SampledGroup(members, [self._twin(person, says.get(person, "")) for person in members])
+        build = self._build_twin if model else self._twin  # a model lasts for one batch
+        return SampledGroup(members, [build(person, says.get(person, ""), model) for person in members])
 
-    def _build_twin(self, person: str, says: str) -> ProfileTwin:
+    def _build_twin(self, person: str, says: str, model: ChatModel | None) -> ProfileTwin:
         additions = read_files(person, {"correction.md": says.encode()}, self._now) if says else []
-        return ProfileTwin(person, [*self._journals[person], *additions], self._now)
+        return ProfileTwin(person, [*self._journals[person], *additions], self._now, model)

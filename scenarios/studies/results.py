@@ -1,76 +1,163 @@
-"""Write a study's results as CSV, charts and an HTML page that compares the variants."""
+"""Save batches, and merge them into a study's tables, plots and report."""
 
-import csv
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import chain
 from pathlib import Path
-from statistics import fmean, stdev
+from typing import NamedTuple
+from zipfile import ZipFile
 
-import numpy as np
+import pyarrow as pa
 from jinja2 import Template
+from pyarrow import csv, parquet
+from pydantic import JsonValue
 
-from scenarios.benchmarks.charts import Chart, render_svg
 from scenarios.benchmarks.table import Figures
-from scenarios.studies.batches import RoomResult
-from scenarios.studies.study import BASELINE, Study
+from scenarios.studies.comparison import PairedDifference, compare_pairs, summarise_rooms
+from scenarios.studies.plots import plot_differences
+from scenarios.studies.study import Study, StudyArm
+from scenarios.studies.tables import COLUMNS, StudyTables
 
-type Results = Mapping[str, Sequence[RoomResult]]
-"""Results by variant name, in room order."""
+type _Differences = Mapping[str, Mapping[str, PairedDifference]]
+"""By metric and arm label."""
 
-_MEASURES = {
+_TITLES = {
     "mean": "Mean utility",
     "worst_off": "Utility of the worst off",
-    "first": "Utility of the first participant (the liar, if any)",
+    "first": "Utility of the first participant",
+    "messages": "Messages per room",
 }
+_DIFFERENCE_SCHEMA = pa.schema(
+    {"metric": pa.string(), "pairs": pa.int64()} | dict.fromkeys(("difference", "low", "high"), pa.float64())
+)
 
 
-def summarise_variant(rows: Sequence[RoomResult], baseline: Sequence[RoomResult]) -> Figures:
-    """Average a variant's results. `another_result` is the share of winners that differ from the baseline's."""
-    return {
-        "with_a_winner": fmean(bool(row.winner) for row in rows),
-        "tied": fmean(row.outcome == "tied" for row in rows),
-        "another_result": fmean(row.winner != other.winner for row, other in zip(rows, baseline, strict=True)),
-        **{name: fmean(_get_column(rows, name)) for name in (*_MEASURES, "messages")},
+class SavedBatch(NamedTuple):
+    """A batch's file and its place in the study. Arms with the same condition share files."""
+
+    arm: StudyArm
+    seed: int
+    file: Path
+
+
+@dataclass(frozen=True)
+class StudyResults:
+    """A finished study. Its tables are read from `folder` on each access; `.to_pandas()` converts them.
+
+    Attributes:
+        summary: The mean of each metric, by variant and sweep point.
+    """
+
+    folder: Path
+    summary: dict[str, Figures]
+
+    @property
+    def rooms(self) -> pa.Table:
+        """One row per room, with its winner and metrics."""
+        return parquet.read_table(self.folder / "rooms.parquet")
+
+    @property
+    def ballots(self) -> pa.Table:
+        """One row per room, version of the proposal, voter and option."""
+        return parquet.read_table(self.folder / "ballots.parquet")
+
+    @property
+    def transcripts(self) -> pa.Table:
+        """One row per move in a debate."""
+        return parquet.read_table(self.folder / "transcripts.parquet")
+
+    @property
+    def differences(self) -> pa.Table:
+        """One row per variant, sweep point and metric: the paired difference and its 95 % confidence interval."""
+        return parquet.read_table(self.folder / "differences.parquet")
+
+
+def save_batch(file: Path, tables: StudyTables) -> None:
+    """Write a batch's tables into one archive, which appears only once it is complete."""
+    file.parent.mkdir(parents=True, exist_ok=True)
+    with ZipFile(file.with_suffix(".part"), "w") as archive:
+        for name, table in tables.items():
+            with archive.open(f"{name}.parquet", "w") as member:
+                parquet.write_table(table, member)
+    file.with_suffix(".part").replace(file)
+
+
+def write_results(folder: Path, study: Study, batches: Sequence[SavedBatch]) -> StudyResults:
+    """Write the Parquet files, rooms.csv, a plot per metric and report.html. `batches` must be in arm order."""
+    for name in COLUMNS:
+        _write_parquet(folder / f"{name}.parquet", (_read_batch(study, each, name) for each in batches))
+    table = parquet.read_table(folder / "rooms.parquet")
+    csv.write_csv(table, folder / "rooms.csv")
+
+    arms, count = [*{each.arm.label: each.arm for each in batches}.values()], study.rooms * len(study.seeds)
+    rooms = {arm.label: table.slice(index * count, count) for index, arm in enumerate(arms)}
+    references = {arm.label: _find_reference(arm, arms).label for arm in arms}
+    metrics = [*_TITLES, *study.metrics, *(["fallbacks"] if any(arm.conditions[0].llm for arm in arms) else [])]
+    summary = {label: summarise_rooms(rooms[label], rooms[other], metrics) for label, other in references.items()}
+    differences = {
+        metric: {
+            label: compare_pairs(rooms[label][metric].to_numpy(), rooms[other][metric].to_numpy())
+            for label, other in references.items()
+            if label != other
+        }
+        for metric in metrics
     }
+    _write_parquet(folder / "differences.parquet", (_tabulate_differences(study, arm, differences) for arm in arms))
+    _write_report(folder, study, arms, summary, differences)
+    return StudyResults(folder, summary)
 
 
-def write_results(folder: Path, study: Study, results: Results) -> None:
-    """Write rooms.csv, report.html and one SVG chart per utility measure into an existing folder."""
-    with (folder / "rooms.csv").open("w", encoding="utf-8", newline="") as file:
-        table = csv.DictWriter(file, list(RoomResult.model_fields))
-        table.writeheader()
-        table.writerows(row.model_dump() for rows in results.values() for row in rows)
-    plots = {measure: render_svg(_build_percentile_chart(results, measure)) for measure in _MEASURES}
-    for measure, plot in plots.items():
-        (folder / f"{measure}.svg").write_text(plot, encoding="utf-8")
-    baseline = results[BASELINE]
-    page = Template(Path(__file__).with_name("report.html").read_text(encoding="utf-8"), autoescape=True).render(
-        study=study,
-        figures={name: summarise_variant(rows, baseline) for name, rows in results.items()},
-        effects={
-            name: {each: _format_effect(results[name], baseline, each) for each in _MEASURES} for name in study.what_if
-        },
-        plots=plots.values(),
+def _find_reference(arm: StudyArm, arms: Sequence[StudyArm]) -> StudyArm:
+    """Return the baseline at the same sweep point or, in a study without variants, the first point."""
+    has_variants = arms[0].variant != arms[-1].variant
+    return next(each for each in arms if each.point == arm.point) if has_variants else arms[0]
+
+
+def _write_parquet(file: Path, parts: Iterator[pa.Table]) -> None:
+    first = next(parts)
+    with parquet.ParquetWriter(file, first.schema) as writer:
+        for part in chain([first], parts):
+            writer.write_table(part)
+
+
+def _read_batch(study: Study, batch: SavedBatch, name: str) -> pa.Table:
+    with ZipFile(batch.file) as archive:
+        table = parquet.ParquetFile(pa.BufferReader(archive.read(f"{name}.parquet"))).read(use_threads=False)
+    return _label_rows(table.add_column(0, "seed", pa.repeat(batch.seed, len(table))), study, batch.arm)
+
+
+def _tabulate_differences(study: Study, arm: StudyArm, differences: _Differences) -> pa.Table:
+    rows = [{"metric": name, **each[arm.label]._asdict()} for name, each in differences.items() if arm.label in each]
+    return _label_rows(pa.Table.from_pylist(rows, _DIFFERENCE_SCHEMA), study, arm)
+
+
+def _label_rows(table: pa.Table, study: Study, arm: StudyArm) -> pa.Table:
+    point = {name: _convert_swept(value, study.sweep[name]) for name, value in arm.point.items()}
+    for index, (name, value) in enumerate({"variant": arm.variant, **point}.items()):
+        table = table.add_column(index, name, pa.repeat(value, len(table)))
+    return table
+
+
+def _convert_swept(value: JsonValue, values: list[JsonValue]) -> pa.Scalar:
+    """Give all values of a parameter one type: a number, a boolean or else text."""
+    types = {type(each) for each in values if each is not None}
+    return (
+        pa.scalar(value, pa.infer_type(values)) if types <= {int, float} or types == {bool} else pa.scalar(str(value))
     )
-    (folder / "report.html").write_text(page, encoding="utf-8")
 
 
-def _get_column(rows: Sequence[RoomResult], measure: str) -> list[float]:
-    return [getattr(row, measure) for row in rows]
-
-
-def _format_effect(rows: Sequence[RoomResult], baseline: Sequence[RoomResult], measure: str) -> str:
-    """The mean of the paired differences, with its 95 % interval by the normal approximation."""
-    changes = [a - b for a, b in zip(_get_column(rows, measure), _get_column(baseline, measure), strict=True)]
-    spread = f" ± {1.96 * stdev(changes) / len(changes) ** 0.5:.3f}" if len(changes) > 1 else ""
-    return f"{fmean(changes):+.3f}{spread}"
-
-
-def _build_percentile_chart(results: Results, measure: str) -> Chart:
-    lines = {
-        name: [
-            (float(percentile), float(np.percentile(_get_column(rows, measure), percentile)))
-            for percentile in range(0, 101, 5)
-        ]
-        for name, rows in results.items()
+def _write_report(
+    folder: Path, study: Study, arms: Sequence[StudyArm], summary: Mapping[str, Figures], differences: _Differences
+) -> None:
+    reference = "the baseline" if len(study.variants) > 1 else arms[0].label
+    variants = {arm.label: arm.variant for arm in arms}
+    plots = {
+        metric: plot_differences(_TITLES.get(metric, metric), reference, rows, variants)
+        for metric, rows in differences.items()
+        if rows
     }
-    return Chart(_MEASURES[measure], "percentile of rooms", "utility", lines)
+    for metric, plot in plots.items():
+        (folder / f"{metric}.svg").write_text(plot, encoding="utf-8")
+    template = Template(Path(__file__).with_name("report.html").read_text(encoding="utf-8"), autoescape=True)
+    page = template.render(study=study, reference=reference, figures=summary, plots=plots.values())
+    (folder / "report.html").write_text(page, encoding="utf-8")

@@ -1,137 +1,153 @@
-"""The schema of a study file."""
+"""The schema of a study, and its expansion into conditions."""
 
-from dataclasses import replace
-from hashlib import sha256
+from collections.abc import Mapping
+from dataclasses import asdict, replace
+from itertools import product
 from pathlib import Path
-from typing import Any, Literal, Self
+from typing import Annotated, Any, NamedTuple, Self
 
 import yaml
-from pydantic import AwareDatetime, ConfigDict, Field, ValidationError, model_validator
-from pydantic.dataclasses import dataclass
+from pydantic import AwareDatetime, Field, JsonValue, ValidationError, model_validator
 
-from negotiation.config import RoomRequest
 from parley.records import Value
-from scenarios.simulation.liars import LIES
 from scenarios.simulation.room import NOW
-
-type PopulationKind = Literal["random", "invented", "polis", "files", "profiles", "cards"]
+from scenarios.studies.condition import StudyCondition
+from scenarios.studies.plugins import Plugin, make_importable, replace_callables
+from scenarios.studies.populations import PopulationSource
+from scenarios.studies.tables import COLUMNS
 
 BASELINE = "baseline"
-_RESERVED_FIELDS = {"project", "participants", "seed", "autonomy", "on_unknown", "confirm"}  # set here, or interactive
+_TAKEN_NAMES = {"variant", "seed", "with_a_winner", "tied", "another_result", *COLUMNS["rooms"]}
 
 
-@dataclass(frozen=True, config=ConfigDict(extra="forbid"))
-class PopulationSource:
-    """Where a study's people come from.
+class StudyArm(NamedTuple):
+    """A variant with one value of each swept parameter (`point`). It has a condition for each seed."""
 
-    Attributes:
-        kind: `random` generates utility tables; `invented` generates twins with preferences about `things`. The others
-            read `path`: `polis` one Polis export, `files` a folder per person, and `profiles` (formerly `cards`) a JSON
-            profile per person.
-        people: The size of a generated population.
-        path: A folder, relative to the study file.
-    """
+    variant: str
+    point: Mapping[str, JsonValue]
+    conditions: list[StudyCondition]
 
-    kind: PopulationKind
-    people: int = Field(default=10_000, ge=2, le=1_000_000)
-    path: Path = Path()
-    things: tuple[str, ...] = ()
-
-
-class StudyVariant(Value):
-    """A change to the baseline. Any other key overrides a field of the room request.
-
-    Attributes:
-        liar: The name of the strategy in `LIES` that each room's first participant uses.
-        absent: How many of each room's last participants do not respond.
-        says: By person ID, a text that the twin learns before the room opens.
-        negmas: Negotiate with NegMAS instead of a room.
-    """
-
-    model_config = ConfigDict(frozen=True, extra="allow")
-
-    liar: str | None = None
-    absent: int = Field(default=0, ge=0)
-    says: dict[str, str] = Field(default_factory=dict)
-    negmas: bool = False
+    @property
+    def label(self) -> str:
+        """Such as "borda, size=5"."""
+        return ", ".join([self.variant, *(f"{name}={value}" for name, value in self.point.items())])
 
 
 class Study(Value):
     """A simulation study. Room n has the same people and seed in every variant, so results are paired.
 
     Attributes:
-        rooms: The number of rooms per variant.
-        size: The number of participants per room.
-        charter: Fields of the `RoomRequest` for all variants.
-        what_if: The variants to compare with the baseline, by name.
+        rooms: The number of rooms per variant, sweep point and seed.
+        size: The number of participants per room. None means 5, unless the population sets it.
+        charter: The baseline: fields of `StudyCondition` or `RoomRequest`, which all variants inherit.
+        what_if: The variants by name, each with the fields that differ from the baseline.
+        sweep: Values by field, such as `seed`, `size` or `policy.strength`. Every combination is run.
+        metrics: By column name, functions from a `Trial` to a number or None.
+        folder: Where plugin modules and the population's path are looked up.
     """
 
     title: str
     population: PopulationSource
     rooms: int = Field(ge=1)
-    size: int = Field(default=5, ge=2)
-    seed: int = Field(default=0, ge=0)
+    size: int | None = None
+    seed: int = 0
     now: AwareDatetime = NOW
     charter: dict[str, Any] = Field(default_factory=dict)
-    what_if: dict[str, StudyVariant] = Field(default_factory=dict)
+    what_if: dict[str, dict[str, Any]] = Field(default_factory=dict)
+    sweep: dict[str, Annotated[list[JsonValue], Field(min_length=1)]] = Field(default_factory=dict)
+    metrics: dict[str, Plugin] = Field(default_factory=dict)
+    folder: Path = Field(default_factory=Path.cwd)
 
     @property
-    def variants(self) -> dict[str, StudyVariant]:
-        """All variants by name, with the baseline first."""
-        return {BASELINE: StudyVariant(), **self.what_if}
+    def variants(self) -> dict[str, dict[str, Any]]:
+        """The fields of each variant before the sweep is applied, with the baseline first."""
+        shared = {"population": asdict(self.population), "now": self.now}
+        size = {} if self.size is None else {"size": self.size}
+        return {name: {**shared, **size, **self.charter, **own} for name, own in {BASELINE: {}, **self.what_if}.items()}
 
-    def get_request_fields(self, variant: str) -> dict[str, Any]:
-        """Return the study's `RoomRequest` fields with a variant's overrides applied."""
-        return self.charter | (self.variants[variant].model_extra or {})
+    @property
+    def seeds(self) -> list[JsonValue]:
+        """The swept seeds, or the only one."""
+        return self.sweep.get("seed", [self.seed])
 
-    def compute_fingerprint(self, variant: str) -> str:
-        """Hash a variant's inputs, including the population's files, to name its cached batches.
+    def list_arms(self) -> list[StudyArm]:
+        """Return every variant at every point of the sweep. Plugins are imported, from `folder` if they are there.
 
-        Adding rooms or other variants does not change the hash.
+        Raises:
+            ValueError: A combination is invalid, or a plugin is missing or has the wrong shape.
         """
-        digest = sha256(self.model_dump_json(exclude={"title", "rooms", "what_if"}).encode())
-        digest.update(f"{variant}{self.variants[variant].model_dump_json()}".encode())
-        for file in (
-            sorted(self.population.path.rglob("*")) if self.population.kind not in ("random", "invented") else ()
-        ):
-            digest.update(bytes(file) + (file.read_bytes() if file.is_file() else b""))
-        return digest.hexdigest()[:16]
+        swept = {name: values for name, values in self.sweep.items() if name != "seed"}
+        points = [dict(zip(swept, values, strict=True)) for values in product(*swept.values())]
+        arms = [StudyArm(variant, point, []) for variant in self.variants for point in points]
+        for arm in arms:
+            try:
+                arm.conditions.extend(self._build_condition(arm, seed) for seed in self.seeds)
+            except ValueError as cause:
+                raise ValueError(f"{arm.label}: {_describe_error(cause)}") from cause
+        return arms
+
+    def _build_condition(self, arm: StudyArm, seed: JsonValue) -> StudyCondition:
+        fields, folder = self.variants[arm.variant], self.folder.resolve()
+        for name, value in arm.point.items():
+            field, _, parameter = name.partition(".")
+            if not parameter:
+                fields[field] = value
+            elif _has_parameter(fields, name):
+                fields[field] = {**fields[field], parameter: value}
+        condition = StudyCondition.model_validate(fields | {"seed": seed, "metrics": self.metrics})
+        make_importable(folder, condition.import_paths)
+        condition.check_plugins()
+        population = replace(condition.population, path=(folder / condition.population.path).resolve())
+        return condition.model_copy(update={"population": population})
+
+    @model_validator(mode="before")
+    @classmethod
+    def _name_plugins(cls, data: Any) -> Any:
+        return replace_callables(data)
 
     @model_validator(mode="after")
-    def _check_variants(self) -> Self:
-        has_profiles = self.population.kind in ("files", "profiles", "cards", "invented")
-        known = set(RoomRequest.model_fields) - _RESERVED_FIELDS - (set() if has_profiles else {"issues"})
-        if has_profiles and "question" not in self.charter:
-            raise ValueError("people from files or profiles need a question: charter: {question: ...}")
-        if self.population.kind == "invented" and not self.population.things:
-            raise ValueError("invented people need things to like or dislike: things: [sushi, pizza]")
-        for name, variant in self.variants.items():
-            if unknown := set(self.get_request_fields(name)) - known:
-                raise ValueError(f"{name}: {min(unknown)} is not a room setting; use {', '.join(sorted(known))}")
-            RoomRequest.model_validate(
-                {"project": "", "question": "", "participants": (), **self.get_request_fields(name)}
-            )
-            if variant.liar not in (None, *LIES):
-                raise ValueError(f"{name}: liar must be one of {', '.join(LIES)}")
-            if variant.says and not has_profiles:
-                raise ValueError(f"{name}: `says` needs people from files or profiles")
-            if variant.negmas and self.population.kind != "random":
-                raise ValueError(f"{name}: NegMAS needs a random population")
+    def _check_study(self) -> Self:
+        if taken := self.metrics.keys() & (_TAKEN_NAMES | self.sweep.keys()):
+            raise ValueError(f"there is already a column called {min(taken)}: rename the metric")
+        if not all(name.isidentifier() for name in self.metrics):
+            raise ValueError("name metrics with letters, digits and underscores")
+        if "metrics" in self.sweep or any(each.keys() & {"seed", "metrics"} for each in self.variants.values()):
+            raise ValueError("all variants share `seed` and `metrics`: set them at the top level")
+        for name, values in self.sweep.items():
+            if any(values.count(each) > 1 for each in values):
+                raise ValueError(f"the sweep repeats a value of {name}")
+            if any(name in each for each in self.what_if.values()):
+                raise ValueError(f"{name} is in both `sweep` and `what_if`: remove one")
+            if "." in name and not any(_has_parameter(each, name) for each in self.variants.values()):
+                raise ValueError(f"no variant has {name}: give it a value in those that the sweep should change")
+        self.list_arms()
         return self
 
 
-def read_study(file: Path) -> Study:
-    """Load a study from YAML and resolve its population's path.
+def read_study(file: Path | str) -> Study:
+    """Load a study from YAML. Plugins and the population's path are relative to the file.
 
     Raises:
         ValueError: The file is unreadable or invalid. The message names the fields.
     """
     try:
-        study = Study.model_validate(yaml.safe_load(file.read_bytes()))
+        content = yaml.safe_load(Path(file).read_bytes())
+        if isinstance(content, dict):
+            content["folder"] = Path(file).resolve().parent / str(content.get("folder", ""))
+        return Study.model_validate(content)
     except (OSError, yaml.YAMLError) as cause:
         raise ValueError(f"{file} cannot be read: {cause}") from cause
     except ValidationError as cause:
-        problems = "; ".join(f"{'.'.join(map(str, each['loc']))} {each['msg']}".strip() for each in cause.errors())
-        raise ValueError(f"{file} is not a valid study: {problems}") from cause
-    source = replace(study.population, path=(file.parent / study.population.path).resolve())
-    return study.model_copy(update={"population": source})
+        raise ValueError(f"{file} is not a valid study: {_describe_error(cause)}") from cause
+
+
+def _has_parameter(fields: Mapping[str, Any], name: str) -> bool:
+    field, _, parameter = name.partition(".")
+    return isinstance(fields.get(field), Mapping) and parameter in fields[field]
+
+
+def _describe_error(error: ValueError) -> str:
+    if not isinstance(error, ValidationError):
+        return str(error)
+    problems = ((".".join(map(str, x["loc"])), x["msg"].removeprefix("Value error, ")) for x in error.errors())
+    return "; ".join(" ".join(each).strip() for each in problems)

@@ -45,21 +45,22 @@ def simulate(
     file: Annotated[Path, Argument(help="The study, as YAML.")],
     out: Annotated[Path | None, Option(help="Results folder; a partial run is resumed. Default: out/NAME.")] = None,
     workers: Annotated[int | None, Option(min=1, help="Number of processes. Default: one per core.")] = None,
-    ray: Annotated[str | None, Option(metavar="ADDRESS", help="Run on a Ray cluster with shared paths.")] = None,
+    ray: Annotated[str | None, Option(metavar="ADDRESS", help="Run on a Ray cluster.")] = None,
+    cache: Annotated[Path | None, Option(help="Folder for LLM responses. Default: in the results folder.")] = None,
     negmas: Annotated[Path, Option(resolve_path=True, help="Virtual environment for NegMAS.")] = Path("out/negmas"),
     as_json: Json = False,
 ) -> None:
     """Simulate many rooms and compare variants of a study."""
+    require_extra("studies")
     from scenarios.benchmarks.table import print_table
-    from scenarios.studies.command import run_study
-    from scenarios.studies.study import read_study
+    from scenarios.studies import read_study, run_study
 
-    require_extra("plots")
     study, folder = read_study(file), out or Path("out", file.stem)
-    variants = run_study(study, folder, workers=workers, ray_address=ray, negmas=negmas)
+    variants = run_study(study, folder, workers=workers, ray_address=ray, cache=cache, negmas=negmas).summary
     if not as_json:
         print_table(study.title, {name: {"": figures} for name, figures in variants.items()}, sys.stdout)
     files = {"report": str(folder / "report.html"), "rooms": str(folder / "rooms.csv")}
+    files |= {name: str(folder / f"{name}.parquet") for name in ("ballots", "transcripts", "differences")}
     report(as_json, {"variants": variants, **files}, *files.values())
 
 

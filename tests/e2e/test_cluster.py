@@ -1,21 +1,17 @@
 """A server on a two-node Ray cluster with external Postgres, Neo4j, Redis and S3. One node dies."""
 
-import secrets
-import subprocess
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from threading import Event
-from typing import Any, NamedTuple
+from typing import Any
 
 import pytest
 
 from graph.local_neo4j import Neo4jLogin
-from parley.processes import find_free_port, kill_session
-from serving.runtime.ray_node import HEAD_OPTIONS, LOCAL_DEFAULTS, NODE_OPTIONS, RAY_START
+from parley.processes import kill_session
 from tests.e2e.conftest import NO_ENTITIES
+from tests.e2e.ray_nodes import TOKEN, Nodes, running_nodes
 from tests.e2e.server import (
     JUNE,
     ApiClient,
@@ -30,8 +26,6 @@ from tests.e2e.test_kills import QUESTION
 from tests.fakes.s3_storage import S3Storage
 from tests.graph_fixtures import NEEDS_NEO4J
 
-RESOURCES = ("--num-cpus=1", f"--object-store-memory={100 << 20}")
-TOKEN = {"RAY_AUTH_TOKEN": secrets.token_hex(32)}  # a cluster of several nodes cannot be bound to loopback
 CLUSTER_SETTINGS = {
     **TOKEN,
     "PARLEY_RAY__TWIN_HOSTS": "3",
@@ -39,13 +33,6 @@ CLUSTER_SETTINGS = {
     "PARLEY_ROOM__ANSWER_S": "300",
 }
 LOVES = {"ana": "sushi", "ben": "pizza", "cleo": "sushi"}
-
-
-class Nodes(NamedTuple):
-    """The cluster's address, and the pid of the second node's `ray start`."""
-
-    address: str
-    second: int
 
 
 @pytest.fixture
@@ -62,19 +49,8 @@ def stores(fresh_database: str, neo4j_login: Neo4jLogin, falkordb_socket: str) -
 @pytest.fixture
 def cluster(stores: dict[str, str], tmp_path: Path) -> Iterator[Nodes]:
     environment = server_environment(tmp_path / "proxy", JUNE, stores | {"PARLEY_RAY__ADDRESS": "auto"})
-    environment |= LOCAL_DEFAULTS | TOKEN
-    environment |= {"RAY_AUTH_MODE": "token", "RAY_health_check_period_ms": "500"}
-    with TemporaryDirectory() as folder, ExitStack() as stack:
-
-        def start_node(*options: str) -> tuple[str, int]:
-            (address := Path(folder, "ray_current_cluster")).unlink(missing_ok=True)  # written once a node is up
-            command = [*RAY_START, *NODE_OPTIONS, *RESOURCES, *options]
-            node = stack.enter_context(subprocess.Popen(command, env=environment, start_new_session=True))
-            stack.callback(kill_session, node.pid)
-            return wait_for(lambda: address.exists() and address.read_text(), "the node is up"), node.pid
-
-        address, _ = start_node(*HEAD_OPTIONS, f"--temp-dir={folder}", f"--ray-client-server-port={find_free_port()}")
-        yield Nodes(*start_node(f"--address={address}"))
+    with running_nodes(environment) as nodes:
+        yield nodes
 
 
 def keep_deciding(client: ApiClient, people: list[str], decided: list[dict[str, Any]], stopping: Event) -> None:

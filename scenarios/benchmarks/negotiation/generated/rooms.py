@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date, datetime, timedelta
 from decimal import Decimal
 from functools import cache
-from typing import Literal
+from typing import Any, Literal
 from zoneinfo import ZoneInfo
 
 from actors.matching.offline.matcher import OfflineMatcher
@@ -13,6 +13,7 @@ from memory.encoders.embedding import LocalEmbedder
 from negotiation.config import IssueRequest, Mode, OptionRequest
 from parley.ballots import IssueKind
 from parley.disclosure import DisclosureSettings
+from parley.ports import ChatModel
 from parley.profile.description import describe_value
 from parley.profile.entries import Statement
 from parley.profile.values import (
@@ -69,14 +70,25 @@ def build_entry(person: str, value: ProfileValue, *, private: bool = False, at: 
     return build_profile_draft(person, value.key, statement).model_copy(update={"occurred_at": at})
 
 
-def build_twin(world: World, person: str, disclosure: Disclosure = "open", extra: Sequence[Draft] = ()) -> ProfileTwin:
+def build_twin(
+    world: World,
+    person: str,
+    disclosure: Disclosure = "open",
+    extra: Sequence[Draft] = (),
+    model: ChatModel | None = None,
+) -> ProfileTwin:
     """Build a person's twin from their tastes, constraints and knowledge, private entries, and `extra` events."""
     public = [*(build_entry(person, value) for value in _list_values(world, person)), *extra]
     private = [build_entry(person, value, private=True) for value in _list_secrets(world)]
     nameable = [] if disclosure == "default" else [str(each.id) for each in public]
     settings = DisclosureSettings(open_ballot=disclosure == "open", entries=dict.fromkeys(nameable, "named"))
     return ProfileTwin(
-        person, [*public, *private], NOW + timedelta(hours=1), matcher=_load_matcher(), settings=settings
+        person,
+        [*public, *private],
+        NOW + timedelta(hours=1),
+        model,
+        None if model else _load_matcher(),
+        settings=settings,
     )
 
 
@@ -127,11 +139,15 @@ def _build_issue(name: str, labels: Sequence[str]) -> IssueRequest:
     return IssueRequest(name=name, kind=IssueKind.DAY, options=tuple(days))
 
 
+def build_request_fields(world: World) -> dict[str, Any]:
+    """Return the `question` and `issues` of a room about the listed options."""
+    issues = [_build_issue(name, labels) for name, labels in world.listed.items()]
+    return {"question": " ".join(_QUESTIONS[name] for name in world.listed), "issues": issues}
+
+
 async def play_room(world: World, twins: Sequence[SimulatedParticipant], mode: Mode = "deliberate") -> RoomRun:
     """Put the listed options to these twins, with the default room settings."""
-    issues = [_build_issue(name, labels) for name, labels in world.listed.items()]
-    question = " ".join(_QUESTIONS[name] for name in world.listed)
-    return await simulate_room(twins, question=question, issues=issues, mode=mode, seed=0)
+    return await simulate_room(twins, **build_request_fields(world), mode=mode, seed=0)
 
 
 def read_result(world: World, room: RoomRun) -> Result:

@@ -1,0 +1,8 @@
+title: When does a debate beat a poll?
+population: {kind: tasks}
+rooms: 40
+charter: {mode: poll}
+what_if:
+  debate: {mode: deliberate}
+sweep:
+  population.family: [hidden_profile, unlisted, trade, control]

@@ -1,0 +1,49 @@
+"""The base class for participants that behave differently from an honest twin."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from parley.ballots import Ballot, Choice, IssueStance, Option, Position, Proposal, Stance
+from parley.debate import Speech, Turn
+from parley.profile.entries import Statement
+from parley.records import Episode
+from scenarios.simulation.room import SimulatedParticipant
+
+
+@dataclass(eq=False)
+class TwinPolicy:
+    """Acts for one person in one room. Every method asks the honest `twin`; override those that should differ."""
+
+    twin: SimulatedParticipant
+
+    @property
+    def person(self) -> str:
+        """The ID of the person represented."""
+        return self.twin.person
+
+    def report(self, stances: Sequence[Stance]) -> Sequence[Stance]:
+        """Turn the honest stances on one issue's candidates, or on a ballot's options, into those to send."""
+        return stances
+
+    async def take_position(self, proposal: Proposal) -> Position:
+        """Return the position from which the room builds its options."""
+        position = await self.twin.take_position(proposal)
+        reported = (IssueStance(issue=x.issue, stances=tuple(self.report(x.stances))) for x in position.stances)
+        return position.model_copy(update={"stances": tuple(reported)})
+
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+        """Return a sealed ballot with one stance per option."""
+        ballot = await self.twin.vote(proposal, options)
+        return ballot.model_copy(update={"stances": tuple(self.report(ballot.stances))})
+
+    async def speak(self, turn: Turn) -> Speech:
+        """Debate as the honest twin would if the reported ballot were its own."""
+        return await self.twin.speak(turn)
+
+    async def read_trail(self, evidence_id: str) -> Sequence[Episode]:
+        """Return the honest twin's evidence for the veto audit."""
+        return await self.twin.read_trail(evidence_id)
+
+    async def may_conflict(self, statement: Statement, choice: Choice, proposal: Proposal) -> bool:
+        """Tell the veto audit whether a constraint really applies to a choice."""
+        return await self.twin.may_conflict(statement, choice, proposal)

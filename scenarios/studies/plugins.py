@@ -1,0 +1,171 @@
+"""Name a researcher's code by import path, check its shape, and find its source files."""
+
+import ast
+import inspect
+import sys
+import sysconfig
+from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from hashlib import sha256
+from importlib import import_module, invalidate_caches
+from pathlib import Path
+from pkgutil import resolve_name
+from traceback import extract_tb
+from typing import Any
+
+from pydantic import ConfigDict, ValidationError, model_validator
+
+from parley.llm.structured import describe_problems
+from parley.records import Value
+
+_INSTALLED = {Path(each).resolve() for each in sysconfig.get_paths().values()}
+_PARLEY_PACKAGES = {"actors", "graph", "ingestion", "memory", "negotiation", "parley", "scenarios", "serving"}
+_first_hashes: dict[Path, str] = {}
+
+
+class PluginError(ValueError):
+    """A plugin cannot be imported, has the wrong shape, or failed."""
+
+
+class Plugin(Value):
+    """A class or function, written as `module:name`, as the object itself, or as `{use: ..., parameter: value}`."""
+
+    model_config = ConfigDict(frozen=True, extra="allow")
+
+    use: str
+
+    @model_validator(mode="before")
+    @classmethod
+    def _expand(cls, data: Any) -> Any:
+        fields = data if isinstance(data, Mapping) else {"use": data}
+        return replace_callables(fields) if callable(fields.get("use")) else fields
+
+    def load(self) -> Callable[..., Any]:
+        """Import the class or function, or raise `PluginError`."""
+        if ":" not in self.use:
+            raise PluginError(f"{self.use} is not an import path. Write module:name.")
+        with self.explain_errors("cannot be imported. Is its module beside the study file, or installed?"):
+            target = resolve_name(self.use)
+        if not callable(target):
+            raise PluginError(f"{self.use} must be a class or a function, not {type(target).__name__}.")
+        return target
+
+    def check(self, usage: str, arguments: int, methods: Iterable[str] = (), offered: Iterable[str] = ()) -> None:
+        """Raise `PluginError` with `usage` unless `call` fits the signature, and a class has these async methods."""
+        target = self.load()
+        try:
+            inspect.signature(target).bind(*range(arguments), **self._select_keywords(dict.fromkeys(offered)))
+        except TypeError as cause:
+            raise PluginError(f"{self.use} does not fit: {cause}. {usage}") from cause
+        for name in methods if inspect.isclass(target) else ():
+            if not inspect.iscoroutinefunction(getattr(target, name, None)):
+                raise PluginError(f"{self.use} has no `async def {name}`. {usage}")
+
+    def call(self, *arguments: object, **offered: object) -> Any:
+        """Call it with its parameters and those of `offered` that its signature names, or raise `PluginError`."""
+        with self.explain_errors():
+            return self.load()(*arguments, **self._select_keywords(offered))
+
+    def _select_keywords(self, offered: Mapping[str, object]) -> dict[str, object]:
+        wanted = {name: value for name, value in offered.items() if name in inspect.signature(self.load()).parameters}
+        return wanted | (self.model_extra or {})
+
+    @contextmanager
+    def explain_errors(self, problem: str = "failed.") -> Generator[None]:
+        """Turn any exception into a `PluginError` that names the plugin and the line in its module."""
+        try:
+            yield
+        except PluginError:
+            raise
+        except Exception as cause:
+            module = self.use.partition(":")[0].rpartition(".")[2]
+            lines = [each.lineno for each in extract_tb(cause.__traceback__) if Path(each.filename).stem == module]
+            place = f" ({module}.py, line {lines[-1]})" if lines else ""
+            detail = describe_problems(cause) if isinstance(cause, ValidationError) else cause
+            raise PluginError(f"{self.use} {problem} {type(cause).__name__}: {detail}{place}") from cause
+
+
+def replace_callables(data: Any) -> Any:
+    """Replace classes and functions in nested mappings and lists by their import paths.
+
+    Raises:
+        PluginError: One has no import path, such as a lambda.
+    """
+    if isinstance(data, Mapping):
+        return {key: replace_callables(value) for key, value in data.items()}
+    if isinstance(data, (list, tuple)):
+        return [replace_callables(each) for each in data]
+    if not callable(data):
+        return data
+    if "<" in getattr(data, "__qualname__", "<unnamed>"):
+        raise PluginError(f"{data!r} has no import path. Use a class or function at the top level of a module.")
+    return f"{data.__module__}:{data.__qualname__}"
+
+
+def make_importable(folder: Path, paths: Iterable[str]) -> None:
+    """Add `folder` to `sys.path` if it has the module of one of these import paths.
+
+    Raises:
+        PluginError: Such a module cannot be imported, or another module has its name.
+    """
+    invalidate_caches()
+    for path in paths:
+        if source := _find_module(folder, name := _get_top_level(path)):
+            if str(folder) not in sys.path:
+                sys.path.append(str(folder))
+            with Plugin(use=path).explain_errors("cannot be imported."):
+                imported = _locate_module(name)
+            if imported != source.resolve():
+                raise PluginError(f"Another module is already called {name}. Rename {source}.")
+
+
+def find_sources(paths: Iterable[str]) -> list[Path]:
+    """Return the modules and packages behind import paths, with the neighbours that they import.
+
+    Installed packages and Parley's own are left out.
+    """
+    located = map(_locate_module, {*map(_get_top_level, paths)} - _PARLEY_PACKAGES - {"__main__"})
+    pending, found = {each for each in located if each and each.parent not in _INSTALLED}, set[Path]()
+    while pending:
+        found.add(source := pending.pop())
+        names = {name for file in _list_files(source) for name in _list_imports(file)} - _PARLEY_PACKAGES
+        pending |= {each for name in names if (each := _find_module(source.parent, name))} - found
+    return sorted(found)
+
+
+def hash_source(source: Path) -> str:
+    """Hash the code of a module or package.
+
+    Raises:
+        PluginError: It has changed since the first call, so this process would run old code under the new hash.
+    """
+    digest = sha256(b"\0".join(file.read_bytes() for file in _list_files(source))).hexdigest()
+    if _first_hashes.setdefault(source, digest) != digest:
+        raise PluginError(f"{source} has changed since it was imported. Restart Python.")
+    return digest
+
+
+def _get_top_level(path: str) -> str:
+    return path.partition(":")[0].partition(".")[0]
+
+
+def _locate_module(name: str) -> Path | None:
+    module = import_module(name)
+    location = next(iter(getattr(module, "__path__", ())), getattr(module, "__file__", None))
+    return Path(location).resolve() if location else None
+
+
+def _find_module(folder: Path, name: str) -> Path | None:
+    return next((each for each in (folder / f"{name}.py", folder / name) if _list_files(each)), None)
+
+
+def _list_files(source: Path) -> list[Path]:
+    return [source] if source.suffix == ".py" and source.is_file() else sorted(source.rglob("*.py"))
+
+
+def _list_imports(file: Path) -> Iterator[str]:
+    for node in ast.walk(ast.parse(file.read_bytes())):
+        if isinstance(node, ast.Import):
+            yield from (_get_top_level(each.name) for each in node.names)
+        elif isinstance(node, ast.ImportFrom) and node.module and not node.level:
+            yield _get_top_level(node.module)

@@ -1,0 +1,115 @@
+"""A persistent cache of LLM responses, which makes a study with LLM twins repeatable."""
+
+import asyncio
+import json
+from collections import defaultdict
+from collections.abc import AsyncIterator, Sequence
+from dataclasses import dataclass
+from hashlib import sha256
+from pathlib import Path
+from typing import Protocol
+
+from filelock import FileLock
+
+from parley.cost import Cost, collect_costs, report_cost
+from parley.errors import LlmError, LlmTruncated, LlmUnavailable
+from parley.llm.openai_model import OpenAIModel
+from parley.ports import ChatMessage
+from parley.records import Value
+from parley.settings import Settings
+
+
+class SavedResponse(Value):
+    """An LLM's response, or the `error` that made it unusable."""
+
+    text: str = ""
+    error: str = ""
+    truncated: bool = False
+    cost: Cost = Cost()
+
+
+class ResponseStore(Protocol):
+    """Responses by request hash, shared by all workers."""
+
+    async def get(self, key: str) -> SavedResponse | None:
+        """Return the saved response, if any."""
+        ...
+
+    async def setdefault(self, key: str, response: SavedResponse) -> SavedResponse:
+        """Save a response unless another worker was first, and return the one that is saved."""
+        ...
+
+
+@dataclass
+class ResponseFolder:
+    """A `ResponseStore` with one JSON file per response."""
+
+    folder: Path
+
+    async def get(self, key: str) -> SavedResponse | None:
+        """Return the saved response, if any."""
+        file = self.folder / f"{key}.json"
+        return SavedResponse.model_validate_json(file.read_bytes()) if file.exists() else None
+
+    async def setdefault(self, key: str, response: SavedResponse) -> SavedResponse:
+        """Save a response unless another worker was first, and return the one that is saved."""
+        self.folder.mkdir(parents=True, exist_ok=True)
+        with FileLock(self.folder / ".lock"):
+            if not (file := self.folder / f"{key}.json").exists():
+                file.with_suffix(".part").write_text(response.model_dump_json(), encoding="utf-8")
+                file.with_suffix(".part").replace(file)
+        return SavedResponse.model_validate_json(file.read_bytes())
+
+
+class ReplayingModel:
+    """A `ChatModel` that sends a request only if `store` has no response to it for this model and seed.
+
+    A saved response reports its original cost, so a debate's token budget runs out at the same turn in every run.
+
+    Attributes:
+        outage: Set once the endpoint was unavailable. Twins then fall back to offline mode, so discard their room.
+    """
+
+    def __init__(self, name: str, seed: int, settings: Settings, store: ResponseStore) -> None:
+        model = settings.model.model_copy(update={"name": name, "smaller": None})
+        self._settings, self._store = settings.model_copy(update={"model": model}), store
+        self._identity = (name, seed, model.tokens_per_answer)
+        self._model: OpenAIModel | None = None
+        self._locks = defaultdict[str, asyncio.Lock](asyncio.Lock)
+        self.outage: LlmUnavailable | None = None
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        """Return the response, or raise `LlmError` if it was unusable or cannot be obtained."""
+        request = [self._identity, [each.model_dump() for each in messages], schema and schema.model_json_schema()]
+        key = sha256(json.dumps(request).encode()).hexdigest()
+        async with self._locks[key]:
+            saved = await self._store.get(key) or await self._store.setdefault(key, await self._send(messages, schema))
+        report_cost(saved.cost)
+        if saved.error:
+            raise (LlmTruncated if saved.truncated else LlmError)(saved.error)
+        return saved.text
+
+    async def _send(self, messages: Sequence[ChatMessage], schema: type[Value] | None) -> SavedResponse:
+        if not self._settings.has_model:
+            self.outage = LlmUnavailable("no endpoint is configured; set OPENAI_API_KEY or OPENAI_BASE_URL")
+        if self.outage:
+            raise self.outage
+        self._model = self._model or OpenAIModel.from_settings(self._settings)
+        with collect_costs(costs := list[Cost]()):
+            try:
+                response = SavedResponse(text=await self._model.complete(messages, schema=schema))
+            except LlmUnavailable as error:
+                self.outage = error
+                raise
+            except LlmError as error:
+                response = SavedResponse(error=str(error), truncated=isinstance(error, LlmTruncated))
+        return response.model_copy(update={"cost": sum(costs, Cost())})
+
+    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
+        """Yield the response in one piece."""
+        yield await self.complete(messages)
+
+    async def close(self) -> None:
+        """Close the connection, if one was opened."""
+        if self._model:
+            await self._model.close()

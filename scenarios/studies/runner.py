@@ -1,0 +1,143 @@
+"""Run a study in resumable batches and write its results."""
+
+import asyncio
+import os
+import sys
+import time
+from collections.abc import Generator, Mapping
+from concurrent.futures import BrokenExecutor, ProcessPoolExecutor, ThreadPoolExecutor, as_completed
+from contextlib import closing
+from multiprocessing import get_context, parent_process
+from pathlib import Path
+from threading import Thread
+
+from parley.settings import Settings, load_settings
+from scenarios.benchmarks.table import Progress
+from scenarios.simulation.negmas import install_negmas
+from scenarios.studies.batches import StudyBatch, run_batch
+from scenarios.studies.condition import StudyCondition
+from scenarios.studies.responses import ResponseFolder
+from scenarios.studies.results import SavedBatch, StudyResults, save_batch, write_results
+from scenarios.studies.study import Study
+from scenarios.studies.tables import StudyTables
+
+ROOMS_PER_BATCH = 50
+LLM_ROOMS_PER_BATCH = 5
+
+type _FinishedBatches = Generator[tuple[Path, StudyTables]]
+
+
+def run_study(
+    study: Study,
+    out: Path | str,
+    *,
+    workers: int | None = 1,
+    ray_address: str | None = None,
+    cache: Path | str | None = None,
+    negmas: Path = Path("out/negmas"),
+) -> StudyResults:
+    """Run the batches that are missing from the folder `out`, then write the tables and the report there.
+
+    Args:
+        workers: The number of local processes. 1 runs in this process, and None uses one per core.
+        ray_address: A Ray cluster to use instead of local processes.
+        cache: The folder for LLM responses, which studies may share. By default `out/responses`.
+        negmas: The virtual environment for NegMAS. It is created if a variant needs it.
+
+    Raises:
+        ValueError: The study is invalid, a plugin or the LLM failed, or the run was interrupted.
+    """
+    folder, negmas = Path(out), negmas.resolve()
+    conditions = [(arm, condition) for arm in study.list_arms() for condition in arm.conditions]
+    if (ray_address or workers != 1) and any(_uses_main_module(each) for _, each in conditions):
+        raise ValueError("Other processes cannot import plugins from a script or notebook. Move them to a module.")
+    if any(each.negmas for _, each in conditions):
+        install_negmas(negmas)
+    settings = _load_llm_settings() if any(each.llm for _, each in conditions) else None
+
+    saved, pending = list[SavedBatch](), dict[Path, StudyBatch]()
+    for arm, condition in conditions:
+        for path, rooms in _split_rooms(condition, range(study.rooms), folder / "batches").items():
+            saved.append(SavedBatch(arm, condition.seed, path))
+            if not path.exists() or _uses_main_module(condition):
+                pending[path] = StudyBatch(arm.label, condition, rooms, negmas, settings)
+    responses = ResponseFolder(Path(cache or folder / "responses").resolve())
+    try:
+        _save_batches(pending, _run_batches(pending, responses, workers, ray_address))
+    except (KeyboardInterrupt, BrokenExecutor) as error:
+        raise ValueError("The study was interrupted. Run the same command again to resume.") from error
+    return write_results(folder, study, saved)
+
+
+def _uses_main_module(condition: StudyCondition) -> bool:
+    """Code in a script or notebook can be neither fingerprinted nor imported elsewhere."""
+    return any(path.startswith("__main__:") for path in condition.import_paths)
+
+
+def _load_llm_settings() -> Settings:
+    """Leave out the other secrets, because these settings are sent to the workers."""
+    own = load_settings()
+    return Settings.model_construct(
+        model=own.model, openai_api_key=own.openai_api_key, openai_base_url=own.openai_base_url
+    )
+
+
+def _split_rooms(condition: StudyCondition, rooms: range, folder: Path) -> dict[Path, range]:
+    size, fingerprint = LLM_ROOMS_PER_BATCH if condition.llm else ROOMS_PER_BATCH, condition.compute_fingerprint()
+    parts = (rooms[start : start + size] for start in rooms[::size])
+    return {folder / f"{fingerprint}-{part.start}-{part.stop}.zip": part for part in parts}
+
+
+def _save_batches(pending: Mapping[Path, StudyBatch], finished: _FinishedBatches) -> None:
+    started = time.monotonic()
+    with Progress(sys.stderr) as progress, closing(finished):
+        progress.begin(len(pending))
+        for path, tables in finished:
+            save_batch(path, tables)
+            progress.step(pending[path].label)
+    rooms = sum(len(batch.rooms) for batch in pending.values())
+    print(f"Simulated {rooms} rooms in {time.monotonic() - started:.1f} s", file=sys.stderr)
+
+
+def _run_batches(
+    batches: Mapping[Path, StudyBatch], responses: ResponseFolder, workers: int | None, ray_address: str | None
+) -> _FinishedBatches:
+    if ray_address and batches:
+        from scenarios.studies.on_ray import run_batches_on_ray  # Ray takes a second to import
+
+        yield from run_batches_on_ray(batches, responses, ray_address)
+    elif workers == 1:
+        yield from ((path, _run_here(batch, responses)) for path, batch in batches.items())
+    else:
+        pool = ProcessPoolExecutor(workers, get_context("spawn"), _exit_with_parent)
+        try:
+            running = {pool.submit(run_batch, batch, responses): path for path, batch in batches.items()}
+            yield from ((running.pop(done), done.result()) for done in as_completed(running))
+        finally:
+            pool.shutdown(cancel_futures=True)
+
+
+def _run_here(batch: StudyBatch, responses: ResponseFolder) -> StudyTables:
+    """Use another thread if this one already runs an event loop, as in a notebook."""
+    if not _has_event_loop():
+        return run_batch(batch, responses)
+    with ThreadPoolExecutor(1) as thread:
+        return thread.submit(run_batch, batch, responses).result()
+
+
+def _has_event_loop() -> bool:
+    try:
+        return asyncio.get_running_loop().is_running()
+    except RuntimeError:
+        return False
+
+
+def _exit_with_parent() -> None:
+    """Make a pool worker exit when its parent is killed, which it would otherwise outlive."""
+
+    def watch() -> None:
+        if (parent := parent_process()) is not None:
+            parent.join()
+            os._exit(1)
+
+    Thread(target=watch, daemon=True).start()

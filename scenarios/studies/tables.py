@@ -1,0 +1,89 @@
+"""The columns of a study's Parquet files."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from math import isfinite
+from numbers import Real
+from statistics import fmean
+
+import numpy as np
+import pyarrow as pa
+
+from scenarios.studies.plugins import Plugin, PluginError
+from scenarios.studies.trial import ScoreSheet, Trial
+
+type StudyTables = dict[str, pa.Table]
+"""A table for each name in `COLUMNS`."""
+
+_TEXT, _INTEGER, _NUMBER = pa.string(), pa.int64(), pa.float64()
+
+COLUMNS = {
+    "rooms": {
+        "room": _INTEGER, "members": _TEXT, "outcome": _TEXT, "winner": _TEXT, "messages": _INTEGER,
+        "mean": _NUMBER, "worst_off": _NUMBER, "first": _NUMBER, "fallbacks": _INTEGER,
+    },
+    "ballots": {
+        "room": _INTEGER, "version": _INTEGER, "person": _TEXT, "option": _TEXT, "score": _NUMBER, "veto": pa.bool_(),
+    },
+    "transcripts": {
+        "room": _INTEGER, "version": _INTEGER, "number": _INTEGER, "speaker": _TEXT, "kind": _TEXT, "text": _TEXT,
+        "move": _TEXT,
+    },
+}  # fmt: skip
+"""By table. Metrics are appended to `rooms`. The variant, swept parameters and seed are prepended to all."""
+
+
+class TableBuilder:
+    """Collects the rows of one batch."""
+
+    def __init__(self, metrics: Mapping[str, Plugin]) -> None:
+        self._metrics = metrics
+        self._types = COLUMNS | {"rooms": COLUMNS["rooms"] | dict.fromkeys(metrics, _NUMBER)}
+        self._values = {table: {name: list[object]() for name in types} for table, types in self._types.items()}
+
+    def add(self, room: int, members: Sequence[object], trial: Trial) -> None:
+        """Add a room with its ballots and moves. Raise `PluginError` if a metric fails."""
+        self._append(
+            "rooms",
+            room=room,
+            members=" ".join(map(str, members)),
+            outcome=trial.outcome,
+            winner=trial.winner,
+            messages=trial.messages,
+            mean=round(fmean(trial.utilities), 6),
+            worst_off=round(min(trial.utilities), 6),
+            first=round(trial.utilities[0], 6),
+            fallbacks=trial.fallbacks,
+            **{name: _measure(metric, trial) for name, metric in self._metrics.items()},
+        )
+        for version, sheet in enumerate(trial.ballots, start=1):
+            self._add_ballots(room, version, sheet)
+        for number, move in enumerate(trial.moves, start=1):
+            fields = move.model_dump(include={"version", "speaker", "kind", "text"})
+            self._append("transcripts", room=room, number=number, move=move.model_dump_json(), **fields)
+
+    def build(self) -> StudyTables:
+        """Return the rows so far."""
+        return {table: pa.table(self._values[table], pa.schema(types)) for table, types in self._types.items()}
+
+    def _add_ballots(self, room: int, version: int, sheet: ScoreSheet) -> None:
+        columns: dict[str, Iterable[object]] = {
+            "room": [room] * sheet.scores.size,
+            "version": [version] * sheet.scores.size,
+            "person": [person for person in sheet.people for _ in sheet.options],
+            "option": [option.label for option in sheet.options] * len(sheet.people),
+            "score": sheet.scores.ravel().tolist(),
+            "veto": sheet.vetoes.ravel().tolist(),
+        }
+        for name, values in columns.items():
+            self._values["ballots"][name].extend(values)
+
+    def _append(self, table: str, /, **row: object) -> None:
+        for name, value in row.items():
+            self._values[table][name].append(value)
+
+
+def _measure(metric: Plugin, trial: Trial) -> float | None:
+    value = metric.call(trial)
+    if value is not None and not isinstance(value, Real | np.bool_):
+        raise PluginError(f"{metric.use} must return a number or None, not {type(value).__name__}.")
+    return float(value) if value is not None and isfinite(value) else None

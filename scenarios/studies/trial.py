@@ -1,0 +1,74 @@
+"""What a study keeps of one room, and what its metrics are given."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import NamedTuple, Self
+
+import numpy as np
+from numpy.typing import NDArray
+
+from negotiation.history import RoomHistory, RoundRecord
+from parley.ballots import Ballot, Move, Option
+from scenarios.simulation.room import RoomRun
+
+
+class ScoreSheet(NamedTuple):
+    """Everybody's sealed ballots on one version of a proposal.
+
+    Attributes:
+        people: The voters' IDs, sorted.
+        options: The options, sorted by ID.
+        scores: Reported scores from 0 to 5, with shape (people, options).
+        vetoes: The vetoes that passed the audit, with the same shape.
+    """
+
+    people: Sequence[str]
+    options: Sequence[Option]
+    scores: NDArray[np.float64]
+    vetoes: NDArray[np.bool_]
+
+
+@dataclass(frozen=True)
+class Trial:
+    """One finished room.
+
+    Attributes:
+        outcome: Such as `decided`, `tied` or `no_quorum`.
+        winner: The winning option's label, or "".
+        messages: The number of positions, ballots and turns that were sent.
+        utilities: What the winner is really worth to each participant, from 0 to 1. All 0 without a winner.
+        ballots: One sheet per version of the proposal. The last one decided.
+        moves: The debate, in order.
+        fallbacks: The number of positions and turns that were made offline because the LLM's output was unusable.
+    """
+
+    outcome: str
+    winner: str
+    messages: int
+    utilities: Sequence[float]
+    ballots: Sequence[ScoreSheet] = ()
+    moves: Sequence[Move] = ()
+    fallbacks: int = 0
+
+    @classmethod
+    def from_run(cls, run: RoomRun, utilities: Sequence[float]) -> Self:
+        """Read a room's journal."""
+        record, verdict = RoomHistory(run.events).current, run.verdict
+        return cls(
+            outcome=verdict.outcome,
+            winner=verdict.winner.label if verdict.winner else "",
+            messages=run.messages,
+            utilities=utilities,
+            ballots=[_read_sheet(each) for each in (*record.earlier, record)],
+            moves=run.moves,
+            fallbacks=sum(bool(event.payload.get("fallback")) for event in run.events),
+        )
+
+
+def _read_sheet(record: RoundRecord) -> ScoreSheet:
+    ballots = record.read(Ballot, "ballot:sealed:")
+    people, options = sorted(ballots), sorted(record.options, key=lambda option: option.id)
+    stances = [each for person in people for each in sorted(ballots[person].stances, key=lambda each: each.option)]
+    scores = np.array([each.score for each in stances], float).reshape(len(people), len(options))
+    vetoes = np.array([each.veto is not None for each in stances], bool).reshape(scores.shape)
+    return ScoreSheet(people, options, scores, vetoes)

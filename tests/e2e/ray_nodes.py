@@ -1,0 +1,40 @@
+"""A Ray cluster of two nodes on this machine."""
+
+import secrets
+import subprocess
+from collections.abc import Generator, Mapping
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import NamedTuple
+
+from parley.processes import find_free_port, kill_session
+from serving.runtime.ray_node import HEAD_OPTIONS, LOCAL_DEFAULTS, NODE_OPTIONS, RAY_START
+from tests.e2e.server import wait_for
+
+RESOURCES = ("--num-cpus=1", f"--object-store-memory={100 << 20}")
+TOKEN = {"RAY_AUTH_TOKEN": secrets.token_hex(32)}  # a cluster of several nodes cannot be bound to loopback
+
+
+class Nodes(NamedTuple):
+    """The cluster's address, and the pid of the second node's `ray start`."""
+
+    address: str
+    second: int
+
+
+@contextmanager
+def running_nodes(variables: Mapping[str, str]) -> Generator[Nodes]:
+    environment = {**variables, **LOCAL_DEFAULTS, **TOKEN}
+    environment |= {"RAY_AUTH_MODE": "token", "RAY_health_check_period_ms": "500"}
+    with TemporaryDirectory() as folder, ExitStack() as stack:
+
+        def start_node(*options: str) -> tuple[str, int]:
+            (address := Path(folder, "ray_current_cluster")).unlink(missing_ok=True)  # written once a node is up
+            command = [*RAY_START, *NODE_OPTIONS, *RESOURCES, *options]
+            node = stack.enter_context(subprocess.Popen(command, env=environment, start_new_session=True))
+            stack.callback(kill_session, node.pid)
+            return wait_for(lambda: address.exists() and address.read_text(), "the node is up"), node.pid
+
+        address, _ = start_node(*HEAD_OPTIONS, f"--temp-dir={folder}", f"--ray-client-server-port={find_free_port()}")
+        yield Nodes(*start_node(f"--address={address}"))

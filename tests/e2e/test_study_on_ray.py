@@ -1,0 +1,57 @@
+"""A study on two Ray nodes, one of which is killed in the middle of a batch."""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from parley.processes import kill_session
+from scenarios.studies import StudyResults, read_study, run_study
+from tests.e2e.ray_nodes import TOKEN, running_nodes
+from tests.e2e.server import REPOSITORY, wait_for
+
+STUDY = """
+title: Two nodes
+population: {kind: random, people: 50}
+rooms: 2
+sweep: {seed: [0, 1]}
+charter: {rule: "node_rules.fair:maximin"}
+metrics: {best: "node_metric:best"}
+"""
+METRIC = '''
+import os, pathlib, time
+
+def best(trial):
+    """On a node, report its session and wait until the test opens the gate."""
+    if gate := os.environ.get("STUDY_GATE"):
+        assert not __file__.startswith(gate), "nodes use the uploaded copy"
+        pathlib.Path(gate, f"{os.getsid(0)}.busy").touch()
+        while not pathlib.Path(gate, "open").exists():
+            time.sleep(0.05)
+    return max(trial.utilities)
+'''
+
+
+def test_study_survives_the_loss_of_a_node(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(sys, "path", [*sys.path])
+    (file := tmp_path / "study.yaml").write_text(STUDY)
+    (tmp_path / "node_metric.py").write_text(METRIC)
+    (tmp_path / "node_rules").mkdir()
+    (tmp_path / "node_rules" / "fair.py").write_text("def maximin(ballots): return ballots.scores.min(axis=0)")
+    environment = os.environ | TOKEN | {"RAY_AUTH_MODE": "token", "STUDY_GATE": str(tmp_path)}
+    with running_nodes(environment) as nodes:
+        command = [sys.executable, "-m", "serving", "simulate", file, "--out", tmp_path / "ray", "--ray", nodes.address]
+        with subprocess.Popen(command, cwd=REPOSITORY, env=environment) as driver:
+            try:
+                wait_for(lambda: driver.poll() or len([*tmp_path.glob("*.busy")]) == 2, "both nodes have a batch", 300)
+                assert (tmp_path / f"{nodes.second}.busy").exists()
+                kill_session(nodes.second)
+                (tmp_path / "open").touch()
+                assert driver.wait(300) == 0
+            finally:
+                driver.kill()
+    found, local = StudyResults(tmp_path / "ray", {}), run_study(read_study(file), tmp_path / "local")
+    assert len(found.rooms) == 4 and len(found.transcripts)
+    assert (found.rooms, found.ballots, found.transcripts) == (local.rooms, local.ballots, local.transcripts)

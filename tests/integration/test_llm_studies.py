@@ -1,0 +1,60 @@
+"""LLM twins in a study, against an endpoint with scripted answers."""
+
+from pathlib import Path
+
+import pytest
+
+from parley.cost import Cost, collect_costs
+from parley.ports import ChatMessage
+from parley.settings import Settings
+from scenarios.studies import Study, run_study
+from scenarios.studies.responses import ReplayingModel, ResponseFolder, SavedResponse
+from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Request
+
+STUDY = Study(title="LLM", population={"kind": "tasks"}, rooms=1, charter={"llm": "scripted"})
+
+
+def answer(request: Request) -> ChatReply:
+    if request.tool_names:
+        return ChatReply("", calls=[("stay_silent", {})])
+    link = {"option": 1, "evidence": 1, "weight": 0.3}
+    return ChatReply({"links": [link]} if request.schema_name == "Scores" else "unusable", unchecked=True)
+
+
+def test_outage_stops_the_study_and_a_rerun_makes_no_call(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    with ModelEndpoint(lambda _: ErrorReply(401)) as endpoint:
+        monkeypatch.setenv("OPENAI_BASE_URL", endpoint.base_url)
+        with pytest.raises(ValueError, match="the LLM is unavailable"):
+            run_study(STUDY, tmp_path / "first")
+        endpoint.script, endpoint.requests = answer, []
+        first = run_study(STUDY, tmp_path / "first")
+        assert {each.body["model"] for each in endpoint.requests} == {"scripted"}
+        assert any(each.tool_names for each in endpoint.requests), "the twins debated"
+        endpoint.requests.clear()
+        again = run_study(STUDY, tmp_path / "again", cache=tmp_path / "first" / "responses")
+        assert not endpoint.requests
+    assert (again.rooms, again.ballots, again.transcripts) == (first.rooms, first.ballots, first.transcripts)
+
+
+def test_unusable_responses_are_counted_and_replayed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    with ModelEndpoint(lambda _: ChatReply("unusable", unchecked=True)) as endpoint:
+        monkeypatch.setenv("OPENAI_BASE_URL", endpoint.base_url)
+        first = run_study(STUDY, tmp_path / "first", cache=tmp_path)
+    monkeypatch.delenv("OPENAI_BASE_URL")
+    assert first.summary["baseline"]["fallbacks"]
+    assert run_study(STUDY, tmp_path / "again", cache=tmp_path).rooms == first.rooms
+
+
+async def test_responses_are_kept_with_their_cost_by_model_and_seed(tmp_path: Path) -> None:
+    answers, costs = list[str](), list[Cost]()
+    with ModelEndpoint(map(ChatReply, "ABC")) as endpoint, collect_costs(costs):
+        for name, seed in (("a", 0), ("a", 1), ("b", 0), ("a", 0)):
+            model = ReplayingModel(name, seed, Settings(openai_base_url=endpoint.base_url), ResponseFolder(tmp_path))
+            answers.append(await model.complete([ChatMessage(role="user", content="Hello")]))
+            await model.close()
+    assert answers == [*"ABCA"] and costs[3].tokens == costs[0].tokens > 0
+
+
+async def test_workers_agree_on_the_first_saved_response(tmp_path: Path) -> None:
+    for text in ("first", "second"):
+        assert (await ResponseFolder(tmp_path).setdefault("key", SavedResponse(text=text))).text == "first"

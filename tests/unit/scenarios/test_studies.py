@@ -1,0 +1,196 @@
+"""Studies from Python: plugins, sweeps, tables and intervals."""
+
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import pyarrow.compute as pc
+import pytest
+
+from scenarios.studies import Study, Trial, plugins, read_study, results, run_study
+from scenarios.studies.comparison import compare_pairs
+
+EXAMPLES = Path(__file__).parents[3] / "examples" / "studies"
+LAB = """
+from dataclasses import dataclass
+from random import Random
+from lab_helper import SEEN
+from scenarios.studies import TwinPolicy
+
+@dataclass
+class Flat(TwinPolicy):
+    score: float
+    def report(self, stances):
+        return [each if each.veto else each.model_copy(update={"score": self.score}) for each in stances]
+
+@dataclass
+class Noisy(Flat):
+    rng: Random
+    def __post_init__(self):
+        self.score *= self.rng.random()
+
+class Forgetful(TwinPolicy):
+    async def vote(self, proposal, options):
+        return await self.twin.vote(proposal, options[:1])
+
+class Blocking:
+    def draft(self, request): ...
+
+class Empty:
+    async def draft(self, request): ...
+
+def divide(trial):
+    return 1 / 0
+
+def name(trial):
+    return trial.winner
+
+def interrupt(trial):
+    SEEN.append(trial)
+    if len(SEEN) == 2:
+        raise KeyboardInterrupt
+"""
+
+
+@pytest.fixture(autouse=True)
+def lab(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
+    """Work in a researcher's folder. Plots are slow, and test_simulate.py draws them."""
+    (tmp_path / "lab.py").write_text(LAB)
+    (tmp_path / "lab_helper.py").write_text("SEEN = []")
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(sys, "path", [each for each in sys.path if each])
+    monkeypatch.setattr(results, "plot_differences", lambda *_: "")
+    yield
+    for name in ("lab", "lab_helper"):
+        sys.modules.pop(name, None)
+
+
+def make_study(**fields: Any) -> Study:
+    return Study(**{"title": "Test", "population": {"kind": "random", "people": 50}, "rooms": 1} | fields)
+
+
+def count_people(trial: Trial) -> int:
+    return len(trial.utilities)
+
+
+def test_example_uses_all_kinds_of_plugin() -> None:
+    found = run_study(read_study(EXAMPLES / "plugins.yaml").model_copy(update={"rooms": 1, "sweep": {}}), "out")
+
+    def read_scores(variant: str, person: str) -> dict[str, float]:
+        rows = found.ballots.filter((pc.field("variant") == variant) & (pc.field("person") == person))
+        return {row["option"]: row["score"] for row in rows.to_pylist()}
+
+    for person in ("p0", "p1"):
+        honest, reported = read_scores("baseline", person), read_scores("one is demanding", person)
+        assert any(reported[each] < honest[each] for each in honest.keys() & reported) == (person == "p0")
+    drafts = {row["variant"]: row["text"] for row in found.transcripts.to_pylist() if row["speaker"] == "@mediator"}
+    assert drafts["maximin mediator"] != drafts.get("baseline")
+    assert 0 < found.summary["Nash rule"]["gini"] < 1
+
+
+def test_debate_changes_results_in_the_example() -> None:
+    found = run_study(read_study(EXAMPLES / "deliberation.yaml").model_copy(update={"rooms": 2, "sweep": {}}), "out")
+    assert found.summary["debate"]["mean"] > found.summary["baseline"]["mean"]
+    assert "inform" in found.transcripts["kind"].to_pylist() and 2 in found.ballots["version"].to_pylist()
+
+
+async def test_sweep_pairs_each_point_and_pools_seeds_even_inside_an_event_loop() -> None:
+    study = make_study(
+        rooms=3,
+        charter={"mode": "poll"},
+        what_if={"plurality": {"rule": "plurality"}},
+        sweep={"size": [3, 4], "seed": [1, 2]},
+        metrics={"people": count_people},
+    )
+    found = run_study(study, "out")
+    assert found.rooms["people"].to_pylist() == found.rooms["size"].to_pylist() == ([3] * 6 + [4] * 6) * 2
+    members, means = found.rooms["members"].to_pylist(), found.rooms["mean"].to_numpy()
+    assert members[:12] == members[12:] and len(set(members)) == 12
+    [row] = found.differences.filter((pc.field("metric") == "mean") & (pc.field("size") == 4)).to_pylist()
+    assert row["pairs"] == 6 and row["low"] < row["difference"] == pytest.approx((means[18:] - means[6:12]).mean())
+
+
+def test_plugin_parameter_is_swept_with_the_same_random_numbers() -> None:
+    charter = {"mode": "poll", "policy": {"use": "lab:Noisy", "score": 0}}
+    found = run_study(make_study(size=2, charter=charter, sweep={"policy.score": [1, 2.5]}), "out")
+    scores = {(x["policy.score"], x["person"]): x["score"] for x in found.ballots.to_pylist() if not x["veto"]}
+    assert scores[2.5, "p0"] == pytest.approx(2.5 * scores[1, "p0"]) and scores[1, "p0"] != scores[1, "p1"]
+    assert set(found.differences["policy.score"].to_pylist()) == {2.5}
+
+
+def test_honest_policy_in_a_live_room_gives_the_tables_of_the_fast_path() -> None:
+    fast, live = (
+        run_study(make_study(charter={"mode": "poll", "policy": policy}), out)
+        for out, policy in (("fast", None), ("live", "scenarios.studies:TwinPolicy"))
+    )
+    assert len(fast.ballots) and (fast.rooms, fast.ballots) == (live.rooms, live.ballots)
+
+
+def test_interrupted_study_resumes_until_its_code_changes(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    study = make_study(charter={"mode": "poll"}, sweep={"seed": [0, 1, 2]}, metrics={"nothing": "lab:interrupt"})
+    with pytest.raises(ValueError, match="again to resume"):
+        run_study(study, "out")
+    resumed = run_study(study, "out").rooms
+    assert "Simulated 2 rooms" in capsys.readouterr().err
+
+    Path("lab_helper.py").write_text("SEEN = list()")
+    with pytest.raises(ValueError, match="Restart Python"):
+        run_study(study, "out")
+    monkeypatch.setattr(plugins, "_first_hashes", {})
+    assert run_study(study, "out").rooms == resumed
+    assert "Simulated 3 rooms" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    ("fields", "message"),
+    [
+        ({"charter": {"policy": "lab.Flat"}}, "Write module:name"),
+        ({"charter": {"policy": "lap:Flat"}}, "beside the study file"),
+        ({"charter": {"policy": "lab:Flit"}}, "has no attribute 'Flit'"),
+        ({"charter": {"policy": "lab:Flat"}}, "missing a required argument: 'score'"),
+        ({"charter": {"mediator": "lab:Blocking"}}, "no `async def draft`"),
+        ({"charter": {"rule": "lab:Empty"}}, "takes a BallotMatrix"),
+        ({"metrics": {"x": "lab:SEEN"}}, "must be a class or a function"),
+        ({"metrics": {"x": lambda trial: 0}}, "top level of a module"),
+        ({"metrics": {"mean": "lab:name"}}, "already a column"),
+        ({"sweep": {"policy.score": [1]}}, "no variant has policy.score"),
+        ({"sweep": {"size": [3, 1]}}, "size=1: size"),
+        ({"sweep": {"seed": [1, 1]}}, "repeats a value"),
+        ({"sweep": {"rule": ["star"]}, "what_if": {"x": {"rule": "borda"}}}, "in both"),
+    ],
+)
+def test_mistake_is_explained_before_any_room_runs(fields: dict[str, Any], message: str) -> None:
+    with pytest.raises(ValueError, match=message):
+        make_study(**fields)
+
+
+def test_module_with_a_taken_name_is_refused() -> None:
+    Path("statistics.py").write_text("def mean(trial): return 0")
+    with pytest.raises(ValueError, match="already called statistics"):
+        make_study(metrics={"x": "statistics:mean"})
+
+
+@pytest.mark.parametrize(
+    ("fields", "message"),
+    [
+        ({"charter": {"policy": {"use": "lab:Flat", "score": 6}}}, "lab:Flat failed in take_position.*equal to 5"),
+        ({"charter": {"policy": "lab:Forgetful"}}, "p0 gave no valid answer"),
+        ({"charter": {"mediator": "lab:Empty"}}, "must return a Speech, not NoneType"),
+        ({"metrics": {"x": "lab:divide"}}, r"division by zero \(lab.py, line 30\)"),
+        ({"metrics": {"x": "lab:name"}}, "must return a number"),
+    ],
+)
+def test_failing_plugin_stops_the_study(fields: dict[str, Any], message: str) -> None:
+    with pytest.raises(ValueError, match=message):
+        run_study(make_study(**fields), "out")
+
+
+def test_interval_matches_students_sleep_data() -> None:
+    first = np.array([0.7, -1.6, -0.2, -1.2, -0.1, 3.4, 3.7, 0.8, 0.0, 2.0, np.nan])
+    second = np.array([1.9, 0.8, 1.1, 0.1, -0.1, 4.4, 5.5, 1.6, 4.6, 3.4, 9.0])
+    assert compare_pairs(second, first) == pytest.approx((10, 1.58, 0.7001142, 2.4598858))
+    assert compare_pairs(np.array([-1.0, 1.0]), np.zeros(2)).high == pytest.approx(12.7062)
