@@ -40,6 +40,7 @@ class BenchServer:
         state: Its state folder.
         api: A client for it.
         checkout: The folder whose code it runs.
+        python: The interpreter that runs it.
         environment: Its environment variables.
         pid: The supervisor, from which all its processes except the embedded stores descend.
         url: Base URL of its API.
@@ -48,6 +49,7 @@ class BenchServer:
     state: Path
     api: Client
     checkout: Path
+    python: Path
     environment: Mapping[str, str]
     pid: int = 0
     url: str = ""
@@ -77,7 +79,7 @@ class BenchServer:
     def _run_command(self, command: str) -> None:
         environment = {**self.environment, "PYTHONPATH": str(self.checkout)}
         result = subprocess.run(
-            [sys.executable, "-m", "serving", command],
+            [self.python, "-m", "serving", command],
             cwd=self.checkout,
             env=environment,
             capture_output=True,
@@ -152,6 +154,7 @@ def bench_server(
     *,
     with_model: bool = False,
     checkout: Path = REPOSITORY,
+    python: Path = Path(sys.executable),
     endpoint: Mapping[str, str] | None = None,
 ) -> Generator[BenchServer]:
     """Run a server in a temporary state folder, which is removed afterwards.
@@ -162,6 +165,7 @@ def bench_server(
         settings: Environment variables, without their `PARLEY_` prefix.
         with_model: Use the LLM that this process's environment configures.
         checkout: The folder whose code is run.
+        python: The interpreter that has its dependencies.
         endpoint: Variables for another LLM: `OPENAI_BASE_URL` and its key.
     """
     state = Path(tempfile.mkdtemp(prefix="parley-bench-"))
@@ -174,7 +178,7 @@ def bench_server(
     if endpoint:  # the scripted endpoints of benchmarks do not recognise entities
         environment |= {**endpoint, "PARLEY_INGESTION__ENTITIES": "false"}
     with Client(timeouts=Timeouts(request_s=_TIMEOUT_S if with_model else 300, wait_s=_TIMEOUT_S, pause_s=0.1)) as api:
-        server = BenchServer(state, api, checkout, environment)
+        server = BenchServer(state, api, checkout, python, environment)
         failed = False
         try:
             server.start()

@@ -10,10 +10,11 @@ import time
 from collections.abc import Callable, Mapping
 from contextlib import redirect_stdout
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 from typing import Annotated, Any, Literal, TextIO
 
-from typer import BadParameter, Option, Typer
+from typer import BadParameter, Exit, Option, Typer
 
 from parley.extras import require_extra
 from scenarios.benchmarks.table import Bench, Figures, Progress, collect_versions, print_table, write_json
@@ -33,7 +34,6 @@ Concurrency = Annotated[int, Option(min=1, help="Number of cases to run at once.
 Details = Annotated[Path | None, Option(help="Write each case's result to this file, as JSON lines.")]
 Plots = Annotated[Path, Option(help="Folder for the charts.")]
 Parts = Annotated[list[str] | None, Option(metavar="PART", help="Run only this part. Repeatable.")]
-Commit = Annotated[str, Option(metavar="COMMIT", help="Also measure this commit, for comparison.")]
 _PLOTS = Path("out/bench")
 
 
@@ -54,12 +54,14 @@ class Benchmark:
         data: The data set's folder. Unused by benchmarks that generate their data.
         print_result: Prints a title and the result to a stream.
         options: The benchmark's own options, by name.
+        has_failed: Whether a result is incomplete. It is still printed, but the exit status is 1.
     """
 
     run: Callable[[Bench, Progress], _Result]
     data: Path = Path()
     print_result: _Printer = _print_with_baselines
     options: Mapping[str, object] = field(default_factory=dict)
+    has_failed: Callable[[_Result], bool] | None = None
 
 
 def register(configure: Callable[..., Benchmark]) -> None:
@@ -93,6 +95,8 @@ def register(configure: Callable[..., Benchmark]) -> None:
             benchmark.print_result(f"{name}, seed {seed}, {seconds:.1f} s", (figures, baselines), sys.stdout)
         if out:
             write_json(out, result)
+        if benchmark.has_failed and benchmark.has_failed((figures, baselines)):
+            raise Exit(1)
 
     *shared, _ = inspect.signature(command).parameters.values()
     vars(command)["__signature__"] = inspect.Signature([*inspect.signature(configure).parameters.values(), *shared])
@@ -412,22 +416,24 @@ def ingestion(
 
 
 @register
-def scale(only: Parts = None, beside: Commit = "none", plots: Plots = _PLOTS) -> Benchmark:
-    """Measure the server's latency, throughput and memory."""
-    from scenarios.benchmarks.scale import report as scale_report
+def scale(
+    only: Annotated[
+        list[str] | None,
+        Option(metavar="PART", help="Run only chat, import, rooms, tokens, locomo, polls or retrieval. Repeatable."),
+    ] = None,
+    baseline: Annotated[bool, Option(help="Also measure commit 2dde97e, which is installed in out/bench.")] = True,
+    data: Annotated[Path | None, Option(exists=True, help="LoCoMo's folder. Without it, locomo is skipped.")] = None,
+    messages: Annotated[int, Option(min=200, help="Messages in the chat export.")] = 50_000,
+    twins: Annotated[int, Option(min=24, help="Participants in the largest room.")] = 1_000,
+    memories: Annotated[int, Option(min=100, help="Memories to retrieve from.")] = 100_000,
+) -> Benchmark:
+    """Measure long imports, chat, large rooms, simulations and retrieval beside an earlier commit."""
+    from scenarios.benchmarks.scale import runner
+    from scenarios.benchmarks.scale.report import print_comparison
 
-    return Benchmark(
-        scale_report.run,
-        print_result=scale_report.show,
-        options={"only": select_choices(only, scale_report.PARTS), "beside": beside, "charts": plots},
-    )
-
-
-@register
-def rooms(beside: Commit = "none", plots: Plots = _PLOTS) -> Benchmark:
-    """Measure room throughput (the rooms part of `scale`)."""
-    from scenarios.benchmarks.scale import report as scale_report
-
-    return Benchmark(
-        scale_report.run, print_result=scale_report.show, options={"only": ["rooms"], "beside": beside, "charts": plots}
-    )
+    if only and "locomo" in only and not data:
+        raise BadParameter("The locomo part needs --data.")
+    parts = [part for part in select_choices(only, runner.PARTS) if data or part != "locomo"]
+    sizes = {"messages": messages, "twins": twins, "memories": memories}
+    options = {"only": parts, "baseline": baseline, **sizes}
+    return Benchmark(runner.run, data or Path(), partial(print_comparison, sizes), options, runner.has_failed)

@@ -1,7 +1,6 @@
 """Measure the memory and CPU time of process trees."""
 
 import threading
-from contextlib import suppress
 from pathlib import Path
 from types import TracebackType
 from typing import Self
@@ -48,15 +47,6 @@ class MemorySampler:
         while not self._stopped.is_set():
             self.peak = max(self.peak, sum(_measure_rss(pid) for pid in list_process_tree(self._root)))
             self._stopped.wait(_SAMPLE_INTERVAL_S)
-
-
-def measure_pss(root: int) -> int:
-    """Return the bytes used by the process tree under `root`, counting shared pages once. Linux only."""
-    total = 0
-    for pid in list_process_tree(root):
-        with suppress(psutil.Error):  # it has ended
-            total += psutil.Process(pid).memory_full_info().pss
-    return total
 
 
 def measure_cpu_seconds(state: Path, root: int) -> dict[str, float]:

@@ -80,6 +80,10 @@ class ProseGenerator:
         first, second = self._rng.sample(self._vocabulary["dish"], 2)
         return self._pick(_PREFERENCES).format(f"{self._make_word()} {first}", second)
 
+    def make_tastes(self) -> str:
+        """Return three sentences: a dish that the writer loves, one they like and one they dislike."""
+        return "I love {}. I like {}. I don't like {}.".format(*self.pick_dishes(3))
+
     def pick_dishes(self, count: int) -> list[str]:
         """Return `count` distinct dish names, at most 18."""
         return self._rng.sample(self._vocabulary["dish"], count)

@@ -1,1 +1,1 @@
-"""`parley bench scale`: memory, latency and throughput of a server, optionally against an earlier commit."""
+"""`parley bench scale`: imports, chat, rooms, simulations and retrieval at scale, beside a baseline commit."""

@@ -1,52 +1,61 @@
-"""Temporary checkouts: an earlier commit as a baseline, and a fresh clone to time the first run."""
+"""The two versions under comparison: the working tree, and the baseline commit in its own environment."""
 
-import compileall
 import io
 import os
 import subprocess
+import sys
 import tarfile
-import tempfile
-import time
-from collections.abc import Generator
-from contextlib import contextmanager
 from pathlib import Path
+from typing import NamedTuple
 
 from parley.settings import REPOSITORY
 
-_NOT_INHERITED = ("PARLEY_", "PYTHONPATH", "OPENAI_", "GEMINI_", "GOOGLE_API_KEY", "MEM0_", "RAY_")
-_CACHES = ("PIP_CACHE_DIR", "UV_CACHE_DIR", "CONDA_PKGS_DIRS")
+BASELINE = "2dde97e"
+_NOT_INHERITED = ("PARLEY_", "PYTHONPATH", "OPENAI_", "GEMINI_", "GOOGLE_API_KEY", "MEM0_")
 
 
-@contextmanager
-def check_out(commit: str) -> Generator[Path]:
-    """Extract and byte-compile a commit in a temporary folder, to be run with the installed dependencies.
+class Checkout(NamedTuple):
+    """A version of Parley: its name in reports, its source folder and the interpreter that has its dependencies."""
+
+    name: str
+    folder: Path
+    python: Path
+
+    @property
+    def is_baseline(self) -> bool:
+        """Whether this is the baseline commit, whose commands and limits differ."""
+        return self.name == BASELINE
+
+    def run(self, *command: str | Path) -> None:
+        """Run a command in the source folder, with default settings and no LLM. Raises ValueError if it fails."""
+        inherited = {name: value for name, value in os.environ.items() if not name.startswith(_NOT_INHERITED)}  # noqa: TID251
+        result = subprocess.run(
+            command, cwd=self.folder, env=inherited | {"PARLEY_ENV_FILE": ""}, capture_output=True, text=True
+        )
+        if result.returncode:
+            raise ValueError(f"`{' '.join(map(str, command))}` failed in {self.folder}: {result.stderr.strip()[-500:]}")
+
+
+CURRENT = Checkout("now", REPOSITORY, Path(sys.executable))
+
+
+def install_baseline(repository: Path = REPOSITORY) -> Checkout:
+    """Install the baseline commit from its own lock file into `out/bench/`, unless an earlier run has done so.
 
     Raises:
-        ValueError: The commit is not in the local history.
+        ValueError: The commit is not in the local history, or the installation failed.
     """
-    archive = subprocess.run(["git", "archive", commit], cwd=REPOSITORY, capture_output=True)
+    folder = repository / "out" / "bench" / BASELINE
+    baseline = Checkout(BASELINE, folder, folder / ".venv" / "bin" / "python")
+    if (folder / ".venv" / ".ready").exists():
+        return baseline
+    archive = subprocess.run(["git", "archive", BASELINE], cwd=repository, capture_output=True)
     if archive.returncode:
-        raise ValueError(f"git has no commit {commit} here: fetch the whole history, or give --beside none")
-    with tempfile.TemporaryDirectory(prefix="parley-commit-") as folder:
-        with tarfile.open(fileobj=io.BytesIO(archive.stdout)) as files:
-            files.extractall(folder, filter="data")
-        compileall.compile_dir(folder, quiet=2)
-        yield Path(folder).resolve()
-
-
-def time_first_demo() -> float:
-    """Return the seconds that `git clone` and `make demo` take with empty package caches.
-
-    Raises:
-        ValueError: A command failed, for example without network access.
-    """
-    with tempfile.TemporaryDirectory(prefix="parley-clone-") as folder:
-        clone, inherited = Path(folder, "parley"), os.environ.items()  # noqa: TID251
-        environment = {name: value for name, value in inherited if not name.startswith(_NOT_INHERITED)}
-        environment |= {name: str(Path(folder, name)) for name in _CACHES}
-        started = time.perf_counter()
-        for command in (["git", "clone", "--quiet", REPOSITORY, clone], ["make", "-C", clone, "demo"]):
-            result = subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True)
-            if result.returncode:
-                raise ValueError(f"`{command[0]}` failed for a fresh clone: {result.stderr.strip()[-300:]}")
-        return time.perf_counter() - started
+        raise ValueError(
+            f"The baseline commit {BASELINE} is not in {repository}. Use a full clone (`git fetch --unshallow`), "
+            "or pass --no-baseline."
+        )
+    with tarfile.open(fileobj=io.BytesIO(archive.stdout)) as files:
+        files.extractall(folder, filter="data")
+    baseline.run("make", ".venv/.ready")
+    return baseline

@@ -1,140 +1,82 @@
-"""Runs `bench scale` and `bench rooms`, with a separate server for each commit, and prints the results."""
+"""The table of `bench scale`: each figure beside its baseline and its target."""
 
-import asyncio
-import os
 from collections.abc import Mapping
-from pathlib import Path
-from typing import NamedTuple, TextIO
+from typing import Literal, NamedTuple, TextIO
 
 from rich.console import Console
-from rich.table import Table
+from rich.table import Column, Table
 
-from parley.settings import REPOSITORY
-from scenarios.benchmarks.charts import Chart, write_chart
-from scenarios.benchmarks.ingestion import slow_sites
-from scenarios.benchmarks.negotiation.turns import measure_turn_overhead
-from scenarios.benchmarks.scale import crowd, reading
-from scenarios.benchmarks.scale.checkout import check_out, time_first_demo
-from scenarios.benchmarks.scale.group import GroupBenchmark, ScaleResults, time_gets
-from scenarios.benchmarks.server import bench_server
-from scenarios.benchmarks.table import Bench, Figures, Progress
-
-HERE = Path(__file__).parent
-GROUP_PARTS = {
-    "start": GroupBenchmark.measure_start,
-    "api": GroupBenchmark.measure_gets,
-    "answers": GroupBenchmark.measure_answers,
-    "rooms": GroupBenchmark.measure_rooms,
-}
-PARTS = (*GROUP_PARTS, "crowd", "reading", "workers", "demo")
-_BASELINE_CROWD = 12  # early commits run one process per twin
-_SETTINGS = {"NOW": "", "INGESTION__ENTITIES": "false"}  # the real clock, and no entity extraction in the background
-
-type Result = tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]]
+from scenarios.benchmarks.faithfulness.report import Result
+from scenarios.benchmarks.scale.checkout import BASELINE
+from scenarios.benchmarks.table import Figures
 
 
-class ScaleMetric(NamedTuple):
-    """A figure's label and target. With `of_ratio`, the target applies to its ratio to the baseline commit."""
+class ScaleRow(NamedTuple):
+    """A figure and its target: `bound` is a factor for `lower` and `higher`, and otherwise in the figure's unit."""
 
+    part: str
+    figure: str
     label: str
-    at_most: float | None = None
-    at_least: float | None = None
-    of_ratio: bool = True
+    goal: Literal["lower", "higher", "loses at most", "at least", "at most"]
+    bound: float
+
+    def compare(self, now: float, before: float | None) -> tuple[str, bool | None]:
+        """Return the gain as text, and whether the target is met, or None if that needs a missing baseline."""
+        if self.goal in ("at least", "at most"):
+            return "", now >= self.bound if self.goal == "at least" else now <= self.bound
+        if not before:
+            return "", None
+        if self.goal == "loses at most":
+            return f"{now - before:+.1f}", before - now <= self.bound
+        if not now:
+            return "", False
+        factor = before / now if self.goal == "lower" else now / before
+        return f"{factor:.2f}x", factor >= self.bound
+
+    @property
+    def target(self) -> str:
+        """The target in words."""
+        return f"{self.bound:g}x {self.goal}" if self.goal in ("lower", "higher") else f"{self.goal} {self.bound:g}"
 
 
-ROWS = {
-    "crowd": ScaleMetric("twins woken, with 100 memories each"),
-    "twin": ScaleMetric("MB per awake twin (PSS)", at_most=0.1),
-    "waking": ScaleMetric("first answer of a sleeping twin, P95 ms", at_most=0.1),
-    "retrieval": ScaleMetric("retrieval plan, 10 messages a second, P95 ms", at_most=40, of_ratio=False),
-    "answer": ScaleMetric("an answer, median ms"),
-    "answers": ScaleMetric("answers a second, 16 at once", at_least=5),
-    "get": ScaleMetric("a plain GET, median ms", at_most=3, of_ratio=False),
-    "gets": ScaleMetric("GETs a second, 8 at once"),
-    "of_uvicorn": ScaleMetric("the same, relative to single-process mode", at_least=0.4, of_ratio=False),
-    "rooms": ScaleMetric("rooms of five a minute", at_least=5),
-    "turn": ScaleMetric("overhead of a debate turn over bare AutoGen, in one process, ms", at_most=3, of_ratio=False),
-    "event": ScaleMetric("event delivery to a subscriber, P95 ms", at_most=50, of_ratio=False),
-    "markdown": ScaleMetric("Markdown through the whole path, MB a minute", at_least=2),
-    "pdf": ScaleMetric("text of a 20 MB PDF, pages a second", at_least=2),
-    "workers": ScaleMetric("two workers over one, on slow websites", at_least=1.7, of_ratio=False),
-    "start": ScaleMetric("`parley serve` to the first answer, s", at_most=1 / 3),
-    "demo": ScaleMetric("`make demo` in a fresh clone, nothing cached, s", at_most=180, of_ratio=False),
-    "load": ScaleMetric("load of the machine before"),
-}
-CHARTS = {
-    "memory": ("Memory over twins", "twins woken", "MB of the server (PSS)"),
-    "latency": ("Latency by concurrency", "concurrent users", "ms per answer, P95"),
-    "room": ("Room duration by size", "twins", "seconds to the verdict"),
-}
+ROWS = (
+    ScaleRow("import", "constraint_s", "{messages:,} messages: a recent constraint counts, s", "lower", 30),
+    ScaleRow("import", "constraint_cpu_s", "  CPU s", "lower", 30),
+    ScaleRow("import", "import_s", "{messages:,} messages: completely imported, s", "lower", 4),
+    ScaleRow("import", "import_cpu_s", "  CPU s", "lower", 4),
+    ScaleRow("locomo", "recall_percent", "LoCoMo R@5, %", "loses at most", 1),
+    ScaleRow("tokens", "tokens", "{messages:,} messages: tokens sent to a scripted LLM", "lower", 5),
+    ScaleRow("tokens", "planted_percent", "  planted constraints sent, %", "at least", 95),
+    ScaleRow("chat", "answers_per_s", "Chat answers a second, 16 at once", "higher", 3),
+    ScaleRow("chat", "answers_per_cpu_s", "  per CPU second", "higher", 3),
+    ScaleRow("rooms", "room_cpu_ms", "Room of {twins:,} (baseline: 24), CPU ms per participant", "lower", 10),
+    ScaleRow("rooms", "room_growth", "  relative to a tenth of the size (1 is linear)", "at most", 1.2),
+    ScaleRow("polls", "polls_per_s", "Simulated polls a second", "higher", 20),
+    ScaleRow("polls", "polls_per_cpu_s", "  per CPU second", "higher", 20),
+    ScaleRow("retrieval", "parley_p95_ms", "Retrieval at {memories:,} memories, P95 ms *", "lower", 1),
+)
 
 
-def run(bench: Bench, progress: Progress) -> Result:
-    """Measure the selected parts, write the charts, and return the current and the baseline figures.
-
-    `bench.limit` is the number of twins in the crowd, 1,000 by default.
-
-    Raises:
-        ValueError: A server does not start or respond.
-    """
-    parts, commit = bench.options["only"], bench.options["beside"]
-    progress.begin(len(parts) * (1 if commit == "none" else 2))
-    before: dict[str, ScaleResults] = {}
-    if commit != "none":  # first, to fail early if it cannot run with the installed dependencies
-        with check_out(commit) as folder:
-            before[commit] = _measure_checkout(folder, bench, _BASELINE_CROWD, progress)
-    now = _measure_checkout(REPOSITORY, bench, max(4, bench.limit or 1000), progress)
-    if "api" in parts:
-        with bench_server(_SETTINGS | {"RAY__ADDRESS": "none"}) as server:
-            now.figures["of_uvicorn"] = now.figures["gets"] / time_gets(server)[1].rate
-    if "rooms" in parts:
-        now.figures["turn"] = asyncio.run(measure_turn_overhead())["over_bare_autogen_ms"] or 0
-    for name in now.curves:
-        lines = {label: each.curves[name] for label, each in {"now": now, **before}.items()}
-        write_chart(bench.options["charts"] / f"scale-{name}.svg", Chart(*CHARTS[name], lines))
-    return {"server": {**now.figures}}, {label: {"server": {**each.figures}} for label, each in before.items()}
+def print_comparison(sizes: Mapping[str, int], title: str, result: Result, stream: TextIO) -> None:
+    """Print the rows of the parts that ran. `sizes` has the numbers of `messages`, `twins` and `memories`."""
+    current, baseline = result[0], dict(result[1].get(BASELINE, {}))
+    numbers = (Column(header, justify="right") for header in (BASELINE, "now", "gain"))
+    table = Table("", *numbers, "target", "", title=title)
+    if "retrieval" in current:
+        baseline["retrieval"] = {"parley_p95_ms": current["retrieval"].get("plain_p95_ms")}
+        table.caption = "* Compared with plain Mem0 and Graphiti searches on the same stores, not with the commit."
+    for row in (each for each in ROWS if each.part in current):
+        before, now = baseline.get(row.part, {}), current[row.part]
+        value = now.get(row.figure)
+        gain, met = ("", None) if value is None else row.compare(value, before.get(row.figure))
+        cells = (_format_figure(figures, row.figure) for figures in (before, now))
+        table.add_row(
+            row.label.format(**sizes), *cells, gain, row.target, {True: "met", False: "missed", None: ""}[met]
+        )
+    Console(file=stream, width=None if stream.isatty() else 130).print(table)
 
 
-def _measure_checkout(checkout: Path, bench: Bench, crowd_size: int, progress: Progress) -> ScaleResults:
-    results, parts = ScaleResults({"load": os.getloadavg()[0]}), bench.options["only"]
-    with bench_server(_SETTINGS, checkout=checkout) as server:
-        if "reading" in parts:
-            results.figures["markdown"] = reading.measure_markdown(server, bench.seed)
-            results.figures["pdf"] = reading.measure_pdf(checkout, bench.seed)
-            progress.step("reading")
-        group = None
-        for part in (each for each in GROUP_PARTS if each in parts):
-            group = group or GroupBenchmark(server, bench.seed, results)
-            server.wait_for_projections()
-            GROUP_PARTS[part](group)
-            progress.step(part)
-        if "crowd" in parts:
-            crowd.measure_crowd(server, crowd_size, bench.seed, results)
-            progress.step("crowd")
-    no_ratios = {"workers": lambda: slow_sites.measure(bench.seed)["two_over_one"] or 0, "demo": time_first_demo}
-    for part in (each for each in no_ratios if each in parts):
-        if checkout == REPOSITORY:
-            results.figures[part] = no_ratios[part]()
-        progress.step(part)
-    return results
-
-
-def show(title: str, result: Result, stream: TextIO) -> None:
-    """Print a table of each figure with its baseline, their ratio and its target."""
-    commit = next(iter(result[1]), "")
-    now, before = result[0]["server"], result[1][commit]["server"] if commit else Figures()
-    table = Table("", "now", commit, "ratio", "target", title=title)
-    for name, row in ROWS.items():
-        if (figure := now.get(name)) is not None:
-            ratio = figure / earlier if (earlier := before.get(name)) else None
-            cells = ("" if each is None else f"{each:,.2f}" for each in (figure, earlier, ratio))
-            table.add_row(row.label, *cells, _format_target(row, ratio if row.of_ratio else figure))
-    Console(file=stream, width=None if stream.isatty() else 120).print(table)
-
-
-def _format_target(row: ScaleMetric, value: float | None) -> str:
-    bound = row.at_most or row.at_least
-    if value is None or bound is None:
-        return ""
-    sign, reached = ("≤", value <= bound) if row.at_most else ("≥", value >= bound)
-    return f"{'ratio ' if row.of_ratio else ''}{sign} {bound:.3g}: {'reached' if reached else 'missed'}"
+def _format_figure(figures: Figures, name: str) -> str:
+    if (value := figures.get(name)) is None:
+        return "failed" if figures.get("failed") else ""
+    return f"{value:,.0f}" if value >= 100 else f"{value:.3g}"

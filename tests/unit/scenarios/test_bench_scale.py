@@ -1,0 +1,88 @@
+"""The inputs, the counting and the report of `bench scale`."""
+
+import io
+import subprocess
+from datetime import UTC, datetime, timedelta
+from itertools import chain, islice
+from pathlib import Path
+
+import pytest
+
+from ingestion.parsers.base import ParseOptions
+from ingestion.parsers.registry import parse_file
+from scenarios.benchmarks.ingestion.prose import ProseGenerator
+from scenarios.benchmarks.scale import runner
+from scenarios.benchmarks.scale.chat import generate_questions
+from scenarios.benchmarks.scale.chat_export import (
+    FILE_NAME,
+    OWNER,
+    RECENT_CONSTRAINT,
+    PlantedConstraint,
+    generate_export,
+)
+from scenarios.benchmarks.scale.checkout import BASELINE, Checkout, install_baseline
+from scenarios.benchmarks.scale.imports import CountingEndpoint, read_planted
+from scenarios.benchmarks.scale.report import print_comparison
+from scenarios.benchmarks.table import Bench, Figures
+
+END = datetime(2026, 6, 1, tzinfo=UTC)
+
+
+def test_the_export_is_varied_spans_years_and_has_every_constraint_as_the_owners() -> None:
+    planted = [*chain(*read_planted().values())]
+    export = generate_export(1000, END, planted=planted)
+    assert export.count(b"\n") == 1000
+    items = parse_file(FILE_NAME, export, ParseOptions(now=END)).items
+    assert len({item.text for item in items}) > 700
+    ages = {item.text: END - item.at for item in items if item.author == OWNER and item.at}
+    assert ages[RECENT_CONSTRAINT] == timedelta(days=3)
+    assert max(ages[each.text] for each in planted) > timedelta(days=4 * 365)
+
+
+def test_no_question_is_repeated() -> None:
+    assert len(set(islice(generate_questions(ProseGenerator(0)), 300))) == 300
+
+
+def test_a_reply_counts_as_sent_only_with_its_question() -> None:
+    planted = {
+        "direct": [PlantedConstraint("no B&B"), PlantedConstraint("no fish")],
+        "reply": [PlantedConstraint("nuts", "allergies?")],
+    }
+    with CountingEndpoint() as llm:
+        for text in ("no B&amp;B", "allergies?", "nuts"):
+            llm.answer({"messages": [{"role": "user", "content": text}]})
+    figures = llm.summarise(planted)
+    assert (figures["requests"], figures["planted_direct_percent"], figures["planted_reply_percent"]) == (3, 50, 0)
+    assert 3 < figures["tokens"] < 15
+
+
+def test_a_clone_without_the_baseline_says_how_to_get_it(tmp_path: Path) -> None:
+    subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
+    with pytest.raises(ValueError, match="git fetch --unshallow"):
+        install_baseline(tmp_path)
+
+
+def test_a_failed_part_is_reported_and_the_next_one_runs(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    broken = Checkout("broken", tmp_path, Path("false"))
+    figures = runner.measure_checkout(broken, Bench("scale", tmp_path, options={"only": ["locomo", "polls"]}))
+    assert figures == {"locomo": {"failed": 1}, "polls": {"failed": 1}}
+    assert runner.has_failed(({}, {BASELINE: figures}))
+    assert "broken, locomo failed" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    ("part", "before", "now", "cells"),
+    [
+        ("import", {"constraint_s": 600}, {"constraint_s": 10}, "600 10 60.00x 30x lower met"),
+        ("import", {"constraint_s": 600}, {"failed": 1}, "600 failed 30x lower CPU"),
+        ("chat", {"answers_per_s": 4}, {"answers_per_s": 10}, "4 10 2.50x 3x higher missed"),
+        ("chat", {}, {"answers_per_s": 10}, "once 10 3x higher per CPU"),
+        ("locomo", {"recall_percent": 78}, {"recall_percent": 76.5}, "-1.5 loses at most 1 missed"),
+        ("tokens", {}, {"planted_percent": 90}, "90 at least 95 missed"),
+        ("retrieval", {}, {"parley_p95_ms": 20, "plain_p95_ms": 30}, "30 20 1.50x 1x lower met"),
+    ],
+)
+def test_a_row_is_judged_against_its_target(part: str, before: Figures, now: Figures, cells: str) -> None:
+    sizes, stream = {"messages": 200, "twins": 24, "memories": 100}, io.StringIO()
+    print_comparison(sizes, "scale", ({part: now}, {BASELINE: {part: before}}), stream)
+    assert cells in " ".join(stream.getvalue().replace("│", " ").split())
