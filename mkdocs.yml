@@ -66,5 +66,6 @@ nav:
       - decisions/public-apis.md
       - Provisional verdicts: decisions/provisional-verdicts.md
       - decisions/voting.md
+      - decisions/conversation-windows.md
       - decisions/erasure.md
       - decisions/web-page.md

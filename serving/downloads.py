@@ -1,5 +1,7 @@
 """Downloads the models and programs that a server needs, so that no worker has to."""
 
+from contextlib import suppress
+
 from parley.errors import DownloadError
 from parley.extras import require_extra
 from parley.inference.conversion import fetch_converted_bert
@@ -31,6 +33,8 @@ def download_dependencies(settings: Settings) -> None:
         ENGLISH_ENCODER.fetch("vocab.txt")  # documents are split by word pieces with any embedder
         if settings.embedding.base_url is None:
             ENGLISH_ENCODER.fetch("onnx/model.onnx")
+            with suppress(DownloadError):  # Without it, large imports are only slower.
+                ENGLISH_ENCODER.fetch("onnx/model_quantized.onnx")
             fetch_converted_bert(MULTILINGUAL_ENCODER)
         fetch_spacy_model()
     except DownloadError as cause:

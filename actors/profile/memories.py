@@ -175,6 +175,7 @@ def _project_item(person: str, episode: Episode) -> Iterator[NewMemory]:
             payload["kind"],
             part=part,
             sender=person if own else None,
+            deferred=payload.get("deferred"),
             thread=payload["thread"] or None,
             source_file=payload["name"],
             sha256=payload["sha256"],

@@ -11,8 +11,9 @@ from graph.graphiti_graph import GraphitiGraph
 from memory import embedded_postgres
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
+from memory.retrieval.windows import unpack_row
 from parley.clock import FixedClock
-from parley.records import Draft
+from parley.records import Draft, Memory
 from tests.e2e.server import RunningServer
 from tests.graph_fixtures import WordsEmbedder
 
@@ -21,11 +22,7 @@ SELECT e.stream, e.key, e.id::text, e.kind, e.occurred_at, e.payload, c.content
 FROM event e LEFT JOIN chat_message c ON c.id = e.id
 WHERE starts_with(e.stream, %s) ORDER BY e.stream, e.version
 """
-MEMORIES = """
-SELECT concat_ws(':', payload->>'journal_id', payload->>'part') AS key,
-       payload->>'data', payload->>'source', payload->>'domain', payload->>'journal_id'
-FROM memory WHERE payload->>'user_id' = %s ORDER BY key
-"""
+MEMORIES = "SELECT payload FROM memory WHERE payload->>'user_id' = %s"
 FACTS = """
 MATCH (a)-[e:RELATES_TO {group_id: $group}]->(b)
 RETURN e.uuid AS id, e.name AS relation, e.fact AS text, a.name AS source, b.name AS target,
@@ -45,7 +42,17 @@ def payloads(server: RunningServer, person: str, kind: str) -> list[dict[str, An
 
 def memories(server: RunningServer, person: str) -> list[tuple[Any, ...]]:
     """(id, text, source, domain, journal id) of every row of a person's namespace, by id."""
-    return _query(server, MEMORIES, person)
+    rows = (Memory(id="", person=person, text=row["data"], metadata=row) for (row,) in _query(server, MEMORIES, person))
+    found = [
+        (
+            ":".join(str(each.metadata[name]) for name in ("journal_id", "part") if name in each.metadata),
+            each.text,
+            *map(each.metadata.get, ("source", "domain", "journal_id")),
+        )
+        for row in rows
+        for each in unpack_row(row)
+    ]
+    return sorted(found, key=lambda each: each[0])
 
 
 def count_activations(server: RunningServer, person: str) -> int:

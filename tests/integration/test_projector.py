@@ -4,6 +4,8 @@ import asyncio
 from collections.abc import Sequence
 from pathlib import Path
 
+import pytest
+
 from parley.records import Episode
 from tests.integration.twin_fixtures import open_harness
 
@@ -35,3 +37,17 @@ async def test_slow_stream_blocks_no_other_and_starts_only_once(
         slow.may_end.set()
         await projector.step()
         assert (slow.calls, (await outbox.measure_lag()).rows) == (1, 0)
+
+
+async def test_long_backlog_does_not_hide_other_streams(
+    tmp_path: Path, fresh_database: str, falkordb_socket: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("serving.workers.projector._BATCH_ROWS", 2)
+    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
+        for uid in ("first", "second"):
+            harness.twins[await harness.person(uid)] = observer = Observer()
+            observer.may_end.set()
+            for message in "ab":
+                await harness.say(uid, "Anybody there?", "s", message)
+        await harness.projector().step()
+        assert await harness.adapters.outbox.count_pending("twin/second", 2) == 0

@@ -17,8 +17,10 @@ from parley.errors import RetrievalError, SyncError
 from parley.identity import new_transaction, twin_address
 from parley.ports import NewMemory
 from parley.records import Draft, EpisodeKind
+from serving.erasure.receipts import ErasureTarget
 from tests.contracts.test_recall import NOW, make_memory
 from tests.e2e.exports import make_whatsapp_export
+from tests.integration.test_eraser import make_eraser
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 KAYAK = "The kayak is in the boathouse."
@@ -137,3 +139,15 @@ async def test_backlog_survives_a_restart_and_follows_retractions(
     await twin.observe([])
     stored = [each.text for each in await harness.recall.list_memories(uid) if each.metadata["domain"] == "message"]
     assert len(stored) == 209 and KAYAK not in stored
+
+
+async def test_erasing_one_message_keeps_its_neighbours(harness: TwinHarness, fresh_database: str) -> None:
+    uid, adapters = await harness.person("erin"), harness.adapters
+    await harness.upload(uid, CHAT, make_export("Erin", 210))
+    position = await (twin := await harness.wake(uid)).observe([])
+    (found,) = await twin.search_memories("kayak", 1)
+    target = ErasureTarget(what="memory", of=uid, name=found.metadata["journal_id"])
+    receipt = await make_eraser(harness, rewrite_after_s=3600).erase(target)
+    assert receipt.removed["mem0"] == 1 and "kayak" not in "".join(read_rows(fresh_database, uid))
+    auditor = ProjectionAuditor(adapters.journal, harness.recall, harness.graph, adapters.clock)
+    assert not any(await auditor.compare(uid, "Erin", position))

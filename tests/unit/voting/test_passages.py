@@ -41,11 +41,14 @@ def state(score: float, **fields: object) -> Draft:
     return build_profile_draft("ana", str(score), make_entry(like("kayaking", score), **fields))
 
 
-async def retrieve(memories: list[Memory], *events: Draft, for_owner: bool = False) -> tuple[Passage, ...]:
+async def retrieve(
+    memories: list[Memory], *events: Draft, for_owner: bool = False, importing: bool = False
+) -> tuple[Passage, ...]:
     async def load() -> Namespace:
         return Namespace("ana", cast(Any, FakeMemoryStore()), memories)
 
     fold = ProfileFold("ana", "Ana", "UTC")
+    fold.is_importing = importing
     fold.read(build_episode(event, NOW, version) for version, event in enumerate(events, 1))
     return await retrieve_passages(load, fold, ["day", "kayaking"], NOW, for_owner=for_owner)
 
@@ -115,6 +118,14 @@ async def test_a_repeated_statement_stays_true_and_is_shown_with_its_strength_an
     [passage] = await retrieve([make_memory(KAYAK)], *events)
     evidence = passage.evidence.model_copy(update={"valid_from": datetime(2026, 11, 19, 15, tzinfo=UTC)})
     fold = ProfileFold("ana", "Ana", "Asia/Tokyo")
+    fold.is_importing = importing
     fold.read(build_episode(event, NOW, version) for version, event in enumerate(events, 1))
     entry, text = select_sources(make_request(fold.profile, "Kayak", passages=[Passage(evidence=evidence)]), "")
     assert (entry.fields["strength"], text.fields) == ("0.7", {"passage": KAYAK, "written": "Fri 2026-11-20"})
+
+
+async def test_deferred_message_counts_once_it_is_known_not_to_be_private() -> None:
+    memories = [make_memory(f"{KAYAK}\n\n{POTTERY}", deferred=True, sha256="file", start=0, end=40)]
+    secret = state(-1, quote=KAYAK, private=True, span={"document": "file", "start": 0, "end": 20})
+    assert await retrieve(memories) and await retrieve(memories, secret, importing=True, for_owner=True)
+    assert await retrieve(memories, importing=True) == await retrieve(memories, secret) == ()
