@@ -28,6 +28,7 @@ nav:
       - how-to/install.md
       - how-to/connect-an-llm.md
       - how-to/import-data.md
+      - how-to/import-years-of-history.md
       - how-to/connect-calendars.md
       - how-to/correct-your-twin.md
       - how-to/project-context.md

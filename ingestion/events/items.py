@@ -8,7 +8,7 @@ import unicodedata
 from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, datetime, timedelta
-from functools import lru_cache
+from functools import cache, lru_cache
 from itertools import groupby, pairwise
 from typing import Any
 
@@ -143,6 +143,7 @@ class DocumentItems:
             for earlier, item in pairwise(thread)
             if item.kind == "message" and not self.is_own(earlier)
         }
+        self._requests_secrecy = cache(opens_with_secrecy_request)
         self._neighbours = self._index_neighbours()
         self._context = dict(self._iter_contexts(threads))
 
@@ -261,12 +262,12 @@ class DocumentItems:
     def _is_confidential(self, item: Item) -> bool:
         """Return whether the author requests secrecy right after an item, or before their first one."""
         messages, index = self._neighbours[item.start]
-        if opens_with_secrecy_request(item.text):
+        if self._requests_secrecy(item.text):
             return False
-        if index + 1 < len(messages) and opens_with_secrecy_request(messages[index + 1].text):
+        if index + 1 < len(messages) and self._requests_secrecy(messages[index + 1].text):
             return True
         first = index
-        while first and opens_with_secrecy_request(messages[first - 1].text):
+        while first and self._requests_secrecy(messages[first - 1].text):
             first -= 1
         return first == 0 < index
 

@@ -43,7 +43,8 @@ WHERE b.person = %(person)s AND b.version = given.version;
 UPDATE import_backlog b SET tier = CASE WHEN ranked.is_likely THEN 'likely' ELSE 'rest' END
 FROM (
     SELECT person, version,
-           sum(chars) OVER (ORDER BY score DESC, version DESC) <= %(share)s::float8 * sum(chars) OVER () AS is_likely
+           sum(chars) OVER (ORDER BY score DESC, version DESC)
+           <= greatest(%(min_chars)s, %(share)s::float8 * sum(chars) OVER ()) AS is_likely
     FROM import_backlog WHERE upload = %(upload)s AND place = %(place)s AND tier = 'ranking') ranked
 WHERE (b.person, b.version) = (ranked.person, ranked.version);
 

@@ -87,9 +87,9 @@ class BacklogStore:
         """Record how likely each message is to state a constraint."""
         await self._postgres.execute("score_backlog", person=person, versions=[*scores], scores=[*scores.values()])
 
-    async def split(self, file: FileKey, share: float) -> None:
-        """Move the best-scored `share` of the ranked text to `likely`, and the remainder to `rest`."""
-        await self._postgres.execute("split_backlog", **dict(file), share=share)
+    async def split(self, file: FileKey, share: float, min_chars: int) -> None:
+        """Move the best-scored `share` of the ranked text, or `min_chars`, to `likely`, and the remainder to `rest`."""
+        await self._postgres.execute("split_backlog", **dict(file), share=share, min_chars=min_chars)
 
     async def finish(
         self,

@@ -25,7 +25,7 @@ from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Allergy
 from parley.records import Draft, Episode, EpisodeKind
-from serving.backlog.progress import get_likely_share
+from serving.backlog.progress import MIN_LIKELY_CHARS, get_likely_share
 from serving.composition import Adapters
 from serving.rereading.texts import PROFILE_KINDS, StoredText, rebuild_texts
 
@@ -74,7 +74,7 @@ class _BacklogStep:
         """Score a batch or, once all messages have a score, select the likely constraints."""
         store, uid, has_llm = self._store, self._author.uid, self._model is not None
         if not (versions := await store.list_batch(self._file, _BULK_CHARS)):
-            await store.split(self._file, get_likely_share(self._adapters.settings, has_llm=has_llm))
+            await store.split(self._file, get_likely_share(self._adapters.settings, has_llm=has_llm), MIN_LIKELY_CHARS)
             return
         keys = await store.list_keys(uid, self._file, versions)
         _, texts = self._rebuild(await self._adapters.journal.read_selection(self._stream, (), keys), versions)

@@ -12,7 +12,10 @@ from serving.llm_connection import ActiveLlm
 from serving.rereading.estimate import estimate_request_tokens
 from serving.schemas.ingestion import ImportProgress
 
-_OFFLINE_LIKELY_SHARE = 0.05  # The stance model takes 25 ms per sentence.
+MIN_LIKELY_CHARS = 100_000
+"""Read whatever the share, so that a file just above the threshold for tiers is still read almost completely."""
+
+_OFFLINE_LIKELY_SHARE = 0.1  # The stance model takes 25 ms per sentence.
 _TIERS: tuple[Tier, ...] = ("recent", "ranking", "likely", "rest")
 _JOURNAL_S_PER_ITEM, _EMBEDDING_S_PER_ITEM = 0.0005, 0.002
 _LLM_S_PER_CHAR, _OFFLINE_S_PER_CHAR, _BULK_S_PER_CHAR = 1e-3, 1e-4, 1e-5
@@ -33,8 +36,9 @@ def estimate_progress(file: FileStatus, counts: Sequence[TierCounts], llm: Activ
     rates = {each.tier: each.seconds_per_char for each in counts}
     unsorted = waiting["ranking"] + file.new_chars * unjournaled / file.items
     share = get_likely_share(llm.settings, has_llm=has_llm) if counts else 1
-    full_chars = waiting["recent"] + waiting["likely"] + unsorted * share
-    bulk_chars = waiting["rest"] + unsorted * (1 - share) + sum(each.unscored_chars for each in counts)
+    selected = min(unsorted, max(MIN_LIKELY_CHARS, unsorted * share))
+    full_chars = waiting["recent"] + waiting["likely"] + selected
+    bulk_chars = waiting["rest"] + unsorted - selected + sum(each.unscored_chars for each in counts)
     full_rate = rates.get("likely") or rates.get("recent") or (_LLM_S_PER_CHAR if has_llm else _OFFLINE_S_PER_CHAR)
     seconds = full_chars * full_rate + bulk_chars * (rates.get("rest") or _BULK_S_PER_CHAR)
     seconds += unjournaled * _JOURNAL_S_PER_ITEM + (unjournaled + file.unprojected) * _EMBEDDING_S_PER_ITEM

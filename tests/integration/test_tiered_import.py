@@ -82,6 +82,8 @@ async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Upload
 
     monkeypatch.setattr("ingestion.tiers.MAX_UNTIERED_MESSAGES", 6)
     monkeypatch.setattr("serving.backlog.job.score_messages", score)
+    monkeypatch.setattr("serving.backlog.job.MIN_LIKELY_CHARS", 60)
+    monkeypatch.setattr("serving.backlog.job.get_likely_share", lambda *_, **__: 0.2)
     uid, postgres = await harness.person(f"p{new_transaction()[-12:]}"), harness.adapters.postgres
     return Uploader(harness, uid, await harness.wake(uid), RereadingStore(postgres), BacklogStore(postgres))
 
