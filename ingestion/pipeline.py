@@ -30,6 +30,7 @@ from ingestion.events.normalise import build_document_drafts, mark_private
 from ingestion.events.removals import build_calendar_retractions, list_cancelled_series
 from ingestion.events.shared_context import build_shared_drafts
 from ingestion.events.statements import build_statement_drafts, collect_sources
+from ingestion.events.tiers import needs_tiers, split_recent
 from ingestion.events.versions import ItemVersion, find_private_items, find_settled, reconcile_versions
 from ingestion.extraction.llm import measure_source
 from ingestion.parsers.base import (
@@ -41,7 +42,6 @@ from ingestion.parsers.base import (
     RejectedInputError,
 )
 from ingestion.parsers.registry import parse_file
-from ingestion.tiers import needs_tiers, split_recent
 from memory.backlog.store import BacklogStore, Tier
 from memory.encoders.bpe import count_tokens
 from memory.files.originals import OriginalStore

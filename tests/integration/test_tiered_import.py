@@ -80,7 +80,7 @@ async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Upload
     def score(messages: Sequence[SourceText], **_: bool) -> list[float]:
         return [float(each.text == LIKELY) for each in messages]
 
-    monkeypatch.setattr("ingestion.tiers.MAX_UNTIERED_MESSAGES", 6)
+    monkeypatch.setattr("ingestion.events.tiers.MAX_UNTIERED_MESSAGES", 6)
     monkeypatch.setattr("serving.backlog.job.score_messages", score)
     monkeypatch.setattr("serving.backlog.job.MIN_LIKELY_CHARS", 60)
     monkeypatch.setattr("serving.backlog.job.get_likely_share", lambda *_, **__: 0.2)
