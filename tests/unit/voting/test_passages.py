@@ -118,7 +118,6 @@ async def test_a_repeated_statement_stays_true_and_is_shown_with_its_strength_an
     [passage] = await retrieve([make_memory(KAYAK)], *events)
     evidence = passage.evidence.model_copy(update={"valid_from": datetime(2026, 11, 19, 15, tzinfo=UTC)})
     fold = ProfileFold("ana", "Ana", "Asia/Tokyo")
-    fold.is_importing = importing
     fold.read(build_episode(event, NOW, version) for version, event in enumerate(events, 1))
     entry, text = select_sources(make_request(fold.profile, "Kayak", passages=[Passage(evidence=evidence)]), "")
     assert (entry.fields["strength"], text.fields) == ("0.7", {"passage": KAYAK, "written": "Fri 2026-11-20"})
