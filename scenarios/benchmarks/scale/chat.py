@@ -34,11 +34,11 @@ def measure_chat(server: BenchServer, seed: int) -> dict[str, float]:
     send_requests(server, islice(requests, _WARM_UP), len(_PEOPLE))
     wait_until_idle(server, _PEOPLE)
 
-    stopwatch = ServerStopwatch(server)
-    send_requests(server, islice(requests, _QUESTIONS), len(_PEOPLE))
-    seconds = stopwatch.read().wall
-    wait_until_idle(server)
-    return {"answers_per_s": _QUESTIONS / seconds, "answers_per_cpu_s": _QUESTIONS / stopwatch.read().cpu}
+    with ServerStopwatch(server) as stopwatch:
+        send_requests(server, islice(requests, _QUESTIONS), len(_PEOPLE))
+        seconds = stopwatch.read().wall
+        wait_until_idle(server)
+        return {"answers_per_s": _QUESTIONS / seconds, "answers_per_cpu_s": _QUESTIONS / stopwatch.read().cpu}
 
 
 def _write_notes(prose: ProseGenerator) -> bytes:

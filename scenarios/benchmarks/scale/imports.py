@@ -8,6 +8,7 @@ from itertools import chain
 from pathlib import Path
 from typing import Any, override
 
+import httpx
 import yaml
 
 from memory.encoders.bpe import count_tokens
@@ -22,7 +23,7 @@ from scenarios.benchmarks.scale.chat_export import (
     generate_export,
 )
 from scenarios.benchmarks.scale.checkout import Checkout
-from scenarios.benchmarks.scale.load import TIMEOUT_S, ServerStopwatch, print_progress, wait_until_idle
+from scenarios.benchmarks.scale.load import TIMEOUT_S, ServerStopwatch, fetch_status, print_progress, wait_until_idle
 from scenarios.benchmarks.scale.rooms import hold_room
 from scenarios.benchmarks.server import BenchServer, bench_server
 
@@ -50,13 +51,14 @@ def measure_import(server: BenchServer, messages: int, seed: int) -> Iterator[di
         raise ValueError("the dish was vetoed before the import")
     wait_until_idle(server, people)
 
-    stopwatch, counts = ServerStopwatch(server), False
-    for _ in _follow_upload(server, server.upload("robin", {FILE_NAME: export})):
-        if not counts and (counts := _knows_allergy(server) and _is_vetoed(server, people)):
-            yield dict(zip(("constraint_s", "constraint_cpu_s"), stopwatch.read(), strict=True))
-    yield dict(zip(("ingested_s", "ingested_cpu_s"), stopwatch.read(), strict=True))
-    wait_until_idle(server, people)
-    yield dict(zip(("import_s", "import_cpu_s"), stopwatch.read(), strict=True))
+    counts = False
+    with ServerStopwatch(server) as stopwatch:
+        for _ in _follow_upload(server, server.upload("robin", {FILE_NAME: export})):
+            if not counts and (counts := _knows_allergy(server) and _is_vetoed(server, people)):
+                yield dict(zip(("constraint_s", "constraint_cpu_s"), stopwatch.read(), strict=True))
+        yield dict(zip(("ingested_s", "ingested_cpu_s"), stopwatch.read(), strict=True))
+        wait_until_idle(server, people)
+        yield dict(zip(("import_s", "import_cpu_s"), stopwatch.read(), strict=True))
     if not counts:
         raise ValueError("the recent constraint did not count in a room, even after the import")
 
@@ -120,7 +122,7 @@ def _follow_upload(server: BenchServer, upload: str) -> Iterator[dict[str, Any]]
     """Yield the file's status until it is ingested, pausing for 2% of the time so far to keep polling cheap."""
     started, reported = time.monotonic(), 0.0
     while (seconds := time.monotonic() - started) < TIMEOUT_S:
-        [file] = server.call("GET", f"/uploads/{upload}")["files"]
+        [file] = fetch_status(server, f"/uploads/{upload}")["files"]
         if file["state"] == "set_aside":
             raise ValueError(f"the import failed: {file['reason']}")
         yield file
@@ -136,16 +138,18 @@ def _follow_upload(server: BenchServer, upload: str) -> Iterator[dict[str, Any]]
 def _is_extracted(file: Mapping[str, Any]) -> bool:
     if "progress" not in file:  # the baseline, which extracts from a message before it journals it
         return 0 < file["items"] == file["done"]
-    return file["progress"] is not None and file["progress"]["tier"] == "embedding"
+    return file["progress"] is not None and file["progress"]["tier"] in ("rest", "embedding")
 
 
 def _knows_allergy(server: BenchServer) -> bool:
     """A twin that is too busy to show its profile does not know it yet."""
-    response = server.api.http.get("/twin/robin/profile", timeout=TIMEOUT_S)
-    return response.is_success and RECENT_CONSTRAINT.rstrip(".") in response.text
+    try:
+        return RECENT_CONSTRAINT.rstrip(".") in server.api.http.get("/twin/robin/profile").text
+    except httpx.TransportError:
+        return False
 
 
 def _is_vetoed(server: BenchServer, people: Sequence[str]) -> bool:
     room = hold_room(server, "flat", people, [_DISH, "Plain rice"], mode="poll")
-    verdict = server.call("GET", f"/rooms/{room}")["verdict"]
+    verdict = fetch_status(server, f"/rooms/{room}")["verdict"]
     return classify_verdict({"ruled_out": []} | verdict, _DISH) == "vetoed"

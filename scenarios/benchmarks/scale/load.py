@@ -2,13 +2,17 @@
 
 import asyncio
 import sys
+import threading
 import time
 from collections.abc import Iterable, Iterator
-from typing import Any, NamedTuple
+from contextlib import suppress
+from itertools import chain
+from typing import Any, NamedTuple, Self
 
 import aiohttp
+import psutil
 
-from scenarios.benchmarks.ingestion.footprint import measure_cpu_seconds
+from parley.processes import list_process_tree
 from scenarios.benchmarks.server import BenchServer, wait_until
 
 type JsonRequest = tuple[str, str, object]
@@ -25,19 +29,42 @@ class Elapsed(NamedTuple):
 
 
 class ServerStopwatch:
-    """Measures a server from the moment of its own creation."""
+    """Measures a server from the start of a `with` block.
+
+    Ray ends idle workers, so each process is sampled every second. One that ends loses at most its last second.
+    """
 
     def __init__(self, server: BenchServer) -> None:
-        self._server = server
+        stores = (file for name in ("postgres", "graph") for file in (server.state / name).glob("*.pid"))
+        self._roots = [server.pid, *(int(file.read_text().split()[0]) for file in stores)]
+        self._cpu: dict[psutil.Process, float] = {}
+        self._lock, self._stopped = threading.Lock(), threading.Event()
+        self._start = Elapsed(0, 0)
+
+    def __enter__(self) -> Self:
         self._start = self._sample()
+        threading.Thread(target=self._watch, daemon=True).start()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._stopped.set()
 
     def read(self) -> Elapsed:
         """Return the time used so far."""
         now = self._sample()
         return Elapsed(now.wall - self._start.wall, now.cpu - self._start.cpu)
 
+    def _watch(self) -> None:
+        while not self._stopped.wait(1):
+            self._sample()
+
     def _sample(self) -> Elapsed:
-        return Elapsed(time.perf_counter(), sum(measure_cpu_seconds(self._server.state, self._server.pid).values()))
+        with self._lock:
+            for pid in chain(*map(list_process_tree, self._roots)):
+                with suppress(psutil.Error):  # it has ended
+                    times = (process := psutil.Process(pid)).cpu_times()
+                    self._cpu[process] = times.user + times.system
+            return Elapsed(time.perf_counter(), sum(self._cpu.values()))
 
 
 def print_progress(text: str) -> None:
@@ -70,9 +97,20 @@ async def _send_requests(url: str, requests: Iterator[JsonRequest], at_once: int
     return responses
 
 
+def fetch_status(server: BenchServer, path: str) -> Any:
+    """GET a JSON body, retrying while an overloaded server fails to answer. Raises ValueError after ten tries."""
+    for _ in range(9):
+        try:
+            return server.call("GET", path)
+        except ValueError as error:
+            print_progress(f"retrying: {error}")
+            time.sleep(2)
+    return server.call("GET", path)
+
+
 def wait_until_idle(server: BenchServer, people: Iterable[str] = ()) -> None:
     """Wait until entities are extracted from the texts of `people`, and all projections have caught up."""
     for uid in people:
         path = f"/people/{uid}/ingestion"
-        wait_until(lambda path=path: not server.call("GET", path)["names_waiting"], "entity extraction", 2, TIMEOUT_S)
-    wait_until(lambda: not server.call("GET", "/healthz")["lag"]["rows"], "the projections catch up", 0.5, TIMEOUT_S)
+        wait_until(lambda path=path: not fetch_status(server, path)["names_waiting"], "entity extraction", 2, TIMEOUT_S)
+    wait_until(lambda: not fetch_status(server, "/healthz")["lag"]["rows"], "the projections catch up", 0.5, TIMEOUT_S)

@@ -57,11 +57,11 @@ def _create_people(server: BenchServer, numbers: range, prose: ProseGenerator) -
 def _time_room(server: BenchServer, people: Sequence[str], prose: ProseGenerator) -> Elapsed:
     """Return the wall time until the verdict, and the CPU time until it is projected."""
     wait_until_idle(server)
-    stopwatch = ServerStopwatch(server)
-    room = hold_room(server, f"club{len(people)}", people, prose.pick_dishes(4))
-    seconds = stopwatch.read().wall
-    wait_until_idle(server)
-    elapsed = Elapsed(seconds, stopwatch.read().cpu)
+    with ServerStopwatch(server) as stopwatch:
+        room = hold_room(server, f"club{len(people)}", people, prose.pick_dishes(4))
+        seconds = stopwatch.read().wall
+        wait_until_idle(server)
+        elapsed = Elapsed(seconds, stopwatch.read().cpu)
     verdict = server.call("GET", f"/rooms/{room}")["verdict"]
     if (present := verdict["certificate"]["present"] if verdict else 0) != len(people):
         raise ValueError(f"a room of {len(people)} counted {present} ballots")
