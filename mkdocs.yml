@@ -40,6 +40,7 @@ nav:
       - how-to/sign-in.md
       - how-to/monitor.md
       - how-to/run-a-study.md
+      - how-to/add-a-voting-rule.md
   - Reference:
       - reference/cli.md
       - reference/settings.md

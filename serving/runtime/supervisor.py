@@ -61,6 +61,10 @@ def run(settings: Settings, build: BuildApplication) -> NoReturn:
 
 def _start(settings: Settings, build: BuildApplication, reservation: PortReservation) -> ApiBackend:
     check_packages("driver")
+    if settings.room.voting_rules:
+        from negotiation.tally.registry import load_server_rules  # slow to import
+
+        load_server_rules(settings.room.voting_rules)  # report a wrong path before anything starts
     download_dependencies(settings)
     gc.disable()  # imports create no garbage, and looking for it takes a fifth of their time
     if settings.stores.postgres_url is None and runs_as_other_user(postgres_folder(settings)):

@@ -36,6 +36,7 @@ def server(tmp_path_factory: pytest.TempPathFactory, mail: MailServer) -> Iterat
     """The server for tests of the API and the page. It runs in one process unless PARLEY_TEST_RAY is 1."""
     runtime = MINIMAL_RAY if os.environ.get("PARLEY_TEST_RAY") == "1" else SINGLE_PROCESS
     settings = runtime | SHORT_TWIN_IDLE | NO_ENTITIES | mail.env
+    settings |= {"PARLEY_ROOM__VOTING_RULES": "examples.studies.nash:nash_product"}
     with (
         google_api({"primary": Calendar("Main")}) as google,
         running_server(tmp_path_factory.mktemp("server"), **settings, **google_environment(google)) as server,

@@ -285,6 +285,13 @@ def test_decided_proposal_is_not_listed_as_open(client: ApiClient, decided: dict
     assert decided["proposal_id"] not in [each["proposal_id"] for each in open_ones]
 
 
+def test_operators_voting_rule_decides_a_room(client: ApiClient, cast: dict[str, str]) -> None:
+    assert client.api.list_voting_rules()["nash_product"] == "Nash product"
+    state = client.decide("dinner", DINNER, [cast["ana"], cast["cleo"]], issues=MENU, rule="nash_product")
+    assert (certificate(state)["rule"], get_winner(state)) == ("nash_product", "Sushi")
+    assert "Nash product" in state["verdict"]["explanation"]
+
+
 # --- rooms that are refused
 
 
@@ -301,6 +308,7 @@ def test_invalid_room_requests_are_rejected(client: ApiClient, cast: dict[str, s
         (valid | {"participants": [people[0], people[0]]}, 422),
         (valid | {"question": ""}, 422),
         (valid | {"rule": "whoever-shouts-loudest"}, 422),
+        (valid | {"rule": "examples.studies.nash:nash_product"}, 422),
         (valid | {"unheard_of": 1}, 422),
         (valid | {"issues": [{"name": "Dinner", "options": make_options(*map(str, range(65)))}]}, 422),
         (valid | {"issues": [{"name": "Day", "options": [{"label": "x", "start": "2026-06-06T10:00:00"}]}]}, 422),

@@ -224,6 +224,7 @@ def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: 
     tab.type("Options", "Pizza\nSushi")
     tab.page.get_by_text("Participants and rules").click()
     tab.page.get_by_label("Twins may").select_option("advise")
+    tab.page.get_by_label("Voting rule").select_option(label="Average rank (Borda)")
     tab.page.get_by_label("how it was understood").check()
     tab.check_layout("new-room")
     tab.press("Open the room")

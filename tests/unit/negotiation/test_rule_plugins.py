@@ -1,0 +1,85 @@
+"""Voting rules that are loaded by import path."""
+
+from pathlib import Path
+from random import Random
+
+import numpy as np
+import pytest
+
+from negotiation.tally import registry
+from negotiation.tally.registry import describe_win, list_rules, load_rule, load_server_rules, select_winner
+from negotiation.tally.voting_rules import BallotMatrix, RuleResult, TieBreaker
+from parley.errors import RequestError
+from scenarios.simulation.delegate import Delegate
+from scenarios.simulation.games import build_issues, build_utility_table
+from scenarios.simulation.room import simulate_room
+from tests.fakes.room_people import issue, make_config
+
+NASH = "examples.studies.nash:nash_product"
+
+
+@pytest.fixture(autouse=True)
+def own_registry(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    monkeypatch.setattr(registry, "_rules", dict(registry._BUILT_IN))
+    monkeypatch.syspath_prepend(tmp_path)
+
+
+def write_rule(folder: Path, expression: str) -> str:
+    (folder / f"{folder.name}.py").write_text(f"def rule(ballots):\n    return {expression}\n")
+    return f"{folder.name}:rule"
+
+
+def tally(rule: str) -> RuleResult | None:
+    matrix = BallotMatrix(("ana",), ("a", "b", "c"), np.array([[1.0, 2, 3]]), np.zeros((1, 3)))
+    return select_winner(matrix, rule, TieBreaker(matrix.options, Random(0)))
+
+
+async def test_plugin_decides_a_room_and_is_certified() -> None:
+    rows = {"ana": [5, 4], "ben": [5, 4], "cleo": [0, 5]}
+    people = [Delegate(name, build_utility_table([row])) for name, row in rows.items()]
+    run = await simulate_room(people, issues=build_issues(people[0]), rule=NASH)
+    assert run.picks == {"A": "1"} and run.verdict.certificate.contested
+    assert run.verdict.certificate.margin == pytest.approx(np.log(5 * 5 * 6 / (6 * 6 * 1)))
+    assert "It came first under the rule “Nash product”." in run.verdict.explanation
+
+
+@pytest.mark.parametrize(
+    "expression", ["[True, True, False]", "[0.1 + 0.2, 0.3, 0]", "ballots.scores.fill(0) or [1, 1, 0]"]
+)
+def test_ties_go_to_the_higher_total(tmp_path: Path, expression: str) -> None:
+    load_rule(path := write_rule(tmp_path, expression))
+    assert tally(path) == RuleResult("b", ("a", "b"), 0.0)
+
+
+@pytest.mark.parametrize("expression", ["None", "[1, 2]", "ballots.options", "[1, 2, float('nan')]"])
+def test_invalid_results_are_refused(tmp_path: Path, expression: str) -> None:
+    load_rule(path := write_rule(tmp_path, expression))
+    with pytest.raises(ValueError, match="one finite number for each option"):
+        tally(path)
+
+
+def test_requests_and_stored_names_import_nothing(tmp_path: Path) -> None:
+    (tmp_path / "untrusted.py").write_text("raise AssertionError('imported')")
+    with pytest.raises(RequestError, match="no voting rule"):
+        make_config(("ana", "ben"), {"issues": [issue("film", "a", "b")], "rule": "untrusted:rule"})
+    with pytest.raises(RequestError, match="no voting rule"):
+        tally("untrusted:rule")
+    assert describe_win("untrusted:rule") == "It won the vote."
+
+
+@pytest.mark.parametrize(
+    ("paths", "problem"),
+    [
+        ("nash", "module:function"),
+        ("no_such_module:rule", "cannot be imported"),
+        ("math:no_such_rule", "cannot be imported"),
+        ("math:pi", "not a function"),
+        ("mine:star", "already a voting rule"),
+        (f"{NASH}, other:nash_product", "already a voting rule"),
+    ],
+)
+def test_bad_settings_are_explained(paths: str, problem: str) -> None:
+    before = list_rules()
+    with pytest.raises(ValueError, match=problem):
+        load_server_rules(paths)
+    assert list_rules() == before
