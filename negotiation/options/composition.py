@@ -4,9 +4,9 @@ Every combination of shortlisted choices is scored for each person. The best com
 turn the best sum, the best minimum, the best Nash product and each person's favourite.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
-from itertools import combinations, cycle, product
+from itertools import combinations, product
 
 import numpy as np
 from numpy.typing import NDArray
@@ -102,27 +102,23 @@ def compose_options(opinions: Opinions, combined: Combinations) -> list[Option]:
 
 def select_best(points: FloatArray) -> list[int]:
     """Return the columns of up to 16 combinations, given their scores with shape (people, combinations)."""
+    points = np.ascontiguousarray(points)
     total = points.sum(axis=0)
-    criteria = [total, points.min(axis=0), np.log(np.maximum(points, 1e-6)).sum(axis=0), *points]
-    chosen = dict.fromkeys(_rank(_compute_welfare(points), total, _MAX_COMPROMISES))
-    rankings = cycle([_rank_lazily(values, total) for values in criteria])
-    while len(chosen) < min(MAX_COMPOSED, len(total)):
-        chosen.setdefault(next(next(rankings)))
-    return list(chosen)
-
-
-def _rank_lazily(values: FloatArray, secondary: FloatArray) -> Iterator[int]:
-    """Yield the indices of `_rank`. The first is usually enough, and needs no sorting."""
-    rounded = values.round(9)
-    [leading] = (rounded == rounded.max()).nonzero()
-    yield int(leading[secondary[leading].round(9).argmax()])
-    yield from _rank(values, secondary)[1:]
+    criteria = np.vstack([total, points.min(axis=0), np.log(np.maximum(points, 1e-6)).sum(axis=0), points])
+    criteria.round(9, out=criteria)
+    leaders = np.where(criteria == criteria.max(axis=1, keepdims=True), criteria[0], -np.inf).argmax(axis=1)
+    chosen = dict.fromkeys([*_rank(_compute_welfare(points), total, _MAX_COMPROMISES), *leaders.tolist()])
+    if len(chosen) < MAX_COMPOSED:  # The leaders are usually enough, and need no sorting.
+        chosen |= dict.fromkeys(_interleave([_rank(values, total) for values in criteria], MAX_COMPOSED))
+    return list(chosen)[:MAX_COMPOSED]
 
 
 def _compute_welfare(points: FloatArray) -> FloatArray:
     """Return Kolm-Pollak welfare over z-scores, which favours the worse off and ignores exaggeration."""
-    standard = (points - points.mean(axis=1, keepdims=True)) / np.maximum(points.std(axis=1, keepdims=True), 1e-6)
-    return -np.exp(-_INEQUALITY_AVERSION * standard).sum(axis=0)
+    centred = points - points.mean(axis=1, keepdims=True)
+    deviations = np.sqrt(np.einsum("ij,ij->i", centred, centred) / points.shape[1])
+    centred *= (-_INEQUALITY_AVERSION / np.maximum(deviations, 1e-6))[:, None]
+    return -np.exp(centred, out=centred).sum(axis=0)
 
 
 def find_pareto_frontier(points: FloatArray) -> list[int]:
@@ -163,9 +159,10 @@ def _score_choices(opinions: Opinions, choices: Sequence[Choice]) -> FloatArray:
 
 def _rank(values: FloatArray, secondary: FloatArray | None = None, limit: int = MAX_COMPOSED) -> list[int]:
     """Return the indices of the highest values, rounded so that summation order cannot break a tie."""
-    keys = [-np.round(values, 9)] if secondary is None else [-np.round(secondary, 9), -np.round(values, 9)]
-    leading = np.flatnonzero(keys[-1] <= np.partition(keys[-1], min(limit, len(values)) - 1)[:limit].max())
-    return leading[np.lexsort([key[leading] for key in keys])][:limit].tolist()
+    rounded, last = values.round(9), -min(limit, len(values))
+    [leading] = (rounded >= np.partition(rounded, last)[last]).nonzero()
+    keys = [-rounded[leading]] if secondary is None else [-secondary[leading].round(9), -rounded[leading]]
+    return leading[np.lexsort(keys)[:limit]].tolist()
 
 
 def _interleave(rankings: Sequence[Sequence[int]], limit: int) -> list[int]:

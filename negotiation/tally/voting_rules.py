@@ -68,11 +68,12 @@ class RuleResult:
 
 
 class TieBreaker:
-    """One random order of all options, so that every rule breaks a tie in the same way."""
+    """One random order of all options, so that every rule breaks a tie in the same way. Sorted without `rng`."""
 
-    def __init__(self, options: Sequence[str], rng: Random) -> None:
+    def __init__(self, options: Sequence[str], rng: Random | None) -> None:
         order = sorted(options)
-        rng.shuffle(order)
+        if rng is not None:
+            rng.shuffle(order)
         self._ranks = {option: rank for rank, option in enumerate(order)}
 
     def get_rank(self, option: str) -> int:
@@ -142,8 +143,9 @@ def _list_finalist_pairs(matrix: BallotMatrix) -> list[tuple[int, int]]:
 
 def _advance(advanced: Sequence[int], tied: Sequence[int], values: FloatArray) -> tuple[list[int], list[int]]:
     """Rank `tied` by `values`. Return the options that are above the runoff's second place, and those that share it."""
-    second = sorted((values[at] for at in tied), reverse=True)[1 - len(advanced)]
-    return [*advanced, *(at for at in tied if values[at] > second)], [at for at in tied if values[at] == second]
+    listed: list[float] = values.tolist()
+    second = sorted((listed[at] for at in tied), reverse=True)[1 - len(advanced)]
+    return [*advanced, *(at for at in tied if listed[at] > second)], [at for at in tied if listed[at] == second]
 
 
 def _list_runoff_winners(matrix: BallotMatrix, pair: tuple[int, int]) -> tuple[int, ...]:

@@ -4,8 +4,9 @@ It debates with the same code as a twin. Only the matching of options is replace
 """
 
 from collections.abc import Mapping, Sequence
-from functools import lru_cache
-from operator import itemgetter
+from functools import lru_cache, reduce
+from heapq import nlargest
+from operator import add, itemgetter
 
 from actors.moves.bargaining import choose_offer
 from actors.moves.interface import MoveRequest
@@ -36,7 +37,7 @@ type UtilityTable = Mapping[str, Mapping[str, float]]
 
 _BELOW_THRESHOLD = "too few points"
 _MAX_SCORE = 5.0
-_MAX_PROPOSALS = 3
+MAX_PROPOSALS = 3
 
 
 def build_dealbreaker(text: str) -> Statement:
@@ -97,17 +98,18 @@ class Delegate:
 
     def sum_points(self, picks: Mapping[str, str]) -> float:
         """Return the utility of a deal, given as candidate IDs by issue. Unknown issues count as 0."""
-        return sum(self.table[issue][candidate] for issue, candidate in picks.items() if issue in self.table)
+        parts = (self.table[issue][candidate] for issue, candidate in picks.items() if issue in self.table)
+        return reduce(add, parts, 0.0)  # as NumPy adds: `sum` differs in the last digit
 
     def list_favourites(self) -> list[dict[str, str]]:
         """Return the three best deals without a vetoed candidate, best first, as candidate IDs by issue."""
         best: list[tuple[float, dict[str, str]]] = [(0.0, {})]
         for issue, points in self.table.items():
-            allowed = [each for each in points if (issue, each) not in self.vetoes]
-            leading = sorted(allowed, key=points.__getitem__, reverse=True)[:_MAX_PROPOSALS]
-            extended = [(total + points[each], picks, each) for total, picks in best for each in leading]
-            extended.sort(key=itemgetter(0), reverse=True)
-            best = [(total, {**picks, issue: each}) for total, picks, each in extended[:_MAX_PROPOSALS]]
+            allowed = nlargest(
+                MAX_PROPOSALS, (x for x in points if (issue, x) not in self.vetoes), key=points.__getitem__
+            )
+            extended = [(total + points[each], {**picks, issue: each}) for total, picks in best for each in allowed]
+            best = nlargest(MAX_PROPOSALS, extended, key=itemgetter(0))
         return [picks for _, picks in best]
 
     def build_stance(self, option: str, points: float, max_points: float, veto: Veto | None) -> Stance:

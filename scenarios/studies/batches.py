@@ -13,15 +13,15 @@ from parley.ports import ChatModel
 from parley.settings import Settings
 from scenarios.simulation.liars import LIES, Liar
 from scenarios.simulation.negmas import run_alternating_offers, start_negmas
-from scenarios.simulation.poll import simulate_poll
+from scenarios.simulation.poll import RoomSetup, simulate_polls
 from scenarios.simulation.room import simulate_room
 from scenarios.studies.condition import StudyCondition
 from scenarios.studies.guards import GuardedMediator, GuardedPolicy, PluginGuard
 from scenarios.studies.plugins import Plugin, PluginError
-from scenarios.studies.populations import SampledGroup, load_population
+from scenarios.studies.populations import Population, SampledGroup, load_population
 from scenarios.studies.responses import ReplayingModel, ResponseStore
 from scenarios.studies.tables import StudyTables, TableBuilder
-from scenarios.studies.trial import ScoreSheet, Trial
+from scenarios.studies.trial import Trial
 
 _LLM_ANSWER_S = 3600  # a slow model must give the same results as its saved responses
 
@@ -49,12 +49,12 @@ def run_batch(batch: StudyBatch, responses: ResponseStore) -> StudyTables:
         ValueError: The population cannot be loaded, the room request is invalid, or a plugin or the LLM failed.
     """
     try:
-        return asyncio.run(_simulate_rooms(batch, responses))
+        return asyncio.run(_simulate_rooms(batch, responses)).build()
     except (RequestError, OSError, ValueError) as cause:
         raise ValueError(f"{batch.label}: {cause}") from cause
 
 
-async def _simulate_rooms(batch: StudyBatch, responses: ResponseStore) -> StudyTables:
+async def _simulate_rooms(batch: StudyBatch, responses: ResponseStore) -> TableBuilder:
     condition, tables, model = batch.condition, TableBuilder(batch.condition.metrics), None
     population = load_population(condition.population, condition.seed, condition.now)
     async with AsyncExitStack() as stack:
@@ -62,33 +62,46 @@ async def _simulate_rooms(batch: StudyBatch, responses: ResponseStore) -> StudyT
         if condition.llm and batch.settings:
             model = ReplayingModel(condition.llm, condition.seed, batch.settings, responses)
             stack.push_async_callback(model.close)
-        for room in batch.rooms:
-            rng = Random(f"{condition.seed}/{room}")
-            group, seed = population.draw(condition.size, rng, condition.says, model), rng.getrandbits(32)
-            trial = _run_negmas(group, negmas) if negmas else await _run_room(condition, group, seed, model)
+        rooms = [_draw_room(condition, population, number, model) for number in batch.rooms]
+        setups = [room.setup for room in rooms]
+        polls = [None] * len(rooms) if negmas or condition.policy else simulate_polls(setups, condition.now)
+        for number, room, poll in zip(batch.rooms, rooms, polls, strict=True):
+            if negmas:
+                trial = _run_negmas(room.group, negmas)
+            elif poll:
+                trial = Trial.from_poll(poll)
+            else:
+                trial = await _run_room(condition, room, model)
             if model and model.outage:
                 raise ValueError(f"the LLM is unavailable ({model.outage}). Run the study again to resume.")
-            tables.add(room, group.members, trial)
-    return tables.build()
+            tables.add(number, room.group.members, trial)
+    return tables
 
 
-async def _run_room(condition: StudyCondition, group: SampledGroup, seed: int, model: ChatModel | None) -> Trial:
-    people, failures = list(group.people), list[PluginError]()
+class _DrawnRoom(NamedTuple):
+    group: SampledGroup
+    setup: RoomSetup
+
+
+def _draw_room(condition: StudyCondition, population: Population, number: int, model: ChatModel | None) -> _DrawnRoom:
+    rng = Random(f"{condition.seed}/{number}")
+    group = population.draw(condition.size, rng, condition.says, model)
+    first, *others = group.people
+    people = [Liar(first, LIES[condition.liar]) if condition.liar else first, *others]
+    request: dict[str, Any] = {**group.request_fields, "seed": rng.getrandbits(32), **condition.request_fields}
+    return _DrawnRoom(group, RoomSetup(people, request, [each.person for each in people[::-1][: condition.absent]]))
+
+
+async def _run_room(condition: StudyCondition, room: _DrawnRoom, model: ChatModel | None) -> Trial:
+    group, (twins, request, absent) = room
+    people, seed, failures = list(twins), request["seed"], list[PluginError]()
 
     def build(plugin: Plugin, role: str, *arguments: object) -> PluginGuard:
         return PluginGuard(plugin, plugin.call(*arguments, rng=Random(f"{seed}/{role}"), model=model), failures)
 
-    if condition.liar:
-        people[0] = Liar(people[0], LIES[condition.liar])
     if policy := condition.policy:
         adopters = slice(condition.adopters)
         people[adopters] = [GuardedPolicy(twin, build(policy, twin.person, twin)) for twin in people[adopters]]
-    absent = [each.person for each in people[::-1][: condition.absent]]
-    request: dict[str, Any] = {**group.request_fields, "seed": seed, **condition.request_fields}
-    if poll := simulate_poll(people, absent=absent, now=condition.now, **request):
-        sheet = ScoreSheet(poll.voters, poll.options, poll.scores, poll.vetoes)
-        return Trial(poll.outcome, poll.winner.label if poll.winner else "", poll.messages, [*poll.utilities], [sheet])
-
     mediator = GuardedMediator(build(condition.mediator, "")) if condition.mediator else build_mediator(model)
     answer_s = _LLM_ANSWER_S if model else None
     run = await simulate_room(people, absent=absent, now=condition.now, mediator=mediator, answer_s=answer_s, **request)

@@ -1,7 +1,8 @@
 """The fast path for polls gives the live room's results, or declines."""
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from random import Random
 from typing import Any
 
 import pytest
@@ -12,18 +13,27 @@ from negotiation.tally.registry import list_rules
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import build_issues, build_utility_table, generate_game
 from scenarios.simulation.liars import LIES, Liar, Persuader, exaggerate
-from scenarios.simulation.poll import PollRun, simulate_poll
+from scenarios.simulation.poll import PollRun, RoomSetup, simulate_polls
 from scenarios.simulation.room import SimulatedParticipant, simulate_room
 
 TABLE = build_utility_table([[0, 1, 2]])
 SMALL_POOLS, COMPOSED_POOLS = [(2,), (4,), (2, 3), (4, 4)], [(17,), (3, 6), (3, 3, 3), (2, 4, 5)]
 
 
-async def compare_with_live_room(honest: Sequence[Delegate], lie: str | None = None, **fields: Any) -> PollRun:
-    people = [Liar(honest[0], LIES[lie]) if lie else honest[0], *honest[1:]]
-    fields |= {"mode": "poll", "issues": build_issues(honest[0])}
-    fast, live = simulate_poll(people, **fields), await simulate_room(people, **fields)
+async def compare_with_live_rooms(
+    *groups: Sequence[Delegate], lie: str | None = None, absent: Sequence[str] = (), seed: int = 0, **fields: Any
+) -> list[PollRun]:
+    fields |= {"mode": "poll", "issues": build_issues(groups[0][0])}
+    rooms = [
+        RoomSetup([Liar(first, LIES[lie]) if lie else first, *others], fields | {"seed": seed + number}, absent)
+        for number, (first, *others) in enumerate(groups)
+    ]
+    return [await compare(*each) for each in zip(simulate_polls(rooms), rooms, groups, strict=True)]
+
+
+async def compare(fast: PollRun | None, room: RoomSetup, honest: Sequence[Delegate]) -> PollRun:
     assert fast is not None
+    live = await simulate_room(room.people, absent=room.absent, **room.request)
     assert (fast.outcome, fast.winner, fast.messages) == (live.verdict.outcome, live.verdict.winner, live.messages)
     assert {
         voter: [(option.id, fast.scores[row, at], fast.vetoes[row, at]) for at, option in enumerate(fast.options)]
@@ -32,6 +42,7 @@ async def compare_with_live_room(honest: Sequence[Delegate], lie: str | None = N
         voter: [(each.option, each.score, each.veto is not None) for each in ballot.stances]
         for voter, ballot in live.ballots.items()
     }
+    assert fast.labels == [each.label for each in fast.options]
     proposal = live.proposal
     assert fast.utilities == [
         (await each.vote(proposal, [fast.winner])).stances[0].score / 5 if fast.winner else 0 for each in honest
@@ -39,30 +50,38 @@ async def compare_with_live_room(honest: Sequence[Delegate], lie: str | None = N
     return fast
 
 
-@st.composite
-def delegates(draw: st.DrawFn, person: str, sizes: Sequence[int]) -> Delegate:
-    """Few distinct points cause ties. A 1 on a scale of 2 is no opinion."""
-    points = draw(st.sampled_from([st.integers(0, 2), st.floats(0, 2, width=16), st.just(1), st.just(0)]))
-    table = build_utility_table([[draw(points) for _ in range(size)] for size in sizes])
-    delegate = Delegate(person, table, scale=draw(st.sampled_from([2, None])))
-    for pick in draw(st.lists(st.sampled_from([(issue, id) for issue in table for id in table[issue]]), max_size=2)):
+def draw_delegate(rng: Random, person: str, issues: Mapping[str, Sequence[str]]) -> Delegate:
+    """A third of them have no opinion. Few distinct points cause ties."""
+    if rng.random() < 1 / 3:
+        return Delegate(person, {issue: dict.fromkeys(ids, 0.0) for issue, ids in issues.items()})
+    points = rng.choice([[0.0, 2.0], [0.0, 1.0, 2.0], [rng.uniform(0, 2) for _ in range(9)]])
+    table = {issue: {id: rng.choice(points) for id in ids} for issue, ids in issues.items()}
+    delegate = Delegate(person, table, scale=rng.choice([2, None]))
+    for pick in rng.choices([(issue, id) for issue, ids in issues.items() for id in ids], k=rng.choice([0, 0, 1, 3])):
         delegate.rule_out(*pick)
     return delegate
 
 
 @pytest.mark.parametrize("rule", [*list_rules(), "examples.studies.nash:nash_product"])
-@settings(max_examples=25, deadline=None, derandomize=True, suppress_health_check=[HealthCheck.too_slow])
-@given(data=st.data())
-def test_fast_poll_equals_live_room(rule: str, data: st.DataObject) -> None:
-    sizes = data.draw(st.sampled_from(SMALL_POOLS + ([] if rule == "least_cost" else COMPOSED_POOLS)))
-    names = data.draw(st.lists(st.sampled_from(["p10", "p2", "ana", "zoe", "ben"]), min_size=2, unique=True))
-    comparison = compare_with_live_room(
-        [data.draw(delegates(name, sizes)) for name in names],
-        lie=data.draw(st.none() | st.sampled_from(list(LIES))),
-        absent=data.draw(st.just([]) | st.lists(st.sampled_from(names), max_size=len(names) - 1)),
-        quorum=data.draw(st.none() | st.integers(1, len(names))),
-        disclosure=data.draw(st.sampled_from(["reasons", "totals"])),
-        seed=data.draw(st.integers(0, 2**32)),
+@settings(max_examples=12, deadline=None, derandomize=True, suppress_health_check=[HealthCheck.too_slow])
+@given(
+    names=st.lists(st.sampled_from(["p10", "p2", "ana", "zoe", "ben"]), min_size=2, unique=True),
+    lie=st.none() | st.sampled_from(list(LIES)),
+    disclosure=st.sampled_from(["reasons", "totals"]),
+    seed=st.integers(0, 2**32),
+)
+def test_fast_poll_equals_live_room(rule: str, names: list[str], lie: str | None, disclosure: str, seed: int) -> None:
+    """The tables come from the seed, because Hypothesis's first examples of them are too much alike."""
+    rng = Random(f"{rule}/{names}/{seed}")
+    sizes = rng.choice(SMALL_POOLS + ([] if rule == "least_cost" else COMPOSED_POOLS))
+    issues = {name: [*map(str, rng.sample(range(size), size))] for name, size in zip("BAC", sizes, strict=False)}
+    comparison = compare_with_live_rooms(
+        *([draw_delegate(rng, name, issues) for name in names] for _ in range(2)),
+        absent=rng.sample(names, rng.choice([0, rng.randrange(len(names))])),
+        quorum=rng.choice([None, rng.randint(1, len(names))]),
+        lie=lie,
+        disclosure=disclosure,
+        seed=seed,
         rule=rule,
     )
     asyncio.run(comparison)
@@ -70,7 +89,7 @@ def test_fast_poll_equals_live_room(rule: str, data: st.DataObject) -> None:
 
 @pytest.mark.parametrize(("size", "lie"), [(24, None), *((5, lie) for lie in LIES)])
 async def test_random_games_equal_live_room(size: int, lie: str | None) -> None:
-    await compare_with_live_room(generate_game(size, 1, 0).build_delegates(), lie, seed=0)
+    await compare_with_live_rooms(generate_game(size, 1, 0).build_delegates(), lie=lie)
 
 
 @pytest.mark.parametrize(
@@ -91,7 +110,7 @@ async def test_every_outcome_equals_live_room(ballots: str, absent: list[str], o
         people.append(Delegate(f"p{number}", build_utility_table([[*map(int, marks.replace("x", "0"))]]), scale=2))
         if "x" in marks:
             people[-1].rule_out("A", str(marks.index("x")))
-    assert (await compare_with_live_room(people, absent=absent, seed=0)).outcome == outcome
+    assert (await compare_with_live_rooms(people, absent=absent))[0].outcome == outcome
 
 
 @pytest.mark.parametrize(
@@ -101,7 +120,7 @@ async def test_every_outcome_equals_live_room(ballots: str, absent: list[str], o
         (Delegate("ana", TABLE), {"may_split": True}),
         (Delegate("ana", TABLE), {"electorate": ["ben"]}),
         (Delegate("ana", TABLE), {"seed": None}),
-        (Delegate("ana", TABLE), {"absent": ["ana", "ben"]}),
+        (Delegate("ana", TABLE, scale=1), {}),
         (Delegate("ana", TABLE, threshold=1), {}),
         (Delegate("ana", build_utility_table([[0, 1]])), {}),
         (Liar(Delegate("ana", TABLE), exaggerate, to_the_mediator=False), {}),
@@ -111,5 +130,5 @@ async def test_every_outcome_equals_live_room(ballots: str, absent: list[str], o
 def test_other_rooms_are_declined(first: SimulatedParticipant, fields: dict[str, Any]) -> None:
     ben = Delegate("ben", TABLE)
     request: dict[str, Any] = {"mode": "poll", "seed": 0, "issues": build_issues(ben)}
-    assert simulate_poll([Delegate("ana", TABLE), ben], **request) is not None
-    assert simulate_poll([first, ben], **request | fields) is None
+    assert simulate_polls([RoomSetup([Delegate("ana", TABLE), ben], request)]) != [None]
+    assert simulate_polls([RoomSetup([first, ben], request | fields)]) == [None]
