@@ -7,6 +7,8 @@ from contextlib import suppress
 from functools import cache
 from typing import Any, Protocol
 
+import uvloop
+
 from actors.ray_calls import ActorFailed, ActorUnavailable, RayActor
 from parley.errors import RequestError, TwinError
 from parley.settings import Settings
@@ -92,6 +94,6 @@ class LocalActor:
 
 @cache
 def _get_event_loop() -> asyncio.AbstractEventLoop:
-    loop = asyncio.new_event_loop()
+    loop = uvloop.new_event_loop()  # as in Ray's actors and in Uvicorn
     threading.Thread(target=loop.run_forever, name="actors", daemon=True).start()
     return loop

@@ -188,8 +188,15 @@ class Twin:
         for event_id in self._fold.unextracted:
             async with self._extraction_lock:
                 if event_id in self._fold.unextracted:
-                    await self._recorder.record(event_id, self.fence)
-                    await self._catch_up()
+                    await self._apply_written(await self._recorder.record(event_id, self.fence))
+
+    async def _apply_written(self, written: Sequence[Episode]) -> None:
+        """Fold the events that this twin has just appended, if possible without reading them back."""
+        async with self._read_lock:
+            if [each.version for each in written] == [self._fold.position + 1]:  # nobody wrote in between
+                self._apply_events(written)
+                return
+        await self._catch_up()
 
     def _apply_events(self, episodes: Sequence[Episode]) -> None:
         if episodes:
@@ -325,12 +332,9 @@ class Twin:
         draft = answer.model_copy(update={"cost": sum(costs, recorded.cost)}).as_turn(
             question, self._dependencies.clock.now()
         )
-        written = await self._dependencies.journal.append([draft, *changes], question.transaction_id, fence=self.fence)
-        async with self._read_lock:
-            if [each.version for each in written] == [self._fold.position + 1]:  # nobody wrote in between
-                self._apply_events(written)
-                return
-        await self._catch_up()
+        await self._apply_written(
+            await self._dependencies.journal.append([draft, *changes], question.transaction_id, fence=self.fence)
+        )
 
     # --- recommendations and corrections
 

@@ -3,6 +3,7 @@
 Entities only select and rank memories that the query allows. Their names never reach an answer by themselves.
 """
 
+import asyncio
 from collections.abc import Callable, Sequence
 
 from memory.retrieval.keyword_index import extract_terms
@@ -39,17 +40,18 @@ class EntitySearch:
         Raises:
             RetrievalError: The memory store is unavailable.
         """
-        names = await self._find_names(self._namespace.rewrite(query).dense, by_name=False)
-        ranked = await self._namespace.search(query._replace(entities=names))
+        nearest, names = await asyncio.gather(
+            self._namespace.search_vectors(query), self._find_names(self._namespace.rewrite(query).dense, by_name=False)
+        )
+        ranked = self._namespace.rank(query._replace(entities=names), nearest)
         linked = await self._follow_names(query, ranked) if len(ranked) > _DIRECT_RESULTS else []
         return deduplicate([*ranked[:_DIRECT_RESULTS], *linked, *ranked[_DIRECT_RESULTS:]])
 
     async def _follow_names(self, query: MemoryQuery, ranked: Sequence[Memory]) -> list[Memory]:
         text = " ".join(map(self._redact, ranked[:_SEEDS]))
         terms, covered = set(extract_terms(text)), set(extract_terms(" ".join([query.text, *query.names])))
-        names = [
-            name for name in await self._find_names(text, by_name=True) if set(extract_terms(name)) <= terms - covered
-        ]
+        found = await self._find_names(text, by_name=True) if terms - covered else []
+        names = [name for name in found if set(extract_terms(name)) <= terms - covered]
         scores = self._namespace.score_entities(query._replace(entities=names))
         relevance = {memory.id: memory.score for memory in ranked}
         candidates = scores.keys() - {memory.id for memory in ranked[:_DIRECT_RESULTS]}

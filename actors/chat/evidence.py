@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date, datetime, time, timedelta
+from functools import lru_cache
 from zoneinfo import ZoneInfo
 
 from parley.profile.calendars import CalendarSpan, KnownBusy
@@ -91,6 +92,7 @@ def format_period(start: datetime, end: datetime, zone: ZoneInfo) -> str:
     return f"{format_day(start)} {start:%H:%M}{separator}{end:%H:%M}"
 
 
+@lru_cache(maxsize=20_000)
 def normalise_text(text: str) -> str:
     """Reduce a text to its words, with a space at each end so that `in` matches whole words."""
     return f" {' '.join(split_words(text))} "

@@ -5,6 +5,7 @@ are appended in one commit, so a crash can repeat the extractor's work but never
 """
 
 from collections.abc import Sequence
+from functools import partial
 
 from pydantic import Field
 
@@ -47,26 +48,30 @@ class Recorder:
     def __init__(self, person: Principal, dependencies: TwinDependencies, fold: ProfileFold) -> None:
         self._person, self._fold, self._stream = person, fold, twin_address(person.uid)
         self._journal, self._extractor = dependencies.journal, dependencies.extractor
+        self._last_report: Episode | None = None
 
-    async def record(self, event_id: str, fence: Fence) -> None:
-        """Extract a pending event and journal the result in the event's transaction.
+    async def record(self, event_id: str, fence: Fence) -> list[Episode]:
+        """Extract a pending event, journal the result in the event's transaction, and return the new events.
 
         Raises:
             Fenced: Another instance of the twin has taken over, or an erasure is under way.
         """
         event = await self._journal.find_by_id(event_id)
         if event is None or event.kind is EpisodeKind.ERASED:
-            return
+            return []
         person, known = self._person, drop_credential_entries(self._fold.profile).current
         author = Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
         with collect_costs(costs := list[Cost]()):
             extraction = await self._extractor.extract([await self._build_source(event)], author, known)
         drafts = _build_drafts(event, extraction, known, sum(costs, Cost()))
-        await self._journal.append(drafts, event.transaction_id, fence=fence)
+        written = await self._journal.append(drafts, event.transaction_id, fence=fence)
+        self._last_report = written[-1]
+        return written
 
     async def report(self, event_id: str) -> ProfileUpdate:
         """Return what was recorded from an event. The result is empty if the event was never extracted."""
-        event = await self._journal.find(self._stream, _make_report_key(event_id))
+        key, last = _make_report_key(event_id), self._last_report
+        event = last if last and last.key == key else await self._journal.find(self._stream, key)
         if event is None or event.kind is not EpisodeKind.EXTRACTION:
             return ProfileUpdate()
         report, profile = ExtractionReport.model_validate(event.payload), self._fold.profile
@@ -99,7 +104,10 @@ class Recorder:
         )
 
     async def _find_earlier_turns(self, message: Episode) -> list[Episode]:
-        turns = await self._journal.read_turns(self._person.uid, message.payload["session_id"], _SEARCHED_TURNS)
+        read = partial(self._journal.read_turns, self._person.uid, message.payload["session_id"])
+        turns = await read(_CONTEXT_TURNS + 1)
+        if self._fold.forgotten or self._fold.silenced or any(turn.version > message.version for turn in turns):
+            turns = await read(_SEARCHED_TURNS)
         kept = drop_forgotten_turns(turns, self._fold.forgotten, self._fold.silenced)
         return [turn for turn in kept if turn.version < message.version][-_CONTEXT_TURNS:]
 

@@ -34,8 +34,12 @@ def encode_and_pool(
         for index, states in zip(batch, forward([rows[index] for index in batch]), strict=True):
             vectors[index] = states[: len(rows[index])].mean(axis=0)
 
-    with ThreadPoolExecutor(threads, "embedder") as pool:
-        list(pool.map(encode, _batch_by_length([len(row) for row in rows])))
+    batches = list(_batch_by_length([len(row) for row in rows]))
+    if len(batches) == 1:
+        encode(batches[0])
+    else:
+        with ThreadPoolExecutor(threads, "embedder") as pool:
+            list(pool.map(encode, batches))
     return normalise_rows(vectors)
 
 

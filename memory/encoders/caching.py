@@ -6,11 +6,14 @@ from array import array
 from collections import OrderedDict
 from collections.abc import Sequence
 
+from parley.batching import Batcher
 from parley.ports import Embedder
 from parley.text.caches import clear_caches
 
 MAX_CACHED_BATCH_CHARS = 24_000
 """Larger batches come from documents and bypass the cache, so that no question waits for one."""
+
+_MAX_QUESTION_CHARS = 500
 
 type _Batch = asyncio.Task[list[array[float]]]
 
@@ -18,12 +21,14 @@ type _Batch = asyncio.Task[list[array[float]]]
 class CachingEmbedder:
     """An `Embedder` that caches the last `capacity` vectors and shares computations in progress.
 
+    Concurrent questions are embedded in one batch, which costs the local model less than half as much for each.
     It holds digests and vectors (1.5 kB each), never text.
     """
 
     def __init__(self, embedder: Embedder, capacity: int = 16_384) -> None:
         self._embedder, self._capacity = embedder, capacity
         self._recent: OrderedDict[bytes, tuple[_Batch, int]] = OrderedDict()
+        self._embed_question = Batcher(embedder.embed)
 
     @property
     def model(self) -> str:
@@ -54,7 +59,10 @@ class CachingEmbedder:
         return [(await asyncio.shield(batch))[index].tolist() for batch, index in entries]
 
     async def _compute(self, texts: dict[bytes, str]) -> list[array[float]]:
+        first, *others = texts.values()
         try:
+            if not others and len(first) <= _MAX_QUESTION_CHARS:
+                return [array("f", await self._embed_question(first))]
             return [array("f", vector) for vector in await self._embedder.embed(list(texts.values()))]
         except BaseException:
             for key in texts:

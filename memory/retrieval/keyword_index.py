@@ -1,9 +1,10 @@
 """An in-memory BM25 index for the keyword part of hybrid search."""
 
+import heapq
 import math
 import re
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 
 from parley.text import words as language
 from parley.text.stop_words import STOP_WORDS
@@ -38,6 +39,7 @@ class KeywordIndex:
         self._k1, self._b = k1, b
         self._postings: dict[str, dict[str, int]] = {}
         self._term_counts: dict[str, Counter[str]] = {}
+        self._lengths: dict[str, int] = {}
         self._total_terms = 0
 
     def __len__(self) -> int:
@@ -51,7 +53,8 @@ class KeywordIndex:
         self.remove(id)
         counts = Counter(extract_terms(text))
         self._term_counts[id] = counts
-        self._total_terms += counts.total()
+        self._lengths[id] = counts.total()
+        self._total_terms += self._lengths[id]
         for term, count in counts.items():
             self._postings.setdefault(term, {})[id] = count
 
@@ -60,7 +63,7 @@ class KeywordIndex:
         counts = self._term_counts.pop(id, None)
         if counts is None:
             return
-        self._total_terms -= counts.total()
+        self._total_terms -= self._lengths.pop(id)
         for term in counts:
             posting = self._postings[term]
             del posting[id]
@@ -74,19 +77,26 @@ class KeywordIndex:
             query: The search text. A repeated word counts repeatedly.
             limit: The maximum number of results, or None for all.
         """
+        if not self._total_terms:
+            return {}
         scores: dict[str, float] = {}
+        lengths = self._lengths
+        base, per_term = self._k1 * (1 - self._b), self._k1 * self._b * len(lengths) / self._total_terms
         for term, query_count in Counter(extract_terms(query)).items():
             posting = self._postings.get(term, {})
-            idf = self._idf(posting)
+            weight = query_count * self._idf(posting) * (self._k1 + 1)
             for id, count in posting.items():
-                scores[id] = scores.get(id, 0.0) + query_count * idf * self._weigh_frequency(count, id)
-        best = sorted(scores.items(), key=lambda scored: (-scored[1], scored[0]))
-        return dict(best[:limit])
+                scores[id] = scores.get(id, 0.0) + weight * count / (count + base + per_term * lengths[id])
+        cutoff = heapq.nlargest(limit, scores.values())[-1] if limit and scores else 0.0
+        best = sorted((-score, id) for id, score in scores.items() if score >= cutoff)
+        return {id: -score for score, id in best[:limit]}
 
-    def find_containing(self, phrase: str) -> set[str]:
-        """Return the IDs of the texts that contain every term of the phrase, in any order."""
-        postings = [set(self._postings.get(term, ())) for term in extract_terms(phrase)]
-        return postings[0].intersection(*postings[1:]) if postings else set()
+    def find_containing(self, phrase: str) -> Iterator[str]:
+        """Yield the IDs of the texts that contain every term of the phrase, in any order."""
+        postings = sorted((self._postings.get(term, {}) for term in extract_terms(phrase)), key=len)
+        for id in postings[0] if postings else ():
+            if all(id in posting for posting in postings):
+                yield id
 
     def weigh_terms(self, query: str) -> list[tuple[float, Mapping[str, int]]]:
         """Return each distinct query term's share of the total IDF, with its counts by text ID."""
@@ -96,8 +106,3 @@ class KeywordIndex:
 
     def _idf(self, posting: Mapping[str, int]) -> float:
         return math.log(1 + (len(self._term_counts) - len(posting) + 0.5) / (len(posting) + 0.5))
-
-    def _weigh_frequency(self, count: int, id: str) -> float:
-        mean = self._total_terms / len(self._term_counts)
-        length = self._term_counts[id].total() / mean if mean else 1.0
-        return count * (self._k1 + 1) / (count + self._k1 * (1 - self._b + self._b * length))

@@ -18,6 +18,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from contextvars import ContextVar
 from datetime import UTC, date, datetime, time, timedelta
+from functools import partial
 from typing import Any, Self, override
 from weakref import WeakValueDictionary
 
@@ -26,7 +27,7 @@ from psycopg_pool import ConnectionPool
 
 from memory.postgres import PostgresSource, ping
 from memory.retrieval import windows
-from memory.retrieval.vector_collection import CollectionSpec, VectorCollection
+from memory.retrieval.vector_collection import CollectionSpec, PgVector, VectorCollection
 from parley.compat import disable_mem0_history, disable_mem0_spacy
 from parley.errors import RetrievalError, translate_errors
 from parley.identity import derive_id
@@ -136,14 +137,18 @@ class Mem0Recall:
         if not query.strip() or limit < 1:
             return []
         [vector] = await self._embedder.embed([query])
-        # Mem0's own expiry uses the system clock, so it is replaced by a filter on ours.
-        filters = {"user_id": person, "expires_epoch": {"gt": self._clock.now().timestamp()}}
+        now = self._clock.now().timestamp()  # Mem0's own expiry would use the system clock
 
-        def search(client: Any) -> _Row:
+        def search(filters: _Row, client: Any) -> list[_Row]:
             _next_vector.set(vector)
-            return client.search(query, top_k=limit, filters=filters, threshold=0.0, show_expired=True, explain=True)
+            # A text without words spares Mem0 its keyword search, whose scores we do not use.
+            response = client.search("?", top_k=limit, filters=filters, threshold=0.0, show_expired=True, explain=True)
+            return response["results"]
 
-        rows = (await self._run(search))["results"]
+        # The expiry filter slows the scan of every row, and is rarely needed: expired rows are deleted each night.
+        rows = await self._run(partial(search, {"user_id": person}))
+        if any((row["metadata"] or {}).get("expires_epoch", now) <= now for row in rows):
+            rows = await self._run(partial(search, {"user_id": person, "expires_epoch": {"gt": now}}))
         found = [_parse_memory(row, row["score_details"]["semantic_score"]) for row in rows]
         return windows.unpack_hits(sorted(found, key=lambda memory: (-memory.score, memory.id)), limit)
 
@@ -291,7 +296,7 @@ def _create_client(pool: ConnectionPool, spec: CollectionSpec) -> Any:
     class PrecomputedEmbeddings(Embeddings):
         @override
         def embed_query(self, text: str) -> list[float]:
-            return _next_vector.get()
+            return PgVector(_next_vector.get())
 
         @override
         def embed_documents(self, texts: list[str]) -> list[list[float]]:

@@ -1,5 +1,6 @@
 """Hybrid search over one person's memories: Mem0's vector search and an in-memory keyword index."""
 
+import asyncio
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 from itertools import islice
@@ -113,7 +114,7 @@ class Namespace:
         """
         scores: dict[str, float] = {}
         for name in search.entities:
-            if len(ids := self._index.find_containing(name)) <= _MAX_CANDIDATES:
+            if len(ids := list(islice(self._index.find_containing(name), _MAX_CANDIDATES + 1))) <= _MAX_CANDIDATES:
                 ids = [id for id in ids if search.allowed(self.known[id]) and not is_expired(self.known[id], search.at)]
                 scores |= {id: max(scores.get(id, 0.0), len(ids) ** -0.5) for id in ids}
         return scores
@@ -125,30 +126,42 @@ class Namespace:
     async def search(self, search: MemoryQuery) -> list[Memory]:
         """Return the matching memories, best first and without near duplicates.
 
-        All memories are ranked by hybrid score. The ranks that chat messages get are then filled with the best messages
-        in context, so the two scores, which have different scales, are never compared.
-
         Raises:
             RetrievalError: The store is unavailable.
         """
+        return self.rank(search, await self.search_vectors(search))
+
+    async def search_vectors(self, search: MemoryQuery) -> dict[str, list[Memory]]:
+        """Return the nearest memories for each wording of the question that `rank` needs. Raises `RetrievalError`."""
+        texts = list({rewrite_query(search.text, search.names).dense, self.rewrite(search).dense})
+        found = await asyncio.gather(
+            *(self._recall.search(self._person, text, limit=_MAX_CANDIDATES) for text in texts)
+        )
+        return dict(zip(texts, found, strict=True))
+
+    def rank(self, search: MemoryQuery, nearest: Mapping[str, Sequence[Memory]]) -> list[Memory]:
+        """Combine the result of `search_vectors` with keyword and entity matches, best first.
+
+        All memories are ranked by hybrid score. The ranks that chat messages get are then filled with the best messages
+        in context, so the two scores, which have different scales, are never compared.
+        """
         question = rewrite_query(search.text, search.names)
-        dense = await self._recall.search(self._person, question.dense, limit=_MAX_CANDIDATES)
+        dense = nearest[question.dense]
         keyword, entities = self._index.search(question.keywords, limit=_MAX_CANDIDATES), self.score_entities(search)
         found = merge_hits(dense, keyword, self.known, entities=entities, at=search.at)
         ranked = rank_hits([each for each in found if search.allowed(each.memory)], question)
         message_flags = [find_session(each.memory) is not None for each in ranked]
-        messages = iter(await self._rank_messages(search, question, dense, entities) if any(message_flags) else ())
+        in_chat = self.rewrite(search)
+        dense = nearest.get(in_chat.dense, dense)  # missing if a new speaker was indexed during the search
+        messages = iter(self._rank_messages(search, in_chat, dense, entities) if any(message_flags) else ())
         return deduplicate(
             (next(messages, each.memory) if is_message else each.memory).model_copy(update={"score": each.score})
             for each, is_message in zip(ranked, message_flags, strict=True)
         )
 
-    async def _rank_messages(
-        self, search: MemoryQuery, owner_query: RewrittenQuery, dense: Sequence[Memory], entities: Mapping[str, float]
+    def _rank_messages(
+        self, search: MemoryQuery, question: RewrittenQuery, dense: Sequence[Memory], entities: Mapping[str, float]
     ) -> list[Memory]:
-        question = self.rewrite(search)
-        if question.dense != owner_query.dense:
-            dense = await self._recall.search(self._person, question.dense, limit=_MAX_CANDIDATES)
         scores = SearchScores(
             normalise_scores({each.id: each.score for each in dense}),
             normalise_scores(self._index.search(question.keywords, limit=3 * _MAX_CANDIDATES), floor=0.0),

@@ -3,13 +3,14 @@
 import threading
 import time
 from collections.abc import Callable
-from typing import LiteralString, cast
+from typing import LiteralString, cast, override
 
 import psycopg
 from psycopg import sql
+from psycopg.adapt import Dumper
 from psycopg.types.json import set_json_loads
 from psycopg_pool import ConnectionPool, PoolTimeout
-from pydantic_core import from_json
+from pydantic_core import from_json, to_json
 
 from memory.postgres import PostgresSource
 from parley.errors import RetrievalError
@@ -26,7 +27,9 @@ _RECONNECT_ERRORS = (psycopg.OperationalError, psycopg.InterfaceError, psycopg.e
 _MODEL_TABLE = "embedding_model (collection text PRIMARY KEY, model text NOT NULL, dimension int NOT NULL)"
 
 _SCHEMA = """
-CREATE TABLE IF NOT EXISTS {table} (id uuid PRIMARY KEY, vector vector({size}), payload jsonb);
+-- By default, a row above 2 kB has its vector moved to another table, and a search would look each one up there.
+CREATE TABLE IF NOT EXISTS {table} (id uuid PRIMARY KEY, vector vector({size}), payload jsonb)
+    WITH (toast_tuple_target = 4080);
 
 -- Search is exact within one person's rows. An HNSW index would pick the nearest vectors of all people first and
 -- filter afterwards, which leaves almost nothing.
@@ -40,6 +43,16 @@ CREATE UNIQUE INDEX IF NOT EXISTS {event_index}
 CREATE INDEX IF NOT EXISTS {keyword_index} ON {table} USING gin (to_tsvector('simple', payload->>'text_lemmatized'));
 ALTER INDEX {keyword_index} ALTER COLUMN 1 SET STATISTICS 0;
 """
+
+
+class PgVector(list[float]):
+    """A vector that is sent in pgvector's text format. Psycopg would convert a plain list one number at a time."""
+
+
+class _VectorDumper(Dumper):
+    @override
+    def dump(self, obj: PgVector) -> bytes:
+        return to_json(obj)
 
 
 class CollectionSpec(Value):
@@ -165,6 +178,7 @@ class VectorCollection:
 def _configure_connection(connection: psycopg.Connection) -> None:
     connection.set_autocommit(True)  # every statement can be repeated on its own
     set_json_loads(from_json, connection)
+    connection.adapters.register_dumper(PgVector, _VectorDumper)
 
 
 def _resolve_conninfo(source: PostgresSource) -> str:

@@ -176,4 +176,4 @@ class Projector:
 
 
 def _is_chat_only(batch: OutboxBatch) -> bool:
-    return all(episode.kind is EpisodeKind.CHAT_TURN for episode in batch.episodes)
+    return all(episode.kind in (EpisodeKind.CHAT_TURN, EpisodeKind.EXTRACTION) for episode in batch.episodes)

@@ -56,7 +56,7 @@ class ProseGenerator:
     def __init__(self, seed: int, words: int = 400) -> None:
         self._rng = random.Random(seed)
         self._vocabulary = _parse_vocabulary()
-        self._words = [self._make_word() for _ in range(words)]
+        self._words = [self.make_word() for _ in range(words)]
 
     def make_documents(self, size: int, each: int) -> Iterator[str]:
         """Yield documents of about `each` bytes until they total at least `size` bytes."""
@@ -67,7 +67,7 @@ class ProseGenerator:
 
     def make_document(self, size: int) -> str:
         """Return a Markdown document of whole dated entries, at least `size` bytes long."""
-        parts = [f"# {self._make_word().title()} {self._pick_word('thing')}\n\n"]
+        parts = [f"# {self.make_word().title()} {self._pick_word('thing')}\n\n"]
         length = len(parts[0])
         while length < size:
             entry = self._make_entry()
@@ -78,7 +78,7 @@ class ProseGenerator:
     def make_preference(self) -> str:
         """Return a first-person sentence that states a like or a dislike."""
         first, second = self._rng.sample(self._vocabulary["dish"], 2)
-        return self._pick(_PREFERENCES).format(f"{self._make_word()} {first}", second)
+        return self._pick(_PREFERENCES).format(f"{self.make_word()} {first}", second)
 
     def make_tastes(self) -> str:
         """Return three sentences: a dish that the writer loves, one they like and one they dislike."""
@@ -95,7 +95,7 @@ class ProseGenerator:
 
     def make_sentence(self) -> str:
         """Return a narrative sentence that states no preference."""
-        self._words[self._rng.randrange(len(self._words))] = self._make_word()
+        self._words[self._rng.randrange(len(self._words))] = self.make_word()
         return self._pick(_FRAMES).format(
             person=self._pick_word("person"),
             person2=self._pick_word("person"),
@@ -121,7 +121,8 @@ class ProseGenerator:
             sentences.insert(self._rng.randrange(len(sentences)), self.make_preference())
         return " ".join(sentences)
 
-    def _make_word(self) -> str:
+    def make_word(self) -> str:
+        """Return a new invented word."""
         return "".join(self._pick_word("onset") + self._pick_word("vowel") + self._pick_word("coda") for _ in range(2))
 
     def _pick_word(self, kind: str) -> str:

@@ -14,12 +14,14 @@ class LengthEmbedder:
 
     def __init__(self) -> None:
         self.texts: list[str] = []
+        self.calls = 0
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
         await asyncio.sleep(0)
         if self.unavailable:
             raise RetrievalError("unavailable", retryable=True)
         self.texts += texts
+        self.calls += 1
         return [[float(len(text))] for text in texts]
 
 
@@ -49,3 +51,9 @@ async def test_large_batches_bypass_the_cache() -> None:
     for texts in (sentences, passages, sentences, passages):
         await cache.embed(texts)
     assert inner.texts == sentences + 2 * passages
+
+
+async def test_concurrent_questions_share_one_model_call() -> None:
+    cache = CachingEmbedder(inner := LengthEmbedder())
+    assert await asyncio.gather(*(cache.embed([text]) for text in ("a", "bb", "ccc"))) == [[[1]], [[2]], [[3]]]
+    assert inner.calls == 1

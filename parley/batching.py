@@ -1,0 +1,69 @@
+"""Combine concurrent calls into one, as GraphQL's DataLoader does."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Hashable, Sequence
+
+BATCH_SIZE = 128
+_LINGER_S = 0.02
+
+
+class Batcher[Item, Result]:
+    """Passes the items of concurrent callers to one call of `run`. Use it from one event loop.
+
+    A lone call starts at once. While a batch runs, the next one grows for up to 20 ms. Nothing is cached: a batch
+    starts after all of its calls were made, so each caller sees its own earlier writes.
+
+    Args:
+        run: Returns one result per item, in order. An exception among them is raised to that item's caller alone.
+    """
+
+    def __init__(self, run: Callable[[Sequence[Item]], Awaitable[Sequence[Result | BaseException]]]) -> None:
+        self._run = run
+        self._next: list[tuple[Item, asyncio.Future[Result]]] = []
+        self._tasks: list[asyncio.Task[None]] = []
+
+    async def __call__(self, item: Item) -> Result:
+        """Return the result for one item. Cancelling the call does not affect the rest of its batch."""
+        if not 0 < len(self._next) < BATCH_SIZE:
+            self._next = []
+            self._tasks.append(task := asyncio.create_task(self._flush(self._next, self._tasks[-1:])))
+            task.add_done_callback(self._tasks.remove)
+        result: asyncio.Future[Result] = asyncio.get_running_loop().create_future()
+        self._next.append((item, result))
+        return await result
+
+    async def _flush(self, batch: list[tuple[Item, asyncio.Future[Result]]], ahead: list[asyncio.Task[None]]) -> None:
+        if ahead:
+            await asyncio.wait(ahead, timeout=_LINGER_S)
+        if self._next is batch:
+            self._next = []
+        try:
+            results = await self._run([item for item, _ in batch])
+            for (_, future), result in zip(batch, results, strict=True):
+                _settle(future, result)
+        except Exception as error:  # noqa: BLE001  It is raised to the callers.
+            for _, future in batch:
+                _settle(future, error)
+        finally:
+            for _, future in batch:
+                future.cancel()
+
+
+def _settle[Result](future: asyncio.Future[Result], result: Result | BaseException) -> None:
+    if future.done():
+        return
+    if isinstance(result, BaseException):
+        future.set_exception(result)
+    else:
+        future.set_result(result)
+
+
+def share_calls[Key: Hashable, Result](load: Callable[[Key], Awaitable[Result]]) -> Batcher[Key, Result]:
+    """Wrap `load` so that concurrent callers with equal keys get the same result, which they must not modify."""
+
+    async def run(keys: Sequence[Key]) -> list[Result | BaseException]:
+        unique = list(dict.fromkeys(keys))
+        results = dict(zip(unique, await asyncio.gather(*map(load, unique), return_exceptions=True), strict=True))
+        return [results[key] for key in keys]
+
+    return Batcher(run)
