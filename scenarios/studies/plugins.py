@@ -4,8 +4,9 @@ import ast
 import inspect
 import sys
 import sysconfig
-from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
+from collections.abc import Callable, Generator, Iterable, Mapping
 from contextlib import contextmanager
+from functools import cache
 from hashlib import sha256
 from importlib import import_module, invalidate_caches
 from pathlib import Path
@@ -28,7 +29,7 @@ class PluginError(ValueError):
 
 
 class Plugin(Value):
-    """A class or function, written as `module:name`, as the object itself, or as `{use: ..., parameter: value}`."""
+    """A class or function, written as `module:name` or as `{use: ..., parameter: value}`."""
 
     model_config = ConfigDict(frozen=True, extra="allow")
 
@@ -37,8 +38,7 @@ class Plugin(Value):
     @model_validator(mode="before")
     @classmethod
     def _expand(cls, data: Any) -> Any:
-        fields = data if isinstance(data, Mapping) else {"use": data}
-        return replace_callables(fields) if callable(fields.get("use")) else fields
+        return data if isinstance(data, Mapping) else {"use": data}
 
     def load(self) -> Callable[..., Any]:
         """Import the class or function, or raise `PluginError`."""
@@ -128,7 +128,7 @@ def find_sources(paths: Iterable[str]) -> list[Path]:
     pending, found = {each for each in located if each and each.parent not in _INSTALLED}, set[Path]()
     while pending:
         found.add(source := pending.pop())
-        names = {name for file in _list_files(source) for name in _list_imports(file)} - _PARLEY_PACKAGES
+        names = {name for file in _list_files(source) for name in _list_imports(file.read_bytes())}
         pending |= {each for name in names if (each := _find_module(source.parent, name))} - found
     return sorted(found)
 
@@ -163,9 +163,12 @@ def _list_files(source: Path) -> list[Path]:
     return [source] if source.suffix == ".py" and source.is_file() else sorted(source.rglob("*.py"))
 
 
-def _list_imports(file: Path) -> Iterator[str]:
-    for node in ast.walk(ast.parse(file.read_bytes())):
+@cache
+def _list_imports(code: bytes) -> set[str]:
+    names = list[str]()
+    for node in ast.walk(ast.parse(code)):
         if isinstance(node, ast.Import):
-            yield from (_get_top_level(each.name) for each in node.names)
+            names += (each.name for each in node.names)
         elif isinstance(node, ast.ImportFrom) and node.module and not node.level:
-            yield _get_top_level(node.module)
+            names.append(node.module)
+    return {*map(_get_top_level, names)} - _PARLEY_PACKAGES

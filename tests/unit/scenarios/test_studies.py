@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Iterator
+from importlib import import_module
 from pathlib import Path
 from typing import Any
 
@@ -9,7 +10,7 @@ import numpy as np
 import pyarrow.compute as pc
 import pytest
 
-from scenarios.studies import Study, Trial, plugins, read_study, results, run_study
+from scenarios.studies import Study, plugins, read_study, results, run_study
 from scenarios.studies.comparison import compare_pairs
 
 EXAMPLES = Path(__file__).parents[3] / "examples" / "studies"
@@ -47,6 +48,9 @@ def divide(trial):
 def name(trial):
     return trial.winner
 
+def count_people(trial):
+    return len(trial.utilities)
+
 def interrupt(trial):
     SEEN.append(trial)
     if len(SEEN) == 2:
@@ -71,10 +75,6 @@ def make_study(**fields: Any) -> Study:
     return Study(**{"title": "Test", "population": {"kind": "random", "people": 50}, "rooms": 1} | fields)
 
 
-def count_people(trial: Trial) -> int:
-    return len(trial.utilities)
-
-
 def test_example_uses_all_kinds_of_plugin() -> None:
     found = run_study(read_study(EXAMPLES / "plugins.yaml").model_copy(update={"rooms": 1, "sweep": {}}), "out")
 
@@ -96,13 +96,14 @@ def test_debate_changes_results_in_the_example() -> None:
     assert "inform" in found.transcripts["kind"].to_pylist() and 2 in found.ballots["version"].to_pylist()
 
 
-async def test_sweep_pairs_each_point_and_pools_seeds_even_inside_an_event_loop() -> None:
+async def test_sweep_pairs_each_point_and_pools_seeds_even_inside_an_event_loop(tmp_path: Path) -> None:
+    sys.path.append(str(tmp_path))
     study = make_study(
         rooms=3,
         charter={"mode": "poll"},
         what_if={"plurality": {"rule": "plurality"}},
         sweep={"size": [3, 4], "seed": [1, 2]},
-        metrics={"people": count_people},
+        metrics={"people": import_module("lab").count_people},
     )
     found = run_study(study, "out")
     assert found.rooms["people"].to_pylist() == found.rooms["size"].to_pylist() == ([3] * 6 + [4] * 6) * 2
