@@ -589,6 +589,13 @@ class Operations:
     ) -> models.SubmissionOut:
         """Vote in person, at any time. The vote replaces your twin's and any earlier one of yours."""
 
+    @operation("PUT", "/rooms/{id}/votes")
+    def import_votes(self, id: str, *, scores: Mapping[str, Mapping[str, float]]) -> list[models.SubmissionOut]:
+        """Enter votes that were collected elsewhere, all or none, and return those that are new.
+
+        They count like votes in person and cause one recount. The twins do not learn from them.
+        """
+
     @operation("GET", "/rooms/{id}/questions/{uid}")
     def list_room_questions(self, id: str, uid: str) -> list[parley.outcomes.Question]:
         """List the room's open questions for this person. Only this route names their constraints.

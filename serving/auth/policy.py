@@ -136,6 +136,7 @@ ACCESS_POLICY: dict[str, AccessRule] = {
     & if_present(shares_project, "body.participants"),
     "PUT /rooms/{id}/understanding": in_room("id").with_limit("rooms"),  # Also `require_manager`.
     "POST /rooms/{id}/recount": in_room("id").with_limit("rooms"),
+    "PUT /rooms/{id}/votes": LOCAL_OWNER,
     "PUT /rooms/{id}/votes/{uid}": is_self("uid") & in_room("id"),
     "GET /rooms/{id}/ballots/{uid}": is_self("uid") & in_room("id"),
     "PUT /rooms/{id}/ballots/{uid}": is_self("uid") & in_room("id"),

@@ -270,6 +270,14 @@ def polis(data: Data, plots: Plots = _PLOTS) -> Benchmark:
 
 
 @register
+def opinion_groups(data: Data) -> Benchmark:
+    """Compare the opinion groups of large rooms with Polis's own."""
+    from scenarios.benchmarks import opinion_groups
+
+    return Benchmark(opinion_groups.run, data)
+
+
+@register
 def learning(data: Data, plots: Plots = _PLOTS) -> Benchmark:
     """Measure how corrections reduce a twin's wrong votes."""
     from scenarios.benchmarks.faithfulness import learning

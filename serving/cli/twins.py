@@ -5,6 +5,7 @@ import sys
 from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Annotated
+from pathlib import Path
 
 from rich.table import Table
 from typer import Argument, Option, Typer
@@ -18,7 +19,7 @@ PANEL = "Twins and decisions"
 app = Typer()
 command = partial(app.command, rich_help_panel=PANEL)
 people = Typer(help="Add people and see what their twins know.", no_args_is_help=True)
-rooms = Typer(help="Show a decision or answer its open questions.", no_args_is_help=True)
+rooms = Typer(help="Show a decision, answer its questions, or replay a Polis conversation.", no_args_is_help=True)
 app.add_typer(people, name="people", rich_help_panel=PANEL)
 app.add_typer(rooms, name="rooms", rich_help_panel=PANEL)
 
@@ -151,6 +152,23 @@ def answer_question(
         _report_room(client, room, False, as_json)
 
 
+@rooms.command("import-polis")
+def import_polis(
+    folder: Annotated[Path, Argument(help="A Polis export with comments.csv and participants-votes.csv.")],
+    people: Annotated[int | None, Option(min=2, help="Take only this many: those with the most votes.")] = None,
+    open_ballots: Annotated[bool, Option("--open-ballots", help="Show everybody's scores, and the debate.")] = False,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Run a room on the statements and votes of a Polis conversation. Adds a person for each voter."""
+    from scenarios.demo.polis import read_export, replay_export
+
+    export = read_export(folder, people)
+    with open_client(url) as client:
+        print(f"Counting {len(export.votes):,} people's votes on {len(export.statements)} statements.", file=sys.stderr)
+        _report_room(client, replay_export(client, export, open_ballots=open_ballots), False, as_json)
+
+
 def _derive_project_id(participants: Sequence[str]) -> str:
     """Return the same ID for the same people, so that their decisions share one history."""
     return "group-" + hashlib.sha256(" ".join(sorted(participants)).encode()).hexdigest()[:12]
@@ -183,8 +201,17 @@ def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Ta
             )
             yield build_table(("Person", "Tasks", "Hours"), rows)
         yield from summary.why
+    if room.opinion_map:
+        yield from _describe_groups(room.opinion_map)
     if verdict.provisional:
         yield "Someone has to confirm that this works for them: parley rooms questions ROOM PERSON"
+
+
+def _describe_groups(opinions: "models.OpinionMap") -> Iterator[str | Table]:
+    yield "Opinion groups: " + ", ".join(f"{each.name} (about {each.size:,} people)" for each in opinions.groups)
+    for title, listed in ("What bridges the groups", opinions.bridging), ("What divides them", opinions.dividing):
+        if rows := [(each.label, *(f"{one.agree}%" for one in each.support)) for each in listed]:
+            yield build_table([title, *(f"{each.name} agrees" for each in opinions.groups)], rows)
 
 
 def _describe_fallbacks(response: "models.ChatOut | models.RoomState") -> list[str]:

@@ -1,6 +1,7 @@
 """Routes to submit votes, answers and corrections to a room. Each starts a new round."""
 
 import asyncio
+from collections import defaultdict
 from textwrap import shorten
 from typing import get_args
 
@@ -20,6 +21,8 @@ from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
 from parley.identity import derive_id, is_pseudonym, new_transaction, twin_address
 from parley.outcomes import PendingReason, Question, QuestionPart
+from parley.ports import Clock
+from parley.records import Draft
 from serving.api.choices import (
     build_answer_drafts,
     build_plan_answer_drafts,
@@ -31,7 +34,7 @@ from serving.api.profile_view import load_evidence
 from serving.api.room_view import RoomView
 from serving.auth.access import AccessDep
 from serving.routes.rooms import build_issue_requests, load_own_room, load_room_events, require_manager
-from serving.schemas.rooms import RoomAnswerIn, SubmissionOut, UnderstandingIn, VoteIn
+from serving.schemas.rooms import RoomAnswerIn, SubmissionOut, UnderstandingIn, VoteIn, VotesIn
 from serving.workers.hosts import start_room
 from serving.workers.recounts import build_submission_draft
 
@@ -68,6 +71,22 @@ async def cast_vote(id: Uid, uid: Uid, body: VoteIn, replica: ReplicaDep) -> Sub
     return await submit(
         build_ballot_paper(history).parse_vote(uid, body.option, body.scores), history, replica, body.why or ""
     )
+
+
+@router.put("/votes", status_code=202, responses={409: {}})
+async def import_votes(id: Uid, body: VotesIn, replica: ReplicaDep) -> list[SubmissionOut]:
+    """Enter votes that were collected elsewhere, all or none, and return those that are new.
+
+    They count like votes in person and cause one recount. The twins do not learn from them.
+    """
+    history = RoomHistory(await load_room_events(id, replica))
+    if others := body.scores.keys() - history.get_config().electors:
+        raise RequestError(f"{min(others)} is not a voter in this room.", 409, "Add them, or leave out their vote.")
+    _require_changeable(history, Submission(kind="vote"))
+    if drafts := await asyncio.to_thread(_build_imported_votes, body, history, replica.adapters.clock):
+        await replica.adapters.journal.append(drafts, new_transaction())
+        await asyncio.to_thread(start_room, replica.settings, id)
+    return [SubmissionOut(id=str(draft.id)) for draft in drafts]
 
 
 @router.get("/questions/{uid}")
@@ -134,6 +153,38 @@ async def seat_member(person: str, history: RoomHistory, replica: Replica, *, op
         # One name per person and room, so that erasure finds every mention.
         name = config.names.get(person) or sanitize_name((await replica.adapters.registry.get_person(person)).name)
         await submit(Submission(kind="join", person=person, name=name, optional=optional), history, replica)
+
+
+def _require_changeable(history: RoomHistory, submission: Submission) -> None:
+    if history.is_cancelled:
+        raise RequestError("The room was cancelled.", 409, "Open a new one: POST /rooms.")
+    if (
+        history.completed_rounds
+        and history.get_config().has_erased_people
+        and not _is_allowed_after_erasure(submission)
+    ):
+        raise RequestError(
+            "A participant was erased: the verdict stays as it is.",
+            409,
+            "Remove the former member from the room, or open a new one.",
+        )
+
+
+def _name_submission(submission: Submission, earlier: int) -> str:
+    """Return an idempotency key that differs if the person returns to one of their `earlier` submissions."""
+    return derive_id("submission", str(earlier), submission.model_dump_json()).hex
+
+
+def _build_imported_votes(body: VotesIn, history: RoomHistory, clock: Clock) -> list[Draft]:
+    """Build an event for each vote that differs from its person's last one."""
+    paper, earlier = build_ballot_paper(history), defaultdict[str | None, list[Submission]](list)
+    for vote in (each for each in history.get_submissions().values() if each.kind == "vote"):
+        earlier[vote.person].append(vote)
+    return [
+        build_submission_draft(vote, _name_submission(vote, len(earlier[person])), history, clock)
+        for person, scores in body.scores.items()
+        if (vote := paper.parse_vote(person, None, scores)) not in earlier[person][-1:]
+    ]
 
 
 def _is_allowed_after_erasure(submission: Submission) -> bool:
@@ -243,23 +294,12 @@ async def submit(
     is_renewal = is_renewal or submission.kind in _SEATING_KINDS
     if earlier and earlier[-1][1] == submission and not (is_renewal or name):
         return SubmissionOut(id=earlier[-1][0])
-    if history.is_cancelled:
-        raise RequestError("The room was cancelled.", 409, "Open a new one: POST /rooms.")
-    if (
-        history.completed_rounds
-        and history.get_config().has_erased_people
-        and not _is_allowed_after_erasure(submission)
-    ):
-        raise RequestError(
-            "A participant was erased: the verdict stays as it is.",
-            409,
-            "Remove the former member from the room, or open a new one.",
-        )
+    _require_changeable(history, submission)
     if len(earlier) >= MAX_SUBMISSIONS:
         raise RequestError(
             f"The limit of {MAX_SUBMISSIONS} submissions is reached.", 409, "Open a new one: POST /rooms."
         )
-    name = name or derive_id("submission", str(len(earlier)), submission.model_dump_json()).hex
+    name = name or _name_submission(submission, len(earlier))
     draft = build_submission_draft(submission, name, history, replica.adapters.clock)
     paper = paper or build_ballot_paper(history)
     proposal = history.get_config().proposal.model_copy(update={"issues": tuple(paper.issues)})

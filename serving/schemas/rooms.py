@@ -257,6 +257,15 @@ class VoteIn(Schema):
         return self
 
 
+class VotesIn(Schema):
+    """The votes of many people. Omitted options keep the twins' scores."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"scores": {"ana": {"Pizza": 5}, "ben": {"Pizza": 0}}}]})
+    scores: dict[PersonId, dict[str, Annotated[float, Field(ge=0, le=5)]]] = Field(
+        max_length=MAX_PARTICIPANTS, description="By UID, then by option ID or label."
+    )
+
+
 class BallotIn(Schema):
     """A filled ballot. Options without an answer keep the twin's scores."""
 

@@ -2,6 +2,7 @@
 
 import { h, navigate } from "../lib/dom.js";
 import { actions, button, personBadge } from "../lib/widgets.js";
+import { withSearch } from "../lib/people.js";
 import { actAs, createPerson, signOut } from "./session.js";
 import { renderRegistration, renderSignInOptions } from "./sign-in.js";
 
@@ -36,5 +37,5 @@ export function renderPersonSwitcher(label, people) {
     actAs(uid);
     navigate();
   };
-  return [h("small", label), actions(people.map(({ uid, name }, index) => button(personBadge(name, index), () => choose(uid))))];
+  return [h("small", label), withSearch(people.map(({ name }) => name), actions(people.map(({ uid, name }, index) => button(personBadge(name, index), () => choose(uid)))))];
 }

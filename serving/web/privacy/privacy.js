@@ -3,7 +3,8 @@
 import { Problem, get, patch, path, put } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { checkbox, form, input, section, select, submitButton, tag, toast } from "../lib/widgets.js";
-import { formatDate, formatList, joinParts } from "../lib/format.js";
+import { formatNames } from "../lib/people.js";
+import { formatDate, joinParts } from "../lib/format.js";
 import { describeEntry } from "../twin/profile.js";
 import { CATEGORIES, LEVELS, disclosurePath, readSettings, settingsFields } from "./controls.js";
 
@@ -106,7 +107,7 @@ function renderLog(log, names = {}) {
   const row = ({ room_id, at, question, brief, audience, open_ballot, named, checked }) =>
     h("li.stack.entry",
       h("h3", brief ? "A planner’s brief" : question === null ? "A deleted room" : h("a", { href: path`#/rooms/${room_id}` }, question)),
-      h("small", joinParts(formatDate(at), audience.length && `to ${formatList(audience.map((uid) => (Object.hasOwn(names, uid) ? names[uid] : uid)))}`)),
+      h("small", joinParts(formatDate(at), audience.length && `to ${formatNames(audience.map((uid) => (Object.hasOwn(names, uid) ? names[uid] : uid)))}`)),
       !brief && h("p", open_ballot ? tag("open ballot", "fair") : tag("secret ballot", "good"), " ", !named.length && tag("nothing named", "good")),
       items("Named", named),
       items("Checked against the options, not named", checked));

@@ -3,6 +3,7 @@
 import { fieldProblem, path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { actions, checkbox, field, form, quietButton, select } from "../lib/widgets.js";
+import { withSearch } from "../lib/people.js";
 import { optionalCheckbox } from "../room/attendance.js";
 import { createIssueEditor } from "../room/issues.js";
 
@@ -17,8 +18,8 @@ const listSettings = (votingRules) => ({
 
 export const renderParticipants = (members) => [
   h("legend", "Participants"),
-  Object.entries(members).map(([uid, name]) => checkbox(name, { name: "participant", value: uid, checked: true })),
-  h("details", h("summary", "Some need not attend"), Object.entries(members).map(([uid, name]) => optionalCheckbox(uid, name))),
+  withSearch(Object.values(members), h("div", Object.entries(members).map(([uid, name]) => checkbox(name, { name: "participant", value: uid, checked: true })))),
+  h("details", h("summary", "Some need not attend"), withSearch(Object.values(members), h("div", Object.entries(members).map(([uid, name]) => optionalCheckbox(uid, name))))),
 ];
 
 /** The caller updates `participantFields` when somebody joins, so that typed text is kept. */

@@ -5,7 +5,8 @@ import { renderInvitationLink } from "../invitations/share.js";
 import { Problem, del, get, path, poll } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";
 import { actions, button, form, openDialog, openFormDialog, personBadge, quietButton, section, submitButton, tag } from "../lib/widgets.js";
-import { formatDate, formatList } from "../lib/format.js";
+import { formatNames, withSearch } from "../lib/people.js";
+import { formatDate } from "../lib/format.js";
 import { describeOutcome } from "../room/verdict.js";
 import { renderContext } from "./context.js";
 import { renderParticipants, renderRoomForm } from "./new-room.js";
@@ -58,8 +59,8 @@ function renderMembers(me, current) {
       submitButton("Leave"));
   return h(".card.stack",
     h("h2.kicker", "Members"),
-    actions(Object.values(current.members).map(personBadge)),
-    current.invited.length > 0 && h("small", `Invited: ${formatList(current.invited)}`),
+    withSearch(Object.values(current.members), actions(Object.values(current.members).map(personBadge))),
+    current.invited.length > 0 && h("small", `Invited: ${formatNames(current.invited)}`),
     button("Invite people", () => openDialog("Invite people", renderInvitationLink(me, current.id, current.title))),
     h("a", { href: path`#/privacy/${current.id}` }, "What my twin may share here"),
     h(".actions.corrections", quietButton("Title and members", () => editProject(me, current)), quietButton("Leave", leave)));

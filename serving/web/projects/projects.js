@@ -2,13 +2,14 @@
 
 import { del, fieldProblem, get, path, put } from "../lib/api.js";
 import { h, navigate, randomId } from "../lib/dom.js";
-import { actions, button, checkbox, field, input, openFormDialog, personBadge, quietButton, submitButton } from "../lib/widgets.js";
+import { actions, button, checkbox, field, input, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
+import { renderBadges, withSearch } from "../lib/people.js";
 import { slugify, splitItems } from "../lib/format.js";
 
 export async function projectListView({ me }) {
   const mine = await get(path`people/${me.uid}/projects`);
   const card = ({ id, title, members }) =>
-    h("a.card.stack", { href: path`#/projects/${id}` }, h("h2", title), actions(Object.values(members).map(personBadge)));
+    h("a.card.stack", { href: path`#/projects/${id}` }, h("h2", title), renderBadges(Object.values(members)));
   return [
     h("h1", "Our projects"),
     h("p.lead", "A project is a group with things to decide: a household, a team, friends planning a trip."),
@@ -44,7 +45,7 @@ export function editProject(me, { id, title = "", members = {}, invited = [] } =
   const candidate = ({ uid, name }) => checkbox(name, { name: "member", value: uid, checked: Object.hasOwn(members, uid) });
   openFormDialog(id ? "Title and members" : "New project", save,
     field("Title", input("title", { required: true, maxlength: 200, value: title, placeholder: "Summer barbecue" })),
-    choices.length > 0 && h("fieldset", h("legend", "Members"), choices.map(candidate)),
+    choices.length > 0 && h("fieldset", h("legend", "Members"), withSearch(choices.map(({ name }) => name), h("div", choices.map(candidate)))),
     h("small", "New people join with a link, which you get on the project’s page."),
     !me.owner && h("details", { open: invited.length > 0 }, h("summary", "Invite people who have an account"),
       field("Their IDs", input("invited", { value: invited.join(", "), autocapitalize: "none" }), "Separated by commas. Each person finds theirs on their account page.")),

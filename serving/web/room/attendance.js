@@ -2,8 +2,8 @@
 
 import { path, post, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { formatList } from "../lib/format.js";
 import { button, checkbox, openFormDialog, quietButton, submitButton, toast } from "../lib/widgets.js";
+import { formatNames, withSearch } from "../lib/people.js";
 import { canManage } from "./issues.js";
 
 const announceChange = () => dispatchEvent(new Event("room-changed"));
@@ -14,7 +14,7 @@ export function renderAttendance(state) {
   const { participants, optional, name, me } = state;
   const editable = participants.filter((uid) => canManage(state) || (uid === me.uid && !optional.includes(uid)));
   return h(".spread",
-    h("small", optional.length ? `Optional: ${formatList(optional.map(name))}` : "Everybody is required."),
+    h("small", optional.length ? `Optional: ${formatNames(optional.map(name))}` : "Everybody is required."),
     editable.length > 0 && quietButton("Set who is optional", () => openAttendanceDialog(state, editable)));
 }
 
@@ -28,7 +28,7 @@ function openAttendanceDialog({ room_id, optional, name }, people) {
   };
   openFormDialog("Who is optional?", save,
     h("p", "Their scores count, but the room may choose a time at which they are busy."),
-    h("div", people.map((uid) => optionalCheckbox(uid, name(uid), optional.includes(uid)))),
+    withSearch(people.map(name), h("div", people.map((uid) => optionalCheckbox(uid, name(uid), optional.includes(uid))))),
     submitButton("Save"));
 }
 

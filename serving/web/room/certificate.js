@@ -4,6 +4,7 @@ import { download, get, path } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { quietButton } from "../lib/widgets.js";
 import { capitalise, formatList, formatPercent, formatTime, joinParts, pluralise } from "../lib/format.js";
+import { formatNames, isLarge } from "../lib/people.js";
 import { renderQuotes } from "../twin/evidence.js";
 
 const RULES = { star: "STAR", schulze: "Schulze", approval: "approval", condorcet: "pairwise comparison", least_cost: "least cost" };
@@ -32,8 +33,8 @@ export function renderCertificate(state) {
 
 function renderTurnout({ verdict, name }, { present, quorum, absences, predicted_share }) {
   const caveats = [
-    absences.length > 0 && `No answer from ${formatList(absences.map(({ person }) => name(person)))}.`,
-    verdict.without_opinion.length > 0 && `Without an opinion: ${formatList(verdict.without_opinion.map(name))}.`,
+    absences.length > 0 && `No answer from ${formatNames(absences.map(({ person }) => name(person)))}.`,
+    verdict.without_opinion.length > 0 && `Without an opinion: ${formatNames(verdict.without_opinion.map(name))}.`,
     predicted_share > 0 && `${formatPercent(predicted_share)} of the ballots include a twin’s prediction.`,
   ];
   return finding(present < quorum ? "bad" : caveats.some(Boolean) ? "fair" : "good", `${present} voted, ${quorum} needed`, ...caveats);
@@ -47,7 +48,7 @@ function renderSecrecy({ secret_ballots, ruled_out, certificate: { margin }, win
   ];
 }
 
-function renderStrength({ labels, name }, { rule, margin, lot, contested, winners, pareto, dominated_by, regrets, gave_way }) {
+function renderStrength({ labels, name, participants }, { rule, margin, lot, contested, winners, pareto, dominated_by, regrets, gave_way }) {
   const named = Object.entries(winners).filter(([, option]) => option);
   const compromises = regrets.filter(({ points }) => points >= 0.05).sort((one, other) => other.points - one.points);
   return [
@@ -59,15 +60,18 @@ function renderStrength({ labels, name }, { rule, margin, lot, contested, winner
       : finding("good", "The voting rules agree", `${formatList(named.map(([rule]) => RULES[rule]))}.`),
     pareto ? finding("good", "No option is better for everybody") : finding("bad", "Another option is better for some and worse for nobody", labels[dominated_by]),
     compromises.length
-      ? finding("", "Who compromised", `Below their own best option: ${formatList(compromises.map(({ person, points }) => `${name(person)} by ${pluralise(points, "point")}`))}.`)
-      : !gave_way.length && finding("good", "In the final vote, nobody preferred another option"),
+      ? finding("", "Who compromised", `Below their own best option: ${formatNames(compromises.map(({ person, points }) => `${name(person)} by ${pluralise(points, "point")}`))}.`)
+      : !gave_way.length && !isLarge(participants) && finding("good", "In the final vote, nobody preferred another option"),
   ];
 }
 
-function renderVetoes({ me, room_id, name, labels }, { vetoes, struck, gave_way }) {
-  const lines = (records) =>
+function renderVetoes({ me, room_id, name, labels, participants }, { vetoes, struck, gave_way }) {
+  const byPerson = (records) =>
     [...Map.groupBy(records, ({ person, veto }) => `${name(person)}: ${veto.reason}${veto.late ? ", learned after the room opened" : ""}`)].map(
       ([why, group]) => `${why} (${group.length > 2 ? pluralise(group.length, "option") : formatList(group.map(({ label, option }) => labels[option] ?? label))})`);
+  const byOption = (records) =>
+    [...Map.groupBy(records, ({ label, option }) => labels[option] ?? label)].map(([label, group]) => `${label}: ${formatNames(group.map(({ person }) => name(person)))}`);
+  const lines = isLarge(participants) ? byOption : byPerson;
   const own = h("li.stack.entry", h(".corrections", quietButton("Evidence for my vetoes", async () => {
     const { own_vetoes } = await get(path`people/${me.uid}/rooms/${room_id}/certificate`);
     fill(own, h("small", "Only you see this."), renderQuotes(me, own_vetoes.map(({ evidence }) => evidence).filter(Boolean)));

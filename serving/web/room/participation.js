@@ -3,7 +3,9 @@
 import { renderInvitationLink } from "../invitations/share.js";
 import { del, get, path, put } from "../lib/api.js";
 import { fill, h, redraw } from "../lib/dom.js";
+import { formatNumber } from "../lib/format.js";
 import { actions, bar, button, field, form, openFormDialog, personBadge, quietButton, select, submitButton, tag, toast } from "../lib/widgets.js";
+import { isLarge, withSearch } from "../lib/people.js";
 import { renderEmailForm } from "../notifications/email.js";
 import { renderAttendance } from "./attendance.js";
 import { createBallot } from "./ballot.js";
@@ -11,14 +13,15 @@ import { canManage } from "./issues.js";
 import { isCancelled } from "./manage.js";
 import { openVoteDialog } from "./vote.js";
 
-const GROUP_SIZES = Array.from({ length: 23 }, (_, index) => [index + 2, `${index + 2} people`]);
+const GROUP_SIZES = [...Array.from({ length: 23 }, (_, index) => index + 2), 30, 40, 50, 75, 100, 150, 200, 300, 500, 750, 1000, 1500, 2000];
+const listGroupSizes = (chosen) => [...new Set(GROUP_SIZES).add(chosen ?? 2)].sort((one, other) => one - other).map((size) => [size, `${formatNumber(size)} people`]);
 
 export const isLow = (turnout) => Boolean(turnout) && turnout.answered < turnout.needed;
 export const describeTurnout = ({ answered, expected }) => `${answered} of ${expected} ${answered === 1 ? "has" : "have"} answered`;
 export const isCollecting = ({ verdict, charter }) => (verdict ? isLow(verdict.turnout) : charter.expected > charter.proposal.participants.length);
 
 export const groupSizeField = (chosen) =>
-  field("How many are you?", select("expected", GROUP_SIZES, { chosen }), "Count yourself. There is a result once more than half have answered.");
+  field("How many are you?", select("expected", listGroupSizes(chosen), { chosen }), "Count yourself. There is a result once more than half have answered.");
 
 export const renderTurnout = (turnout, action) =>
   h(".card.stack.turnout",
@@ -101,7 +104,8 @@ function renderPeople(state) {
   const resize = () =>
     openFormDialog("Group size", (data) => put(path`rooms/${room_id}/expected`, Object.fromEntries(data)).then(announceChange), groupSizeField(charter.expected), submitButton("Save"));
   return [
-    h("ul.stack.seats", participants.map(row)),
+    isLarge(participants) && h("p", `${formatNumber(participants.length)} people take part. ${formatNumber(voted.length)} voted in person.`),
+    withSearch(participants.map(name), h("ul.stack.seats", participants.map(row))),
     renderAttendance(state),
     canManage(state) && actions(me.uid && button("Add a member", () => openAddDialog(state)), charter.expected && button("Change group size", resize)),
   ];

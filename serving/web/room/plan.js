@@ -3,6 +3,7 @@
 import { path } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { tag } from "../lib/widgets.js";
+import { isLarge, withSearch } from "../lib/people.js";
 
 const RESPONSES = {
   accept: ["accepts", "good"],
@@ -17,11 +18,14 @@ export function renderPlan({ review, name }) {
   const { version, revises, items, text, unread, responses, blocked } = review;
   const objection = ({ label, kind, reason, change }) => h("li", h("strong", label), `: ${UNNAMED[kind]}${reason && ` (${reason})`}. ${change}`);
   const row = (who, response, objections) => h("li.stack", h("p", who, " ", tag(...RESPONSES[response])), objections.length > 0 && h("ul", objections.map(objection)));
+  const rows = responses.map(({ person, response, objections }) => [name(person), response, objections]);
+  if (blocked.length) rows.push(["Somebody", "reject", blocked]);
+  if (isLarge(rows)) rows.sort(([, , one], [, , other]) => other.length - one.length); // objections first
   return h("section.stack",
     h("h2", version > 1 ? `The plan, version ${version}` : "The plan"),
     revises && h("a", { href: path`#/rooms/${revises}` }, "Previous version"),
     h("ul", items.map(({ label, facts = [] }) => h("li", [label, ...facts].join(", ")))),
     unread.length > 0 && h("p", h("strong", "No twin could check this: "), unread.join(" ")),
     text && h("details", h("summary", "Full text"), text.split("\n").map((line) => h("p", line))),
-    h("ul.rows", responses.map(({ person, response, objections }) => row(name(person), response, objections)), blocked.length > 0 && row("Somebody", "reject", blocked)));
+    withSearch(rows.map(([who]) => who), h("ul.rows", rows.map((each) => row(...each)))));
 }

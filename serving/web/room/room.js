@@ -5,7 +5,8 @@ import { get, path, post, put, streamEvents } from "../lib/api.js";
 import { fill, h, navigate, redraw, sleep } from "../lib/dom.js";
 import { renderFallbacks } from "../lib/fallbacks.js";
 import { actions, button, toast } from "../lib/widgets.js";
-import { capitalise, formatList, formatTime } from "../lib/format.js";
+import { formatNames, isLarge } from "../lib/people.js";
+import { capitalise, formatTime } from "../lib/format.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderQuestion } from "../twin/questions.js";
 import { renderCertificate } from "./certificate.js";
@@ -13,6 +14,7 @@ import { listMoves, renderMoves, renderVersions } from "./debate.js";
 import { canManage, correctButton } from "./issues.js";
 import { labelOptions } from "./labels.js";
 import { isCancelled, manageButtons, renderDeletionReceipt } from "./manage.js";
+import { renderOpinions } from "./opinions.js";
 import { createParticipation, hasBallot, isCollecting } from "./participation.js";
 import { renderPlan } from "./plan.js";
 import { renderOwnReasons } from "./reasons.js";
@@ -30,6 +32,7 @@ const PHASES = [
   ["Verdict", ["done"]],
 ];
 const MIN_REFRESH_MS = 250;
+const LARGE_ROOM_SLOWDOWN = 10; // Its state costs the server more, and more people ask for it.
 const POLL_MS = 3000; // Even after a verdict, a vote or a correction can start a new round.
 
 /** A closed section, which is hidden while its first part is empty. */
@@ -37,7 +40,7 @@ const fold = (title, ...parts) => h("details.fold", h("summary", h("h2", title))
 
 export async function roomView({ me, id, signal }) {
   const parts = { phases: h("ol.phases", { "aria-label": "Phases" }), verdict: h(".stack", { "aria-live": "polite" }), waiting: h(".stack") };
-  for (const name of ["questions", "notices", "plan", "versions", "standings", "reasons", "sets", "context", "debate", "certificate", "manage"]) parts[name] = h("div");
+  for (const name of ["questions", "notices", "plan", "opinions", "versions", "standings", "reasons", "sets", "context", "debate", "certificate", "manage"]) parts[name] = h("div");
   const [view, debate] = [h("div"), fold("Debate", parts.debate)];
   const participation = createParticipation();
   let state, following;
@@ -82,6 +85,7 @@ export async function roomView({ me, id, signal }) {
     h(".stack", parts.verdict, parts.notices, parts.waiting, parts.questions, participation.element),
     me.owner && !state.isParticipant && h("section.actions", renderPersonSwitcher("To vote, continue as", me.people.filter(({ uid }) => state.participants.includes(uid)))),
     parts.plan,
+    parts.opinions,
     parts.versions,
     h("section",
       fold("Scores", parts.standings, parts.reasons),
@@ -117,8 +121,9 @@ async function follow(state, refresh, signal) {
   addEventListener("room-changed", () => (changed = true), { signal });
   for (;;) {
     if (state.phase !== "done") listening ||= listen().catch(ignoreRetryable).then(() => (listening = false));
-    await sleep(MIN_REFRESH_MS, signal);
-    if (document.hidden || !(changed || Date.now() - refreshedAt > POLL_MS)) continue;
+    const slowdown = isLarge(state.participants) ? LARGE_ROOM_SLOWDOWN : 1;
+    await sleep(slowdown * MIN_REFRESH_MS, signal);
+    if (document.hidden || !(changed || Date.now() - refreshedAt > slowdown * POLL_MS)) continue;
     [changed, refreshedAt] = [false, Date.now()];
     state = (await refresh().catch(handleError)) ?? state;
   }
@@ -134,6 +139,7 @@ function draw(parts, state) {
   redraw(parts.standings, [options, ballots, totals, absences, state.winner, totals.length || state.times], () => options.length > 0 && renderStandings(state));
   redraw(parts.reasons, [state.count, totals.length, findLatestBallot(state, me.uid)], () => state.isParticipant && totals.length > 0 && renderOwnReasons(state));
   redraw(parts.sets, [state.verdict?.members, state.verdict?.ruled_out], () => state.verdict?.members.length > 0 && renderSubsets(state));
+  redraw(parts.opinions, [state.opinion_map, state.talk.length], () => state.opinion_map && renderOpinions(state));
   redraw(parts.plan, state.review, () => state.review && renderPlan(state));
   redraw(parts.context, state.verdict?.context, () => state.verdict?.context?.length > 0 && renderCitations(state.verdict));
   redraw(parts.versions, [state.versions, state.verdict], () => state.versions.length > 0 && !isCancelled(state) && renderVersions(state));
@@ -149,7 +155,7 @@ function renderPhases(phase) {
 function renderProgress(state) {
   const { phase, waiting, understanding, room_id, name } = state;
   const toConfirm = phase === "understanding";
-  const title = toConfirm ? "Is this what you meant?" : waiting ? `Waiting for ${formatList(waiting.people.map(name)) || "an answer"}` : state.verdict ? "Recounting" : "The twins are deciding";
+  const title = toConfirm ? "Is this what you meant?" : waiting ? `Waiting for ${formatNames(waiting.people.map(name)) || "an answer"}` : state.verdict ? "Recounting" : "The twins are deciding";
   return h(".card.notice.stack",
     h("h2", title),
     h("ul", understanding.text.split("\n").map((line) => h("li", capitalise(line)))),

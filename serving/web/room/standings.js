@@ -2,6 +2,7 @@
 
 import { h } from "../lib/dom.js";
 import { bar, hue, personBadge, quietButton, tag } from "../lib/widgets.js";
+import { isLarge } from "../lib/people.js";
 import { formatList, formatNumber, formatPercent, joinParts } from "../lib/format.js";
 
 const INITIAL_ROWS = 5;
@@ -16,11 +17,14 @@ const findTotal = ({ totals }, option) => totals.find((total) => total.option ==
 /** Whether a person cast a ballot in the round shown that the reader may not see. There are totals once all are in. */
 const isSecret = (state, uid) => state.totals.length > 0 && !findLatestBallot(state, uid) && hasVoted(state, uid);
 const hasVoted = ({ times, count }, uid) => `${count > 1 ? `${count}/` : ""}ballot:sealed:${uid}` in times;
-const hasSecrets = (state) => state.participants.some((uid) => isSecret(state, uid));
+const hasTotals = (state) => (isLarge(state.participants) ? state.totals.length > 0 : state.participants.some((uid) => isSecret(state, uid)));
+
+/** The people who have a column. In a large room, that is only the reader. */
+const listColumns = ({ participants, me }) => (isLarge(participants) ? participants.filter((uid) => uid === me.uid) : participants);
 
 /** Ids of the options: the winner, then by total and by visible points, and those that are ruled out last. */
 export function rankOptions(state) {
-  const points = (id) => state.participants.reduce((sum, uid) => sum + (findStance(findLatestBallot(state, uid), id)?.score ?? 0), 0);
+  const points = (id) => listColumns(state).reduce((sum, uid) => sum + (findStance(findLatestBallot(state, uid), id)?.score ?? 0), 0);
   const sortKey = (id) => {
     const total = findTotal(state, id);
     return id === state.verdict?.winner?.id ? Infinity : total?.ruled_out ? -1 : (total?.mean_score ?? 0);
@@ -36,7 +40,7 @@ export function renderStandings(state) {
     more.remove();
   });
   const head = (uid, index) => h("th", { scope: "col" }, personBadge(state.name(uid), index));
-  const heads = [hasSecrets(state) && h("th", { scope: "col" }, "Everybody"), state.participants.map(head)];
+  const heads = [hasTotals(state) && h("th", { scope: "col" }, "Everybody"), listColumns(state).map(head)];
   return h("div",
     h("p.lead", describeTable(state)),
     h(".card.standings", h("table", h("thead", h("tr", h("th", { scope: "col" }, "Option"), heads)), body), rows.length > INITIAL_ROWS && more));
@@ -49,25 +53,25 @@ function describeTable(state) {
   return [
     "From 0 to 5; 2.5 is no opinion.",
     state.ballots.some(({ changes }) => changes.length) && "Thin bars are from before the debate.",
-    hasSecrets(state) ? totals : "Open an option to see why.",
+    !hasTotals(state) ? "Open an option to see why." : step !== 0 && totals,
     findLatestBallot(state, state.me.uid)?.secret && "Only you see your own scores.",
   ].filter(Boolean).join(" ");
 }
 
-function renderTotal({ ruled_out, mean_score }) {
+function renderTotal({ ruled_out, mean_score, step }) {
   if (ruled_out) return tag("ruled out", "bad");
   if (mean_score === null) return h("small", "not ruled out");
-  return [h(".score", bar(mean_score / 5), h("b", formatNumber(mean_score))), h("small", "rough average")];
+  return [h(".score", bar(mean_score / 5), h("b", formatNumber(mean_score))), h("small", step ? "rough average" : "average")];
 }
 
 function renderRow(state, option) {
   const won = option === state.verdict?.winner?.id;
-  const reasons = state.participants.map((uid) => renderReason(state.name(uid), findStance(findLatestBallot(state, uid), option))).filter(Boolean);
+  const reasons = listColumns(state).map((uid) => renderReason(state.name(uid), findStance(findLatestBallot(state, uid), option))).filter(Boolean);
   const label = [h("span.option", state.labels[option]), " ", won && tag("chosen", "chosen")];
   return h("tr", { class: won && "won" },
     h("th", { scope: "row", "aria-label": state.labels[option] }, reasons.length ? h("details", { id: `why-${option}` }, h("summary", label), h("ul", reasons)) : label),
-    hasSecrets(state) && h("td.total", { "data-name": "Everybody" }, renderTotal(findTotal(state, option))),
-    state.participants.map((uid, index) => h("td", { class: hue(index), "data-name": state.name(uid) }, renderCell(state, uid, option))));
+    hasTotals(state) && h("td.total", { "data-name": "Everybody" }, renderTotal(findTotal(state, option))),
+    listColumns(state).map((uid, index) => h("td", { class: hue(index), "data-name": state.name(uid) }, renderCell(state, uid, option))));
 }
 
 function renderReason(name, stance) {

@@ -4,6 +4,7 @@ import { download, path, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { renderFallbacks } from "../lib/fallbacks.js";
 import { actions, button, personBadge, tag } from "../lib/widgets.js";
+import { formatNames, isLarge } from "../lib/people.js";
 import { capitalise, formatList, formatNumber, joinParts } from "../lib/format.js";
 import { acceptButton } from "./attendance.js";
 import { renderCommitments } from "./debate.js";
@@ -47,7 +48,7 @@ export function renderVerdict(state) {
   };
   const settled = winner
     ? choices.filter(({ issue }) => !assigned.includes(issue)).map(({ issue, candidates }) => [issue, candidates.map(renderCandidate)])
-    : subgroups.map(({ people, option, label }) => [formatList(people.map(state.name)), [state.labels[option] ?? label]]);
+    : subgroups.map(({ people, option, label }) => [formatNames(people.map(state.name)), [state.labels[option] ?? label]]);
   const hasTime = choices?.some(({ candidates }) => candidates.some(isDated));
   return [
     tone !== "good" && h(".card.notice", { class: tone }, h("h2", title), h("p", why.join(" "))),
@@ -77,7 +78,7 @@ function renderTasks({ participants }, shares) {
       h("td", tasks.length ? h("ul", tasks.map((task) => h("li", capitalise(task)))) : h("small", "No task")),
       hasHours && h("td", hours && formatNumber(hours)));
   const heads = ["Person", "Tasks", hasHours && "Hours"].map((title) => title && h("th.kicker", { scope: "col" }, title));
-  return h(".card.tasks", h("table", { "aria-label": "Who does what" }, h("thead", h("tr", heads)), h("tbody", shares.map(row))));
+  return h(".card.tasks", h("table", { "aria-label": "Who does what" }, h("thead", h("tr", heads)), h("tbody", shares.filter(({ tasks }) => tasks.length || !isLarge(shares)).map(row))));
 }
 
 /** The words of the project's context that the verdict cites, and the options that they affected. */
@@ -94,7 +95,7 @@ export function renderCitations({ context }) {
 /** For a subset issue, show each candidate with who was for and against it. */
 export function renderSubsets({ verdict, name }) {
   const member = ({ label, status, contested, scores, vetoed_by }) => {
-    const side = (word, people) => people.length > 0 && `${word} ${formatList(people.map(name))}`;
+    const side = (word, people) => people.length > 0 && `${word} ${formatNames(people.map(name))}`;
     const who = (sign) => Object.keys(scores).filter((uid) => Math.sign(scores[uid] - NO_OPINION) === sign && !vetoed_by.includes(uid));
     return h("li.card", { class: status },
       h("p", h("b", label), " ", tag(...STATUSES[status]), " ", contested && tag("contested")),
