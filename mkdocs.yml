@@ -39,6 +39,7 @@ nav:
       - how-to/invite-people.md
       - how-to/sign-in.md
       - how-to/monitor.md
+      - how-to/large-rooms.md
       - how-to/run-a-study.md
       - how-to/add-a-voting-rule.md
   - Reference:

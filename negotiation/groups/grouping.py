@@ -88,8 +88,8 @@ def form_clusters(opinions: Opinions, secret: Collection[str]) -> tuple[Cluster,
 
 
 def _to_vote(stance: Stance | None) -> float:
-    """Return a value from -1 to 1, or NaN if the twin only guesses or knows nothing."""
-    if stance is None or stance.predicted or not (stance.is_opinion or stance.confidence):
+    """Return a value from -1 to 1, or NaN if the twin only guesses or knows nothing. A person's own pass is 0."""
+    if stance is None or stance.predicted or not (stance.is_opinion or stance.confidence == 1):
         return np.nan
     return -1.0 if stance.veto else stance.score / NO_OPINION - 1
 

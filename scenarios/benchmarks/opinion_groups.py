@@ -3,16 +3,17 @@
 import csv
 import time
 from collections import Counter
-from collections.abc import Hashable, Iterable, Sequence
+from collections.abc import Hashable, Iterable, Mapping, Sequence
 from math import comb
 from pathlib import Path
+from typing import TextIO
 
 import numpy as np
 
 from negotiation.groups.clustering import cluster_points, project_votes
 from negotiation.groups.grouping import MIN_VOTES
 from parley.ballots import NO_OPINION
-from scenarios.benchmarks.table import Bench, Figures, Progress
+from scenarios.benchmarks.table import Bench, Figures, Progress, print_table
 from scenarios.demo.polis import read_export
 
 
@@ -26,6 +27,11 @@ def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str,
         figures[file.parent.name] = _compare_groups(file)
         progress.step(file.parent.name)
     return figures, {}
+
+
+def print_results(title: str, figures: Mapping[str, Figures], stream: TextIO) -> None:
+    """Print a row for each conversation."""
+    print_table(title, {name: {"": each} for name, each in figures.items()}, stream)
 
 
 def _compare_groups(file: Path) -> Figures:

@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from negotiation.options.candidates import MAX_CANDIDATES
+from parley.attributes import RoomRules
 from parley.client import Client, models
 from parley.identity import MAX_MEMBERS, derive_id
 
@@ -32,7 +33,7 @@ class PolisExport(NamedTuple):
 def read_export(folder: Path, max_people: int | None = None) -> PolisExport:
     """Read the statements and the people with the most votes. Statements that a moderator rejected are left out.
 
-    Votes come from the matrix, because the totals in `comments.csv` do not always match it.
+    A statement loses its final full stop, because a verdict uses it within a sentence.
 
     Raises:
         ValueError: The folder is not a Polis export, or fewer than two people have voted.
@@ -75,7 +76,7 @@ def replay_export(client: Client, export: PolisExport, *, open_ballots: bool) ->
         question=export.topic,
         participants=[*people],
         issues=[models.IssueIn(name="statement", kind="choice", options=options)],
-        rules=models.(options_closed=True),
+        rules=RoomRules(options_closed=True),
         confirm=True,  # holds the count until the votes are in
         idempotency_key=project,
     ).room_id
@@ -98,7 +99,7 @@ def _read_topic(folder: Path) -> str:
 
 def _read_statements(folder: Path) -> dict[str, str]:
     rows = (row for row in _read_rows(folder / "comments.csv") if row.get("moderated") != _REJECTED)
-    return {row["comment-id"]: _shorten(row["comment-body"], _MAX_LABEL_CHARS) for row in rows}
+    return {row["comment-id"]: _shorten(row["comment-body"], _MAX_LABEL_CHARS).rstrip(".") for row in rows}
 
 
 def _read_votes(folder: Path) -> dict[int, dict[str, float]]:

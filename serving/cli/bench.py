@@ -274,7 +274,7 @@ def opinion_groups(data: Data) -> Benchmark:
     """Compare the opinion groups of large rooms with Polis's own."""
     from scenarios.benchmarks import opinion_groups
 
-    return Benchmark(opinion_groups.run, data)
+    return Benchmark(opinion_groups.run, data, _omit_baselines(opinion_groups.print_results))
 
 
 @register

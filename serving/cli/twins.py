@@ -4,8 +4,8 @@ import hashlib
 import sys
 from collections.abc import Iterator, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Annotated
 from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
 
 from rich.table import Table
 from typer import Argument, Option, Typer
@@ -156,7 +156,7 @@ def answer_question(
 def import_polis(
     folder: Annotated[Path, Argument(help="A Polis export with comments.csv and participants-votes.csv.")],
     people: Annotated[int | None, Option(min=2, help="Take only this many: those with the most votes.")] = None,
-    open_ballots: Annotated[bool, Option("--open-ballots", help="Show everybody's scores, and the debate.")] = False,
+    open_ballots: Annotated[bool, Option("--open-ballots", help="Do not keep the ballots secret.")] = False,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
@@ -210,8 +210,8 @@ def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Ta
 def _describe_groups(opinions: "models.OpinionMap") -> Iterator[str | Table]:
     yield "Opinion groups: " + ", ".join(f"{each.name} (about {each.size:,} people)" for each in opinions.groups)
     for title, listed in ("What bridges the groups", opinions.bridging), ("What divides them", opinions.dividing):
-        if rows := [(each.label, *(f"{one.agree}%" for one in each.support)) for each in listed]:
-            yield build_table([title, *(f"{each.name} agrees" for each in opinions.groups)], rows)
+        if rows := [(each.label, *(f"{one.agree}/{one.disagree}" for one in each.support)) for each in listed]:
+            yield build_table([f"{title} (% for/against)", *(each.name for each in opinions.groups)], rows)
 
 
 def _describe_fallbacks(response: "models.ChatOut | models.RoomState") -> list[str]:

@@ -32,7 +32,7 @@ export function createBallot() {
       hint.style.visibility = "hidden";
     };
     const choice = ([value, label, tone]) => h("label", { class: tone }, h("input", { type: "radio", name, value, checked: value === findAnswer(issue, row) }), label);
-    return h(".mark-row", { role: "radiogroup", "aria-label": row.option.label, onchange },
+    return h(".mark-row", { class: row.option.label.length > 60 && "long", role: "radiogroup", "aria-label": row.option.label, onchange },
       h("div", describeOption(row.option, timezone), hint),
       h(".marks", ANSWERS.map(choice)));
   };

@@ -28,6 +28,8 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     tab.press("New project")
     tab.type("Title", "Secret supper")
     for uid in others:
+        for search in page.get_by_label("Find a person").all():  # if the server has many people
+            search.fill(uid.title())
         page.get_by_label(uid.title(), exact=True).check()
     tab.press("Save")
     expect(page.get_by_label("Allergies and diet")).to_have_value("unused")
