@@ -2,7 +2,7 @@
 
 import { fill, h } from "./dom.js";
 import { formatList, formatNumber } from "./format.js";
-import { actions, input, personBadge } from "./widgets.js";
+import { actions, field, input, personBadge } from "./widgets.js";
 
 const MAX_IN_FULL = 24;
 const PREVIEW_LENGTH = 6;
@@ -32,5 +32,5 @@ export function withSearch(names, list) {
   };
   const onkeydown = (event) => event.key === "Enter" && event.preventDefault(); // It would submit the form around it.
   show("");
-  return h(".stack", input("", { type: "search", placeholder: "Find a person", "aria-label": "Find a person", oninput: ({ target }) => show(target.value), onkeydown }), list, status);
+  return h(".stack", field("Find a person", input("", { type: "search", oninput: ({ target }) => show(target.value), onkeydown })), list, status);
 }
