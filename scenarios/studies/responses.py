@@ -18,6 +18,8 @@ from parley.ports import ChatMessage
 from parley.records import Value
 from parley.settings import Settings
 
+_CANCELLATION_STEPS = 32  # iterations of the event loop; each level of nested tasks takes about three
+
 
 class SavedResponse(Value):
     """An LLM's response, or the `error` that made it unusable."""
@@ -90,6 +92,10 @@ class ReplayingModel:
         return saved.text
 
     async def _send(self, messages: Sequence[ChatMessage], schema: type[Value] | None) -> SavedResponse:
+        # An unusable response makes a twin cancel its other requests, which are then never saved.
+        # When that response is replayed, let the cancellation arrive before they are sent again.
+        for _ in range(_CANCELLATION_STEPS):
+            await asyncio.sleep(0)
         if not self._settings.has_model:
             self.outage = LlmUnavailable("no endpoint is configured; set OPENAI_API_KEY or OPENAI_BASE_URL")
         if self.outage:

@@ -1,10 +1,12 @@
 """LLM twins in a study, against an endpoint with scripted answers."""
 
+import asyncio
 from pathlib import Path
 
 import pytest
 
 from parley.cost import Cost, collect_costs
+from parley.errors import LlmError
 from parley.ports import ChatMessage
 from parley.settings import Settings
 from scenarios.studies import Study, run_study
@@ -58,3 +60,18 @@ async def test_responses_are_kept_with_their_cost_by_model_and_seed(tmp_path: Pa
 async def test_workers_agree_on_the_first_saved_response(tmp_path: Path) -> None:
     for text in ("first", "second"):
         assert (await ResponseFolder(tmp_path).setdefault("key", SavedResponse(text=text))).text == "first"
+
+
+async def test_request_that_a_replayed_failure_cancels_needs_no_endpoint(tmp_path: Path) -> None:
+    failed, cancelled = ([ChatMessage(role="user", content=text)] for text in "ab")
+    with ModelEndpoint(lambda _: ChatReply("unusable", unchecked=True)) as endpoint:
+        model = ReplayingModel("a", 0, Settings(openai_base_url=endpoint.base_url), ResponseFolder(tmp_path))
+        with pytest.raises(LlmError):
+            await model.complete(failed, schema=Cost)
+        await model.close()
+    model = ReplayingModel("a", 0, Settings(), ResponseFolder(tmp_path))
+    with pytest.RaisesGroup(LlmError):
+        async with asyncio.TaskGroup() as group:
+            for messages in (cancelled, failed):
+                group.create_task(model.complete(messages, schema=Cost))
+    assert model.outage is None

@@ -195,3 +195,8 @@ def test_interval_matches_students_sleep_data() -> None:
     second = np.array([1.9, 0.8, 1.1, 0.1, -0.1, 4.4, 5.5, 1.6, 4.6, 3.4, 9.0])
     assert compare_pairs(second, first) == pytest.approx((10, 1.58, 0.7001142, 2.4598858))
     assert compare_pairs(np.array([-1.0, 1.0]), np.zeros(2)).high == pytest.approx(12.7062)
+
+
+@pytest.mark.parametrize("file", sorted(EXAMPLES.glob("*.yaml")), ids=lambda file: file.stem)
+def test_example_is_valid(file: Path) -> None:
+    assert len(read_study(file).list_arms()) > 1

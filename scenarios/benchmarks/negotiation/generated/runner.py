@@ -25,7 +25,7 @@ _TOLERANCE = 1e-9
 
 
 @dataclass
-class Trial:
+class WorldTrial:
     """One world with its `results` by solver or lie, and for each room whether it `leaked` and its `moves`."""
 
     family: str
@@ -51,7 +51,7 @@ def run(bench: Bench, progress: Progress) -> scoring.Result:
     """Return the figures of the open debate by family, and the same for each other solver and the lies."""
     parts = bench.options["only"]
     trials = [
-        Trial(family, *generate_world(family, bench.options["split"], bench.seed, number))
+        WorldTrial(family, *generate_world(family, bench.options["split"], bench.seed, number))
         for family in FAMILIES
         for number in range(bench.limit or ROOMS_PER_FAMILY)
     ]
@@ -73,7 +73,7 @@ def run(bench: Bench, progress: Progress) -> scoring.Result:
     return solvers.pop("open"), solvers
 
 
-async def _play_trial(trial: Trial, parts: Sequence[str]) -> None:
+async def _play_trial(trial: WorldTrial, parts: Sequence[str]) -> None:
     world = trial.world
     solvers: dict[str, Disclosure] = {"poll": "open", "open": "open"}
     solvers |= {each: each for each in get_args(Disclosure) if each in parts}
@@ -95,7 +95,7 @@ def _play_negmas(world: World, negmas: subprocess.Popen[str]) -> Result:
     return Result(tuple(labels[at] for labels, at in zip(issues, deal, strict=True))) if deal else Result()
 
 
-def summarise_solver(trials: Sequence[Trial], solver: str) -> scoring.Families:
+def summarise_solver(trials: Sequence[WorldTrial], solver: str) -> scoring.Families:
     """Compare a solver with the poll in each family that it played, and in `all` rooms if it played them all."""
     groups = {family: [each for each in trials if each.family == family] for family in FAMILIES} | {"all": trials}
     return {
@@ -105,7 +105,7 @@ def summarise_solver(trials: Sequence[Trial], solver: str) -> scoring.Families:
     }
 
 
-def _compare_with_poll(trials: Sequence[Trial], solver: str) -> Figures:
+def _compare_with_poll(trials: Sequence[WorldTrial], solver: str) -> Figures:
     poll, ours = (np.array([each.compute_welfare(name) for each in trials]) for name in ("poll", solver))
     agreed = [each.world.is_agreeable(each.results[solver]) for each in trials if each.is_solvable_deadlock]
     gap = float((1 - poll).sum())
@@ -120,8 +120,8 @@ def _compare_with_poll(trials: Sequence[Trial], solver: str) -> Figures:
     }
 
 
-def _summarise_lie(trials: Sequence[Trial], lie: str) -> Figures:
-    def compute_utility(trial: Trial, solver: str) -> float:
+def _summarise_lie(trials: Sequence[WorldTrial], lie: str) -> Figures:
+    def compute_utility(trial: WorldTrial, solver: str) -> float:
         return trial.world.compute_utility(trial.world.people[0], trial.results[solver])
 
     gains = [compute_utility(each, lie) - compute_utility(each, "open") for each in trials]
