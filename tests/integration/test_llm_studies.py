@@ -20,7 +20,7 @@ def answer(request: Request) -> ChatReply:
     if request.tool_names:
         return ChatReply("", calls=[("stay_silent", {})])
     link = {"option": 1, "evidence": 1, "weight": 0.3}
-    return ChatReply({"links": [link]} if request.schema_name == "Scores" else "unusable", unchecked=True)
+    return ChatReply({"links": [link]} if request.schema_name == "Scores" else {"judgements": []}, unchecked=True)
 
 
 def test_outage_stops_the_study_and_a_rerun_makes_no_call(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -32,7 +32,8 @@ def test_outage_stops_the_study_and_a_rerun_makes_no_call(tmp_path: Path, monkey
         first = run_study(STUDY, tmp_path / "first")
         assert {each.body["model"] for each in endpoint.requests} == {"scripted"}
         assert any(each.tool_names for each in endpoint.requests), "the twins debated"
-        endpoint.requests.clear()
+    with ModelEndpoint([]) as endpoint:
+        monkeypatch.setenv("OPENAI_BASE_URL", endpoint.base_url)
         again = run_study(STUDY, tmp_path / "again", cache=tmp_path / "first" / "responses")
         assert not endpoint.requests
     assert (again.rooms, again.ballots, again.transcripts) == (first.rooms, first.ballots, first.transcripts)

@@ -8,7 +8,7 @@ import pytest
 from scenarios.benchmarks.negotiation.generated import lies
 from scenarios.benchmarks.negotiation.generated.families import FAMILIES, generate_world
 from scenarios.benchmarks.negotiation.generated.rooms import build_twin, has_leak, play_room, read_result
-from scenarios.benchmarks.negotiation.generated.runner import Trial, summarise_solver
+from scenarios.benchmarks.negotiation.generated.runner import WorldTrial, summarise_solver
 from scenarios.benchmarks.negotiation.generated.world import HiddenFact, Result, World
 from scenarios.simulation.room import simulate_room
 from tests.cli import run_cli
@@ -37,7 +37,7 @@ def test_impossible_results_have_no_welfare() -> None:
 
 def test_room_made_worse_counts_against_the_gap() -> None:
     pairs = [(LUME, BELLINI), (LUME, BELLINI), (BELLINI, LUME), (BELLINI, BELLINI)]
-    trials = [Trial("control", "", CLOSED, {"poll": poll, "open": debate}) for poll, debate in pairs]
+    trials = [WorldTrial("control", "", CLOSED, {"poll": poll, "open": debate}) for poll, debate in pairs]
     figures = summarise_solver(trials, "open")["all"]
     assert [figures[name] for name in ("gap_closed", "made_worse", "deadlocks", "resolved")] == [0.5, 0.25, 2, 1]
 
