@@ -48,6 +48,7 @@ nav:
       - reference/profile.md
       - reference/chat.md
       - reference/rooms.md
+      - reference/large-rooms.md
       - reference/times.md
       - reference/bookings.md
       - reference/debate.md

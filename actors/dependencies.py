@@ -12,7 +12,7 @@ from parley.errors import RetrievalError
 from parley.extraction import PreferenceExtractor
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Recall, Snapshots
 from parley.profile.decisions import Decision
-from parley.records import Episode
+from parley.records import Draft, Episode, Fence
 
 Publish = Callable[[str, *tuple[str, ...]], Awaitable[object]]
 """Sends partial text to a channel, on a best-effort basis."""
@@ -36,6 +36,10 @@ async def _open_no_workspace() -> Workspace:
 class ChatJournal(Journal, Protocol):
     """A journal that can also be queried by chat session and by event ID."""
 
+    async def append_batched(self, draft: Draft, fence: Fence) -> None:
+        """Append one event, in a transaction that concurrent callers may share. Raises like `append`."""
+        ...
+
     async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]:
         """Return the `last` turns of a chat session, oldest first."""
         ...
@@ -53,15 +57,6 @@ class Principal:
     name: str
     aliases: tuple[str, ...]
     timezone: str
-
-
-class ProjectReference(Protocol):
-    """The part of a project record that a twin needs."""
-
-    @property
-    def id(self) -> str:
-        """The project's ID."""
-        ...
 
 
 class PersonDetails(Protocol):
@@ -90,8 +85,8 @@ class PeopleLookup(Protocol):
         """Return the person's current details."""
         ...
 
-    async def list_person_projects(self, person: str) -> Sequence[ProjectReference]:
-        """List the projects that the person is a member of."""
+    async def get_memberships(self, person: str) -> frozenset[str]:
+        """Return the IDs of the projects that the person is a member of."""
         ...
 
     async def get_trusted_projects(self, person: str) -> frozenset[str]:

@@ -5,6 +5,7 @@ import logging
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any
 
+from actors.batched_calls import BatchClient
 from actors.prediction.questions import Question
 from actors.profile.disclosure import DisclosureOverview
 from actors.profile.forms import Form
@@ -33,6 +34,8 @@ PlaceTwin = Callable[[str, Sequence[str]], Awaitable[str]]
 """Takes (person, host names). Returns the host that has the person's twin, or else the least loaded one."""
 
 _BACKOFF = Backoff(retries=6, initial_s=0.125)
+_BATCHED_METHODS = ("ready", "take_position", "vote", "resolve_permissions", "observe", "brief")
+"""What a room or a project asks of all its twins at once."""
 
 
 def get_twin_hosts(settings: Settings, open_factory: OpenFactory) -> dict[str, Actor]:
@@ -57,6 +60,7 @@ class Directory:
     def __init__(self, hosts: Mapping[str, Actor], place: PlaceTwin) -> None:
         self._hosts, self._place = hosts, place
         self._places: dict[str, str] = {}
+        self._batches = {(name, method): BatchClient(hosts[name]) for name in hosts for method in _BATCHED_METHODS}
 
     def twin(self, person: str) -> "TwinHandle":
         """Return a handle to a person's twin, without waking it."""
@@ -84,10 +88,13 @@ class Directory:
             except ActorUnavailable:
                 continue  # a dead host holds nothing
 
-    async def _find_host(self, person: str) -> Actor:
+    async def _call_host(self, person: str, method: str, args: tuple[object, ...]) -> Any:
         if person not in self._places:
             self._places[person] = await self._place(person, list(self._hosts))
-        return self._hosts[self._places[person]]
+        host, call = self._places[person], (person, method, args, get_traceparent())
+        if method in _BATCHED_METHODS:
+            return await self._batches[host, method].call(*call)
+        return await self._hosts[host].call("ask", *call)
 
     async def ask(self, person: str, error_type: type[TwinError], method: str, *args: object) -> Any:
         """Call `Twin.<method>(*args)` for a person, waking the twin if necessary.
@@ -98,7 +105,7 @@ class Directory:
         last_error: Exception | None = None
         for attempt in range(_BACKOFF.retries + 1):
             try:
-                return await (await self._find_host(person)).call("ask", person, method, args, get_traceparent())
+                return await self._call_host(person, method, args)
             except (ActorUnavailable, Fenced) as error:
                 # A lost node is silent until Ray gives it up. A vote can wait for that: its room has a deadline.
                 if isinstance(error, ActorUnresponsive) and error_type is not VoteError:

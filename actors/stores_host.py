@@ -10,12 +10,12 @@ from datetime import UTC, datetime
 from functools import partial
 from typing import Any
 
+from actors.batched_calls import BatchClient, BatchItem, BatchServer
 from actors.ray_calls import ActorFailed, ActorUnavailable, ActorUnresponsive, log_unexpected_errors
 from actors.runtime import Actor, get_actor
 from actors.tracing import call_span
 from memory.encoders.priority import low_priority
-from parley.batching import Batcher
-from parley.errors import RequestError, RetrievalError, TwinError
+from parley.errors import RetrievalError
 from parley.ports import Embedder, FactGraph, NewMemory, Recall
 from parley.records import Entity, Fact, Memory
 from parley.resilience.backoff import Backoff
@@ -35,9 +35,7 @@ _WARM_UP_CALLS = (
     ("embedder", "embed", ["hello"]),
 )
 _WRITES = frozenset(("write", "put_facts", "put_entities"))  # projections run at a lower priority than reads
-_SEARCHES = ("search", "search_entities")  # concurrent ones share an actor call, which costs as much as a search
-
-type _Call = tuple[tuple[object, ...], dict[str, object]]
+_BATCHED_METHODS = ("write", "forget", "list_memories", "search", "search_entities")  # many twins call these at once
 
 
 class StoresHost:
@@ -47,6 +45,7 @@ class StoresHost:
         self._settings, self._build = settings, build
         self._stores: dict[str, Any] = {}
         self._opening = asyncio.Lock()
+        self._batches = BatchServer(self.invoke)
 
     async def invoke(self, store: str, method: str, args: tuple[object, ...], options: dict[str, object]) -> object:
         """Call `method(*args, **options)` on the store "recall", "graph" or "embedder", opening it if needed."""
@@ -54,15 +53,9 @@ class StoresHost:
             stores = await self._open()
             return await getattr(stores[store], method)(*args, **options)
 
-    async def invoke_many(self, store: str, method: str, calls: Sequence[_Call]) -> list[object]:
-        """Run `invoke` concurrently for each pair of arguments and options. Return each one's result or error."""
-        results = await asyncio.gather(*(self.invoke(store, method, *call) for call in calls), return_exceptions=True)
-        return [
-            ActorFailed(f"{method} failed: {type(each).__name__}")  # its message may quote personal data
-            if isinstance(each, BaseException) and not isinstance(each, TwinError | RequestError)
-            else each
-            for each in results
-        ]
+    async def run_batch(self, items: Sequence[BatchItem]) -> list[object]:
+        """Run several calls of `invoke` for a `BatchClient`."""
+        return await self._batches.run(items)
 
     async def _open(self) -> dict[str, Any]:
         async with self._opening:
@@ -97,31 +90,28 @@ class _Remote:
 
     def __init__(self, host: Actor) -> None:
         self._host = host
-        self._searches = {
-            method: Batcher[_Call, Any](partial(self._call_host, "invoke_many", method)) for method in _SEARCHES
-        }
+        self._batches = {method: BatchClient(host) for method in _BATCHED_METHODS}
 
     async def _call(self, method: str, *args: object, **options: object) -> Any:
         try:
             with call_span(f"{self.store}.{method}"):
-                if method in self._searches:
-                    return await self._searches[method]((args, options))
-                return await self._call_host("invoke", method, args, options)
+                return await self._invoke(method, args, options)
         except ActorUnavailable as error:
             raise RetrievalError(f"The stores host is unavailable: {error}", retryable=True) from error
         except ActorFailed as error:
             raise RetrievalError(f"{self.store}.{error}") from error
 
-    async def _call_host(self, name: str, *arguments: object) -> Any:
+    async def _invoke(self, method: str, *arguments: object) -> Any:
         """Retry if the host died, which starts a new one. Ray's own slow restart would look like a hang."""
+        call = self._batches[method].call if method in self._batches else partial(self._host.call, "invoke")
         for attempt in range(_BACKOFF.retries):
             try:
-                return await self._host.call(name, self.store, *arguments)
+                return await call(self.store, method, *arguments)
             except ActorUnresponsive:
                 raise
             except ActorUnavailable:
                 await asyncio.sleep(_BACKOFF.compute_delay(attempt))
-        return await self._host.call(name, self.store, *arguments)
+        return await call(self.store, method, *arguments)
 
 
 class RemoteRecall(_Remote):

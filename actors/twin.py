@@ -179,8 +179,7 @@ class Twin:
                 if len(episodes) < _BATCH_SIZE:
                     break
             if self._fold.state.bookings:
-                projects = await self._dependencies.people.list_person_projects(self.principal.uid)
-                self._fold.set_memberships(frozenset(each.id for each in projects))
+                self._fold.set_memberships(await self._dependencies.people.get_memberships(self.principal.uid))
 
     async def _refresh(self) -> None:
         """Catch up, then extract pending messages in order, so that each can supersede the one before."""
@@ -474,7 +473,7 @@ class Twin:
             occurred_at=self._dependencies.clock.now(),
             payload=record.model_dump(mode="json"),
         )
-        await self._dependencies.journal.append([draft], new_transaction(), fence=self.fence)
+        await self._dependencies.journal.append_batched(draft, self.fence)
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
         """Cast a sealed ballot with one stance per option. Raises VoteError."""

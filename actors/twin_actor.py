@@ -5,7 +5,7 @@ A twin's lease names its host, and the lease's epoch fences off any stale instan
 
 import asyncio
 from collections import OrderedDict
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
@@ -13,6 +13,7 @@ from functools import partial
 from typing import Any, Protocol
 from zoneinfo import ZoneInfo
 
+from actors.batched_calls import BatchItem, BatchServer
 from actors.ray_calls import log_unexpected_errors
 from actors.tracing import span, start_tracing
 from actors.twin import Twin
@@ -69,6 +70,7 @@ class TwinActor:
         self._factory = AsyncLazy(partial(open_factory, settings, name))
         self._slots: OrderedDict[str, _Slot] = OrderedDict()  # least recently used first
         self._releasing: set[asyncio.Task[None]] = set()
+        self._batches = BatchServer(self.ask)
 
     async def prepare(self) -> None:
         """Open connections and load lookup tables before the first twin needs them."""
@@ -93,6 +95,10 @@ class TwinActor:
             raise
         finally:
             self._leave(person, slot)
+
+    async def run_batch(self, items: Sequence[BatchItem]) -> list[object]:
+        """Run several calls of `ask` for a `BatchClient`."""
+        return await self._batches.run(items)
 
     async def sleep(self, person: str) -> None:
         """Drop a person's twin and all cached text from memory. Calls in progress run to their end."""

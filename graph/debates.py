@@ -37,6 +37,8 @@ class _DebateFold:
 
     def apply(self, episode: Episode) -> Iterator[Fact]:
         match episode.kind:
+            case EpisodeKind.COUNT if episode.payload.get("incremental"):
+                self._round = episode.payload["number"]
             case EpisodeKind.COUNT:
                 self._round, self._version = episode.payload["number"], ProposalVersion(number=1, changes=())
                 self._moves.clear()

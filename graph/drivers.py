@@ -59,6 +59,9 @@ Rows = list[dict[str, Any]]
 class GraphBackend(Protocol):
     """A database of groups. Methods raise `CONNECTION_ERRORS` and `QUERY_ERRORS`, and queries get `$group`."""
 
+    requires_vectors: bool
+    """Whether Graphiti can only save nodes and edges that have an embedding."""
+
     async def get_driver(self, group: str) -> GraphDriver:
         """Return Graphiti's driver for the group, connecting on first use."""
         ...
@@ -94,6 +97,8 @@ class GraphBackend(Protocol):
 
 class FalkorBackend:
     """A `GraphBackend` with one FalkorDB graph per group."""
+
+    requires_vectors = False
 
     def __init__(self, socket_or_url: str, connections: int = 16) -> None:
         self._server = redis.asyncio.Redis(connection_pool=_create_pool(socket_or_url, connections))
@@ -205,6 +210,8 @@ def _create_pool(socket_or_url: str, connections: int) -> redis.asyncio.Connecti
 
 class Neo4jBackend:
     """A `GraphBackend` with all groups in one Neo4j database."""
+
+    requires_vectors = True
 
     def __init__(self, url: str, user: str, password: str) -> None:
         self._login = (url, user, password)

@@ -296,7 +296,7 @@ class GraphitiGraph:
             EntityNode(
                 uuid=node,
                 name=entity.name,
-                name_embedding=vectors[ontology.describe_entity(entity)],
+                name_embedding=vectors.get(ontology.describe_entity(entity)),
                 group_id=group,
                 labels=[str(entity.label)],
                 created_at=self._clock.now(),
@@ -308,7 +308,7 @@ class GraphitiGraph:
     async def _build_edges(
         self, group: str, changed_facts: Mapping[str, Fact], stored: Mapping[str, StoredFact]
     ) -> list[EntityEdge]:
-        now, vectors = self._clock.now(), await self._embed(fact.text for fact in changed_facts.values())
+        now, vectors = self._clock.now(), await self._embed(map(ontology.describe_fact, changed_facts.values()))
         intervals = {name: existing.interval for name, existing in stored.items()}
         end_times = compute_end_times(
             (intervals | {name: rows.build_interval(fact) for name, fact in changed_facts.items()}).values()
@@ -320,7 +320,7 @@ class GraphitiGraph:
                 target_node_uuid=rows.derive_entity_id(group, fact.target),
                 name=str(fact.relation),
                 fact=fact.text,
-                fact_embedding=vectors[fact.text],
+                fact_embedding=vectors.get(ontology.describe_fact(fact)),
                 group_id=group,
                 episodes=[fact.evidence_id],
                 created_at=now,
@@ -334,9 +334,10 @@ class GraphitiGraph:
 
     async def _embed(self, texts: Iterable[str]) -> dict[str, list[float]]:
         """FalkorDB receives vectors as text. Six decimals are a third as long and change a cosine by under 1e-5."""
-        if not (unique := list(dict.fromkeys(texts))):
+        if not (unique := [text for text in dict.fromkeys(texts) if text or self._database.requires_vectors]):
             return {}
-        return dict(zip(unique, np.round(await self._embedder.embed(unique), 6).tolist(), strict=True))
+        vectors = await self._embedder.embed([text or "none" for text in unique])
+        return dict(zip(unique, np.round(vectors, 6).tolist(), strict=True))
 
     async def _write_typed_edges(self, group: str, facts: Iterable[Fact], edges: Iterable[EntityEdge]) -> None:
         relations: dict[Relation, list[dict[str, Any]]] = {}

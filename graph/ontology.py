@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from enum import StrEnum
 
 from parley.ballots import BallotRound
-from parley.records import Attribute, Entity
+from parley.records import Attribute, Entity, Fact
 
 
 class Label(StrEnum):
@@ -97,9 +97,24 @@ ENTITY_DESCRIPTIONS = {
 
 
 def describe_entity(entity: Entity) -> str:
-    """Return the text that is embedded for a node: its name, and for a named entity its type."""
+    """Return the text that is embedded for a node: its name, and for a named entity its type.
+
+    Twins and votes are never searched by meaning, so their text is empty.
+    """
+    if entity.label in (Label.DIGITAL_TWIN, Label.VOTE):
+        return ""
     description = ENTITY_DESCRIPTIONS.get(str(entity.attributes.get("type")))
     return f"{entity.name} ({description})" if description else entity.name
+
+
+def describe_fact(fact: Fact) -> str:
+    """Return the text that is embedded for a fact, or "" if it needs no vector.
+
+    A search selects the voter, so the name is left out and equal votes share a vector.
+    """
+    if fact.relation == Relation.ON:
+        return ""
+    return fact.text.removeprefix(f"{fact.source.name} ") if fact.relation == Relation.VOTED else fact.text
 
 
 def get_relation_family(relation: str) -> tuple[str, ...]:

@@ -59,7 +59,7 @@ _HARD_CONSTRAINT_PRECEDENCE = 1 << 40  # above any offset into a document
 def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) -> list[Fact]:
     """Convert events of `twin/<person>` to facts of the group `person-<person>`, in order."""
     episodes = list(episodes)
-    facts = [] if all(map(_is_answer, episodes)) else [build_twin_fact(person, name)]
+    facts = [] if all(_is_answer(each) or _is_from_room(each) for each in episodes) else [build_twin_fact(person, name)]
     owner = twin(person, name)
     for episode in episodes:
         match episode.kind:
@@ -85,6 +85,11 @@ def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) ->
 
 def _is_answer(episode: Episode) -> bool:
     return episode.kind is EpisodeKind.CHAT_TURN and episode.payload["role"] == "twin"
+
+
+def _is_from_room(episode: Episode) -> bool:
+    is_verdict = episode.key.startswith(("verdict:", "retracted:verdict:"))
+    return is_verdict or episode.kind in (EpisodeKind.DISCLOSURE, EpisodeKind.BOOKING)
 
 
 def build_twin_fact(person: str, name: str) -> Fact:

@@ -6,6 +6,7 @@ import re
 import time
 from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Sequence
 from contextlib import aclosing, asynccontextmanager
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +17,7 @@ from psycopg_pool import AsyncConnectionPool, PoolTimeout
 from pydantic import BaseModel
 
 from memory.jobs import migrate_queue
+from parley.batching import Batcher
 from parley.errors import BookingConflict, RequestError, SyncError
 from parley.identity import new_transaction
 from parley.liveness import LivenessMonitor, PeerUnresponsive, SingleFlight
@@ -104,6 +106,7 @@ class Postgres:
         self._deadline_s = deadline_s
         self._pool: AsyncConnectionPool[Connection] | None = None
         self._connect_lock = asyncio.Lock()
+        self._batchers: dict[str, Batcher[dict[str, object], list[tuple[Any, ...]]]] = {}
 
     async def open(self) -> "Postgres":
         """Connect, starting the embedded server if necessary, apply migrations and return self."""
@@ -190,6 +193,31 @@ class Postgres:
         """Run the statement called `name` in a `queries.sql` and return its first row, if any."""
         rows = await self.fetch_all(name, **parameters)
         return rows[0] if rows else None
+
+    async def fetch_batched(self, name: str, /, **parameters: object) -> list[tuple[Any, ...]]:
+        """Like `fetch_all`, but concurrent calls of a statement share one round trip.
+
+        The statement gets each parameter as an array with one element per call. Its first column must be the number of
+        the call, from 1, as `unnest(...) WITH ORDINALITY` gives it. That column is not returned.
+        """
+        if name not in self._batchers:
+            self._batchers[name] = Batcher(partial(self._fetch_batch, name))
+        return await self._batchers[name](parameters)
+
+    async def _fetch_batch(
+        self, name: str, calls: Sequence[dict[str, object]]
+    ) -> Sequence[list[tuple[Any, ...]] | BaseException]:
+        """If Postgres rejects the batch, each call is repeated alone, so that only the one at fault fails."""
+        try:
+            rows = await self.fetch_all(name, **{key: [call[key] for call in calls] for key in calls[0]})
+        except (RequestError, SyncError) as error:
+            if len(calls) == 1 or (isinstance(error, SyncError) and error.retryable):
+                return [error] * len(calls)
+            return [(await self._fetch_batch(name, [call]))[0] for call in calls]
+        results: list[list[tuple[Any, ...]]] = [[] for _ in calls]
+        for row in rows:
+            results[row[0] - 1].append(row[1:])
+        return results
 
     @asynccontextmanager
     async def hold_lock(self, name: str) -> AsyncGenerator[AdvisoryLock]:

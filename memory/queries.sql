@@ -36,8 +36,8 @@ SELECT uid, %(request)s, %(answer)s, %(transaction_id)s FROM person WHERE uid = 
 -- ───────────────────────────────────────────────────────────────── journal ──
 
 -- A claim updates the row, so a share lock keeps the epoch unchanged until the commit.
--- name: hold_lease
-SELECT epoch FROM lease WHERE address = %(address)s FOR SHARE;
+-- name: hold_leases
+SELECT address, epoch FROM lease WHERE address = ANY(%(addresses)s) ORDER BY address FOR SHARE;
 
 -- Locks are taken in address order, which prevents deadlocks between appends.
 -- name: lock_streams
@@ -88,13 +88,13 @@ JOIN event e ON e.stream = wanted.stream AND e.key = wanted.key
 LEFT JOIN chat_message c ON c.id = e.id;
 
 -- name: events_after
-SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,
-       CASE WHEN c.id IS NULL THEN e.payload ELSE e.payload || jsonb_build_object('content', c.content) END AS payload
-FROM event e
-LEFT JOIN chat_message c ON c.id = e.id
-WHERE e.stream = %(stream)s AND e.version > %(after)s
-ORDER BY e.version
-LIMIT %(limit)s;
+SELECT n, e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,
+       CASE WHEN e.kind <> 'chat_turn' THEN e.payload
+            ELSE e.payload || coalesce((SELECT jsonb_build_object('content', content) FROM chat_message WHERE id = e.id), '{}')
+       END
+FROM unnest(%(stream)s::text[], %(after)s::bigint[], %(limit)s::bigint[]) WITH ORDINALITY AS call (address, seen, most, n),
+     LATERAL (SELECT * FROM event WHERE stream = address AND version > seen ORDER BY version LIMIT most) e
+ORDER BY n, e.version;
 
 -- name: event_by_id
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,
@@ -153,11 +153,12 @@ WHERE e.kind = 'position' AND e.payload ? 'importing' AND NOT EXISTS (
     WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('submission', 'count'));
 
 -- name: rooms_of_person
-SELECT e.stream FROM event e
-WHERE e.key = 'charter' AND starts_with(e.stream, 'room/')
-  AND e.stream IN (SELECT stream FROM room_participant WHERE person = %(person)s AND is_current)
-  AND e.payload -> 'proposal' ->> 'project' IN (SELECT project FROM project_member WHERE person = %(person)s)
-ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s;
+SELECT n, (array_agg(e.stream ORDER BY e.recorded_at DESC, e.stream))[:most]
+FROM unnest(%(person)s::text[], %(limit)s::int[]) WITH ORDINALITY AS call (person, most, n)
+JOIN (SELECT * FROM room_participant WHERE person = ANY(%(person)s) AND is_current) seat USING (person)
+JOIN event e ON e.stream = seat.stream AND e.key = 'charter'
+JOIN project_member m ON m.person = call.person AND m.project = e.payload -> 'proposal' ->> 'project'
+GROUP BY n, most;
 
 -- name: feedback_events
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
@@ -305,35 +306,52 @@ ORDER BY e.stream, e.version;
 
 -- name: claim_lease
 INSERT INTO lease (address, owner, epoch, beat_at, transaction_id)
-VALUES (%(address)s, %(owner)s, 1, clock_timestamp(), %(transaction_id)s)
+SELECT address, owner, 1, clock_timestamp(), transaction_id
+FROM unnest(%(address)s::text[], %(owner)s::text[], %(transaction_id)s::text[]) AS call (address, owner, transaction_id)
+ORDER BY address
 ON CONFLICT (address) DO UPDATE SET
     owner = excluded.owner, epoch = lease.epoch + 1, beat_at = excluded.beat_at, released = false,
     transaction_id = excluded.transaction_id
-RETURNING epoch, position;
+RETURNING array_position(%(address)s, address), epoch, position;
 
 -- name: hosted_by
-SELECT owner FROM lease WHERE address = %(address)s AND NOT released AND owner = ANY(%(hosts)s);
+SELECT address, owner FROM lease WHERE address = ANY(%(addresses)s) AND NOT released AND owner = ANY(%(hosts)s);
 
 -- Serialises placement, so that twins activated together do not all pick the same host.
 -- name: lock_placement
 SELECT pg_advisory_xact_lock(hashtextextended('placement', 0));
 
 -- Keeps the epoch, since only a claim fences. Returns no row for an unknown person.
--- name: place_twin
+-- name: place_twins
+WITH unplaced AS (
+    SELECT address, row_number() OVER (ORDER BY address) AS place FROM unnest(%(addresses)s::text[]) AS address
+    WHERE EXISTS (SELECT FROM person WHERE uid = split_part(address, '/', 2))
+), free AS (
+    SELECT host, row_number() OVER (ORDER BY coalesce(held.twins, 0) + added, host) AS place
+    FROM unnest(%(hosts)s::text[]) AS host
+    LEFT JOIN (SELECT owner, count(*) AS twins FROM lease WHERE NOT released GROUP BY owner) held ON held.owner = host
+    CROSS JOIN generate_series(1, cardinality(%(addresses)s)) AS added
+)
 INSERT INTO lease (address, owner, epoch, beat_at, transaction_id)
-SELECT %(address)s, host, 0, clock_timestamp(), %(transaction_id)s
-FROM unnest(%(hosts)s::text[]) AS host
-LEFT JOIN (SELECT owner, count(*) AS twins FROM lease WHERE NOT released GROUP BY owner) held ON held.owner = host
-WHERE EXISTS (SELECT FROM person WHERE uid = %(person)s)
-ORDER BY held.twins NULLS FIRST, host LIMIT 1
+SELECT address, host, 0, clock_timestamp(), %(transaction_id)s FROM unplaced JOIN free USING (place) ORDER BY address
 ON CONFLICT (address) DO UPDATE SET
     owner = CASE WHEN NOT lease.released AND lease.owner = ANY(%(hosts)s) THEN lease.owner ELSE excluded.owner END,
     released = false
-RETURNING owner;
+RETURNING address, owner;
 
 -- name: advance_lease
-UPDATE lease SET position = %(after)s, beat_at = clock_timestamp()
-WHERE address = %(address)s AND epoch = %(epoch)s AND position IN (%(before)s, %(after)s);
+WITH held AS (
+    SELECT DISTINCT ON (address) address, epoch, after FROM (
+        SELECT call.*
+        FROM unnest(%(address)s::text[], %(epoch)s::bigint[], %(before)s::bigint[], %(after)s::bigint[])
+             AS call (address, epoch, before, after)
+        JOIN lease USING (address, epoch) WHERE position IN (before, after) ORDER BY address FOR UPDATE OF lease
+    ) locked
+), moved AS (
+    UPDATE lease SET position = after, beat_at = clock_timestamp() FROM held WHERE lease.address = held.address
+)
+SELECT n FROM unnest(%(address)s, %(epoch)s, %(after)s) WITH ORDINALITY AS call (address, epoch, after, n)
+JOIN held USING (address, epoch, after);
 
 -- name: beat_lease
 UPDATE lease SET beat_at = clock_timestamp() WHERE address = %(address)s AND epoch = %(epoch)s;
@@ -348,7 +366,9 @@ RETURNING extract(epoch FROM alarm_at - clock_timestamp())::float;
 UPDATE lease SET released = true WHERE address = %(address)s AND epoch = %(epoch)s;
 
 -- name: load_snapshot
-SELECT version, state FROM snapshot WHERE address = %(address)s AND shape = %(shape)s;
+SELECT n, version, state
+FROM unnest(%(address)s::text[], %(shape)s::text[]) WITH ORDINALITY AS call (address, shape, n)
+JOIN snapshot USING (address, shape);
 
 -- Only the current owner may save, and an older snapshot never replaces a newer one.
 -- name: save_snapshot
@@ -392,7 +412,7 @@ ON CONFLICT (uid) DO UPDATE SET
     transaction_id = excluded.transaction_id;
 
 -- name: person
-SELECT uid, name, aliases, timezone FROM person WHERE uid = %(uid)s;
+SELECT n, uid, name, aliases, timezone FROM unnest(%(uid)s::text[]) WITH ORDINALITY AS call (uid, n) JOIN person USING (uid);
 
 -- name: people
 SELECT uid, name, aliases, timezone FROM person
@@ -407,7 +427,10 @@ INSERT INTO confidence (person, project, transaction_id)
 SELECT %(person)s, project, %(transaction_id)s FROM unnest(%(projects)s::text[]) AS project;
 
 -- name: confidences
-SELECT project FROM confidence WHERE person = %(person)s ORDER BY project;
+SELECT n, project FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (person, n) JOIN confidence USING (person);
+
+-- name: memberships
+SELECT n, project FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (person, n) JOIN project_member USING (person);
 
 -- name: put_project
 INSERT INTO project (id, title, transaction_id) VALUES (%(id)s, %(title)s, %(transaction_id)s)
@@ -557,8 +580,8 @@ RETURNING u.person;
 
 -- Returns a row if any of the person's files is queued or being read.
 -- name: person_has_unread
-SELECT FROM upload_file f JOIN upload u ON u.id = f.upload
-WHERE u.person = %(person)s AND f.state IN ('queued', 'reading') LIMIT 1;
+SELECT n FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (person, n)
+WHERE person IN (SELECT u.person FROM upload_file f JOIN upload u ON u.id = f.upload WHERE f.state IN ('queued', 'reading'));
 
 -- name: file_set_aside
 UPDATE upload_file SET state = 'set_aside', code = %(code)s, reason = %(reason)s

@@ -5,6 +5,7 @@ import json
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
+from math import ceil
 from random import Random
 from typing import Any, Literal
 from zoneinfo import ZoneInfo
@@ -17,8 +18,7 @@ from negotiation.parsing.interface import IssueRequest, OptionRequest, ParsedQue
 from negotiation.parsing.offline.parser import parse_question
 from negotiation.tally.registry import get_rule
 from parley.attributes import RoomRules
-from parley.ballots import DisclosureTier, Issue, IssueKind, Proposal, Rule
-from parley.debate import MAX_SMALL_ROOM
+from parley.ballots import MAX_SMALL_ROOM, DisclosureTier, Issue, IssueKind, Proposal, Rule, VetoPolicy
 from parley.errors import RequestError
 from parley.fallback import Fallback
 from parley.identity import MAX_MEMBERS, UID_PATTERN, PersonId, derive_id, is_pseudonym, room_address
@@ -42,6 +42,7 @@ _NOT_HASHED = (
     "open_to_members",
     "has_fixed_quorum",
     "debate_tokens",
+    "concurrent_twins",
 )
 _ISSUE_KIND_BY_MODE = {"schedule": IssueKind.DAY, "assign": IssueKind.ASSIGNMENT}
 MAX_PARTICIPANTS = MAX_MEMBERS
@@ -63,6 +64,10 @@ Mode = Literal["poll", "deliberate", "schedule", "assign", "bargain"]
 Autonomy = Literal["advise", "ask_first", "decide"]
 
 DEBATE_TOKENS = 100_000
+VETO_SHARE = 0.1
+CONCURRENT_TWINS = 32
+_CALLS_PER_TWIN = 4  # that may need an LLM: candidates, and positions on the first versions
+_MAX_NAMES = 3
 WEEK_S = 7 * 24 * 3600
 
 
@@ -94,6 +99,20 @@ class RoomTerms(Value):
     wait_s: float = Field(default=3600, gt=0, le=WEEK_S, description="Timeout of each wait for people, in seconds")
     late_vetoes: Literal["count", "strike"] = Field(
         default="count", description="How to treat vetoes on evidence newer than the room. Always reported"
+    )
+    vetoes: VetoPolicy | None = Field(
+        default=None,
+        description="any: one veto rules an option out. share: it takes more than `veto_share` of the participants. "
+        f"fewest: only the options with the fewest vetoes can win. Default: `any` for up to {MAX_SMALL_ROOM} people "
+        "and for tasks; otherwise `fewest` for times and `share` for the rest",
+        exclude_if=lambda policy: policy is None,
+    )
+    veto_share: float | None = Field(
+        default=None,
+        ge=0,
+        le=0.5,
+        description=f"The share of participants that may be overruled. Implies `share`. Default: {VETO_SHARE}",
+        exclude_if=lambda share: share is None,
     )
     may_split: bool = Field(default=False, description="Allow subgroups if no option suits everybody")
     expected: int | None = Field(
@@ -151,6 +170,7 @@ class RoomEnvironment(Value):
     deadline_s: float = 600.0
     speeches: int = 2
     debate_tokens: int = DEBATE_TOKENS
+    concurrent_twins: int = CONCURRENT_TWINS
     model: str | None = None  # the LLM's name; None in offline mode
 
 
@@ -163,6 +183,7 @@ class RoomConfig(RoomTerms):
         title: A short name for the occasion, for calendars. Empty if the question gives none.
         speeches: The most turns of one speaker on one version of the proposal.
         debate_tokens: The LLM tokens that the debate of one round may use.
+        concurrent_twins: How many twins are asked at once if they use an LLM.
         negotiates: False for rooms that were stored before a debate could change the proposal. They stay polls.
         names: Display names by person ID, also of those who have left the room.
         open_to_members: It was opened for all members of its project, so later members may take a seat.
@@ -190,6 +211,7 @@ class RoomConfig(RoomTerms):
     open_to_members: bool = False
     has_fixed_quorum: bool = False
     debate_tokens: int = Field(default=DEBATE_TOKENS, ge=1)
+    concurrent_twins: int = Field(default=CONCURRENT_TWINS, ge=1, exclude_if=lambda count: count == CONCURRENT_TWINS)
     unused: tuple[str, ...] = ()
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
@@ -205,7 +227,23 @@ class RoomConfig(RoomTerms):
     @property
     def is_large(self) -> bool:
         """Whether it has more than `MAX_SMALL_ROOM` participants."""
-        return len(self.proposal.participants) > MAX_SMALL_ROOM
+        return self.proposal.is_large
+
+    @property
+    def veto_policy(self) -> VetoPolicy:
+        """What a veto means. Unless the opener chose, it follows from the number of participants and the issues."""
+        if self.vetoes or self.veto_share is not None:
+            return self.vetoes or "share"
+        issues = self.proposal.issues
+        if not self.is_large or any(issue.kind is IssueKind.ASSIGNMENT for issue in issues):
+            return "any"
+        return "fewest" if all(issue.decides_time and not issue.is_yes_or_no for issue in issues) else "share"
+
+    @property
+    def veto_limit(self) -> int:
+        """The most vetoes against one option that may be overruled."""
+        shares = {"any": 0, "share": VETO_SHARE if self.veto_share is None else self.veto_share, "fewest": 0.5}
+        return int(round(shares[self.veto_policy] * len(self.proposal.participants), 9))
 
     @property
     def electors(self) -> tuple[str, ...]:
@@ -217,8 +255,13 @@ class RoomConfig(RoomTerms):
         return self.open_to_members and member not in self.names
 
     def format_names(self, people: Iterable[str]) -> str:
-        """Join the display names of one or more person IDs, without duplicates: "Ana, Ben and Cleo"."""
+        """Join the display names of one or more person IDs, without duplicates: "Ana, Ben and Cleo".
+
+        In a large room, more than three people are only counted: "212 people".
+        """
         *others, last = (self.names.get(person, person) for person in sorted(set(people)))
+        if self.is_large and len(others) >= _MAX_NAMES:
+            return f"{len(others) + 1} people"
         return f"{', '.join(others)} and {last}" if others else last
 
     def apply_review(self, issues: tuple[Issue, ...]) -> "RoomConfig":
@@ -299,6 +342,7 @@ def build_room_config(
         open_to_members=environment.names.keys() <= set(request.participants),
         has_fixed_quorum=request.quorum is not None,
         debate_tokens=environment.debate_tokens,
+        concurrent_twins=environment.concurrent_twins,
         unused=parsed.unused,
         fallbacks=(parsed.fallback,) if parsed.fallback else (),
         rejected=parsed.rejected,
@@ -380,6 +424,7 @@ def _apply_mode(issues: Sequence[IssueRequest], terms: RoomTerms) -> tuple[Issue
 
 
 def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest, terms: RoomTerms) -> None:
+    _check_tasks([issue for issue in issues if issue.kind is IssueKind.ASSIGNMENT], terms)
     check_issues(issues, tuple(parse_request.participants))
     kind = _ISSUE_KIND_BY_MODE.get(terms.mode)
     if kind is not None and all(issue.kind is not kind for issue in issues):
@@ -389,7 +434,23 @@ def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest, terms:
         )
 
 
+def _check_tasks(tasks: Sequence[Issue], terms: RoomTerms) -> None:
+    if len(assignees := {each.id for task in tasks for each in task.candidates}) > MAX_SMALL_ROOM:
+        raise RequestError(
+            f"tasks cannot be shared out among {len(assignees)} people",
+            what_to_do=f"name at most {MAX_SMALL_ROOM} people, as the participants or as the options of the tasks",
+        )
+    if tasks and (terms.vetoes not in (None, "any") or terms.veto_share is not None):
+        raise RequestError(
+            "nobody can be given a task against their veto", what_to_do="leave out vetoes and veto_share"
+        )
+
+
 def _check_terms(request: RoomRequest) -> None:
+    if request.veto_share is not None and request.vetoes not in (None, "share"):
+        raise RequestError("veto_share needs the veto policy 'share'", what_to_do="leave out vetoes or veto_share")
+    if request.mode == "bargain" and (request.vetoes not in (None, "any") or request.veto_share):
+        raise RequestError("a bargain cannot overrule a veto", what_to_do="leave out vetoes and veto_share")
     if request.rule is not None:
         get_rule(request.rule)
     if request.mode == "bargain" and len(request.participants) != 2:
@@ -445,7 +506,10 @@ def _resolve_quorum(request: RoomRequest) -> int:
 
 
 def _resolve_deadline(request: RoomRequest, environment: RoomEnvironment) -> float:
-    seconds = environment.deadline_s if request.deadline_s is None else request.deadline_s
+    """By default, a room whose twins have to queue gets the time for that."""
+    queued = ceil(max(len(request.participants), request.expected or 0) / environment.concurrent_twins) - 1
+    default = min(WEEK_S, environment.deadline_s + queued * _CALLS_PER_TWIN * environment.answer_s)
+    seconds = default if request.deadline_s is None else request.deadline_s
     if not 0 < seconds <= WEEK_S:
         raise RequestError("deadline_s is out of range", what_to_do="give seconds, up to a week")
     return seconds

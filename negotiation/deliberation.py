@@ -161,6 +161,7 @@ class Deliberation:
         if (
             last is None
             or self._record.version > 1
+            or self._record.is_incremental
             or history.get_config(last).proposal.issues != self.config.proposal.issues
         ):
             return

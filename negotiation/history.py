@@ -2,11 +2,14 @@
 
 A submission starts a new round. Each later round begins with a `count` event and prefixes its event keys with its
 number, as in `2/pool`. Within a round, each `version` event starts another ballot, whose keys are like `v2/pool`.
+An incremental round starts with the events of the round before, except those of the people who are asked again.
 """
 
 import re
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from bisect import bisect_right
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from itertools import islice
 from typing import Any, Literal
 
 from pydantic import AwareDatetime, BaseModel
@@ -16,9 +19,10 @@ from negotiation.groups.grouping import Grouping
 from negotiation.options.amendments import add_candidates, add_terms, list_amendable
 from negotiation.options.candidates import fill_open_issues
 from negotiation.parsing.offline.completion import complete_proposal
-from negotiation.people.participation import apply_participation
+from negotiation.people.participation import apply_submissions
 from negotiation.people.submissions import Submission
-from parley.ballots import Move, Option, Position, Proposal, ProposalVersion, Verdict
+from negotiation.tally.vetoes import overrule_ballot
+from parley.ballots import Ballot, Move, Option, Position, Proposal, ProposalVersion, Verdict
 from parley.context import ProjectContext
 from parley.context_checks import apply_context, fill_shortlists
 from parley.cost import Cost
@@ -28,6 +32,9 @@ from parley.records import Episode, EpisodeKind, Value
 
 BALLOT_KEYS = ("position:", "pool", "ballot:", "unsealed", "groups", "absence:positions:", "absence:ballots:")
 """The beginnings of the keys that occur once per version of the proposal."""
+
+_NOT_CARRIED_KEYS = ("pool", "unsealed", "groups", "tally", "verdict", "absence:", "failure:", "wait", "action")
+_KEY_PREFIX = re.compile(r"^(\d+/)?(v\d+/)?")
 
 WaitKind = Literal["understanding", "votes", "answers"]
 
@@ -71,13 +78,15 @@ class RoundRecord:
         input_version: The round includes the submissions up to this stream version.
         events: Events by key, without a prefix. Positions, pool and ballots are those of the latest version.
         earlier: The round as it stood at the end of each earlier version.
+        is_incremental: It took over the answers and the debate of the round before.
     """
 
     number: int = 1
     input_version: int = 0
     events: dict[str, Episode] = field(default_factory=dict[str, Episode])
     earlier: list["RoundRecord"] = field(default_factory=list["RoundRecord"])
-    _parsed: dict[str, Any] = field(default_factory=dict[str, Any], repr=False, compare=False)
+    is_incremental: bool = False
+    _parsed: dict[tuple[type, int], Any] = field(default_factory=dict[tuple[type, int], Any], repr=False, compare=False)
 
     @property
     def version(self) -> int:
@@ -105,22 +114,57 @@ class RoundRecord:
         return self._list(TurnRecord, "turn:")
 
     def _list[Read: BaseModel](self, kind: type[Read], prefix: str) -> list[Read]:
-        """Parse each event only once, because a debate reads all of them at every turn."""
-        keys = [key for key in self.events if key.startswith(prefix)]
-        self._parsed |= {key: parse_payload(kind, self.events[key].payload) for key in keys if key not in self._parsed}
-        return [self._parsed[key] for key in keys]
+        return list(self.read(kind, prefix).values())
+
+    def parse[Read: BaseModel](self, kind: type[Read], event: Episode) -> Read:
+        """Parse one of the room's events as `kind`, only once."""
+        if (kind, event.version) not in self._parsed:
+            self._parsed[kind, event.version] = parse_payload(kind, event.payload)
+        return self._parsed[kind, event.version]
+
+    def carry_over(self, number: int, input_version: int, people: Iterable[str | None]) -> "RoundRecord":
+        """Begin an incremental round. It asks these people again, and those who were absent or still importing."""
+        events = {key: each for key, each in self.events.items() if not key.startswith(_NOT_CARRIED_KEYS)}
+        unfinished = (x for key, x in self.events.items() if key.startswith("absence:") or "importing" in x.payload)
+        for person in {*people, *(each.payload["person"] for each in unfinished)}:
+            events.pop(f"position:{person}", None)
+            events.pop(f"ballot:sealed:{person}", None)
+        return RoundRecord(number, input_version, events, [*self.earlier], True, self._parsed)
 
     def begin_version(self) -> None:
         """Move the last ballot to `earlier`."""
-        self.earlier.append(RoundRecord(self.number, self.input_version, self.events, [*self.earlier]))
+        self.earlier.append(replace(self, earlier=[*self.earlier]))
         self.events = {key: event for key, event in self.events.items() if not key.startswith(BALLOT_KEYS)}
 
     def read[Read: BaseModel](self, kind: type[Read], prefix: str) -> dict[str, Read]:
         """Parse the events whose key starts with `prefix` as `kind`: by the rest of the key, oldest first."""
         return {
-            key.removeprefix(prefix): parse_payload(kind, event.payload)
+            key.removeprefix(prefix): self.parse(kind, event)
             for key, event in self.events.items()
             if key.startswith(prefix)
+        }
+
+    @property
+    def ballots(self) -> dict[str, Ballot]:
+        """The sealed ballots as they count, by person: an overruled veto is a score of 0."""
+        overruled = self.overruled_options
+        return {who: overrule_ballot(each, overruled) for who, each in self.read(Ballot, "ballot:sealed:").items()}
+
+    @property
+    def overruled_options(self) -> Collection[str]:
+        """The IDs of the options whose vetoes do not block them."""
+        return self.events["unsealed"].payload.get("overruled", ()) if "unsealed" in self.events else ()
+
+    def list_vetoers(self, option: Option) -> set[str]:
+        """Return who vetoed an option, overruled or not. Without a ballot on it, a veto against a part counts."""
+        stances = {who: each.find_stance(option.id) for who, each in self.read(Ballot, "ballot:sealed:").items()}
+        return {who for who, stance in stances.items() if stance and stance.veto} | {
+            who
+            for who, position in self.read(Position, "position:").items()
+            if not stances.get(who)
+            and any(
+                x.veto and (each.issue, x.option) in option.parts for each in position.stances for x in each.stances
+            )
         }
 
     @property
@@ -137,7 +181,7 @@ class RoundRecord:
     @property
     def verdict(self) -> Verdict | None:
         """The round's verdict, or None if it has not reached one."""
-        return parse_payload(Verdict, self.events["verdict"].payload) if "verdict" in self.events else None
+        return self.parse(Verdict, self.events["verdict"]) if "verdict" in self.events else None
 
     @property
     def waiting(self) -> Episode | None:
@@ -154,6 +198,9 @@ class RoomHistory:
         self.submissions: list[Episode] = []
         self.last: Episode | None = None
         self.action: Episode | None = None  # the latest
+        self._contexts: list[tuple[int, dict[str, Any]]] = []  # with the number of the round that read it
+        self._submissions: dict[str, Submission] = {}
+        self._configs: dict[int, RoomConfig] = {}  # by the number of submissions applied
         for episode in episodes:
             self.add(episode)
 
@@ -162,14 +209,40 @@ class RoomHistory:
         self.last = episode
         if episode.kind is EpisodeKind.ACTION:
             self.action = episode
+        if episode.kind is EpisodeKind.PROJECT_CONTEXT:
+            self._contexts.append((self.current.number, episode.payload))
         if episode.kind is EpisodeKind.SUBMISSION:
             self.submissions.append(episode)
         elif episode.kind is EpisodeKind.COUNT:
-            self.rounds.append(RoundRecord(episode.payload["number"], episode.payload["heard"]))
+            self.rounds.append(self._begin_round(episode.payload))
         else:
             if episode.kind is EpisodeKind.VERSION:
                 self.current.begin_version()
-            self.current.events[re.sub(r"^(\d+/)?(v\d+/)?", "", episode.key)] = episode
+            self.current.events[_KEY_PREFIX.sub("", episode.key)] = episode
+            if episode.kind is EpisodeKind.POOL and self.current.is_incremental:
+                self._drop_outdated_ballots()
+
+    def _begin_round(self, count: Mapping[str, Any]) -> RoundRecord:
+        if not count.get("incremental"):
+            return RoundRecord(count["number"], count["heard"])
+        new = (each for each in self.submissions if self.current.input_version < each.version <= count["heard"])
+        return self.current.carry_over(count["number"], count["heard"], {each.payload.get("person") for each in new})
+
+    def _drop_outdated_ballots(self) -> None:
+        """Everybody votes again if the options have changed."""
+        record = self.current
+        if {each.id for each in record.options} != {each.id for each in self.rounds[-2].options}:
+            record.events = {key: each for key, each in record.events.items() if not key.startswith("ballot:")}
+
+    def list_overruled(self, record: RoundRecord, verdict: Verdict | None = None) -> set[str]:
+        """Return who vetoed the winner of a round, or of its uncommitted `verdict`. Never publish it."""
+        verdict = verdict or record.verdict
+        if verdict is None or verdict.winner is None:
+            return set()
+        rounds = [each for each in self.rounds[: record.number] if "unsealed" in each.events]
+        if not rounds or not any(self.get_config(each).veto_limit for each in reversed(rounds)):
+            return set()
+        return rounds[-1].list_vetoers(verdict.winner)  # an accepted decision outlasts a round that failed
 
     @property
     def version(self) -> int:
@@ -217,25 +290,29 @@ class RoomHistory:
 
     def get_submissions(self, record: RoundRecord | None = None) -> dict[str, Submission]:
         """Return the submissions that a round includes (all if None) by journal ID, oldest first."""
-        included = (each for each in self.submissions if record is None or each.version <= record.input_version)
-        return {str(each.id): parse_payload(Submission, each.payload) for each in included}
+        for event in self.submissions[len(self._submissions) :]:
+            self._submissions[str(event.id)] = parse_payload(Submission, event.payload)
+        return dict(islice(self._submissions.items(), self._count_submissions(record)))
+
+    def _count_submissions(self, record: RoundRecord | None) -> int:
+        if record is None:
+            return len(self.submissions)
+        return bisect_right(self.submissions, record.input_version, key=lambda each: each.version)
 
     def get_config(self, record: RoundRecord | None = None) -> RoomConfig:
         """Return the configuration with its corrections and participants as of a round, or the latest if None."""
-        config = read_config(self.rounds[0].events["charter"].payload)
-        for submission in self.get_submissions(record).values():
-            if submission.kind == "understanding":
-                config = config.apply_review(submission.issues)
-            config = apply_participation(config, submission)
-        context = self.get_context(record)
+        if not self._configs:
+            self._configs[0] = read_config(self.rounds[0].events["charter"].payload)
+        if (count := self._count_submissions(record)) not in self._configs:
+            self._configs[count] = apply_submissions(self._configs[0], self.get_submissions(record).values())
+        config, context = self._configs[count], self.get_context(record)
         if context == config.proposal.project_context:
             return config
         return config.model_copy(update={"proposal": config.proposal.with_context(context)})
 
     def get_context(self, record: RoundRecord | None = None) -> ProjectContext:
         """Return the project context as it was last read up to a round, or in any round if None."""
-        rounds = self.rounds[: record.number if record else None]
-        read = [event.payload for each in rounds for key, event in each.events.items() if key.startswith("context:")]
+        read = [payload for number, payload in self._contexts if record is None or number <= record.number]
         opening = self.rounds[0].events["charter"].payload["proposal"].get("project_context", {})
         return ProjectContext.model_validate(read[-1] if read else opening)
 
@@ -272,10 +349,12 @@ class RoomHistory:
             one["id"]: Question.model_validate(one) for each in sources for one in each.payload.get("questions", ())
         }
 
-    def list_open_questions(self, person: str) -> list[Question]:
-        """Return the person's unanswered questions from the latest round that is waiting or complete."""
-        records = [record for record in self.rounds if record.waiting or "verdict" in record.events]
+    def list_open_questions(self, person: str | None = None) -> list[Question]:
+        """Return one person's or all unanswered questions from the latest round that is waiting or complete."""
+        records = [record for record in self.rounds if "verdict" in record.events or record.waiting]
         answered = {each.question for each in self.get_submissions().values()}
         return [
-            one for one in self.get_questions(*records[-1:]).values() if one.person == person and one.id not in answered
+            one
+            for one in self.get_questions(*records[-1:]).values()
+            if person in (None, one.person) and one.id not in answered
         ]

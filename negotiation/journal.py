@@ -7,6 +7,8 @@ from datetime import timedelta
 from typing import Any
 
 from negotiation.history import BALLOT_KEYS, RoomHistory, Waiting, WaitKind, parse_payload
+from negotiation.outcomes.changes import can_recount_incrementally
+from parley.batching import Batcher
 from parley.clock import next_timestamp
 from parley.errors import Fenced, SyncError
 from parley.identity import new_transaction, room_address
@@ -45,6 +47,7 @@ class RoomJournal:
         self.history = RoomHistory()
         self._write_lock = asyncio.Lock()
         self._transaction = new_transaction()
+        self._batches = Batcher(self._write_new)
 
     async def open(self) -> None:
         """Claim the lease, which fences any previous owner, and replay the stream."""
@@ -99,12 +102,20 @@ class RoomJournal:
 
     async def write_all(self, events: Sequence[tuple[EpisodeKind, str, Value]]) -> None:
         """Append new events, each a kind, a key and a payload, in one transaction. Raises like `write`."""
+        await self._write_new([(kind, key, value.model_dump(mode="json")) for kind, key, value in events])
+
+    async def write_batched(self, kind: EpisodeKind, key: str, payload: dict[str, Any]) -> None:
+        """Append a new event, in one transaction with those of concurrent callers. Raises like `write`."""
+        await self._batches((kind, key, payload))
+
+    async def _write_new(self, events: Sequence[tuple[EpisodeKind, str, dict[str, Any]]]) -> list[Episode]:
         async with self._write_lock:
             drafts: list[Draft] = []
-            for kind, key, value in events:
-                drafts.append(self._build_draft(kind, key, value.model_dump(mode="json"), *drafts[-1:]))
-            for written in await self._append(drafts):
-                await self._apply(written)
+            for kind, key, payload in events:
+                drafts.append(self._build_draft(kind, key, payload, *drafts[-1:]))
+            for each in (written := await self._append(drafts)):
+                await self._apply(each)
+            return written
 
     def _build_draft(self, kind: EpisodeKind, key: str, payload: dict[str, Any], after: Draft | None = None) -> Draft:
         history, after = self.history, after or self.history.last
@@ -123,6 +134,8 @@ class RoomJournal:
     async def begin_round(self) -> None:
         """Start a new round that includes all submissions so far."""
         payload = {"number": self.history.current.number + 1, "heard": self.history.version}
+        if can_recount_incrementally(self.history):
+            payload["incremental"] = True
         await self.write(EpisodeKind.COUNT, "recount", payload)
 
     async def wait(self, what: WaitKind, wait_s: float, questions: Sequence[Question] = ()) -> None:
@@ -185,5 +198,5 @@ class RoomJournal:
     async def _apply(self, written: Episode) -> None:
         if written.version == self.history.version + 1:
             self.history.add(written)
-        else:
+        elif written.version > self.history.version:
             await self.catch_up()

@@ -7,15 +7,18 @@ other ballots, a reader learns which options they rule out, and coarse totals in
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import islice
+from math import ceil
 from statistics import fmean
 
 from negotiation.groups.opinion_map import OpinionMap, build_opinion_map
-from negotiation.history import RoomHistory, RoundRecord, Waiting, parse_payload
+from negotiation.history import RoomHistory, RoundRecord, Waiting
 from negotiation.outcomes.changes import describe_recount
 from negotiation.tally.explanation import explain_published
 from negotiation.tally.inputs import TallyInput
 from negotiation.tally.summary import summarise_verdict
 from parley.ballots import (
+    MAX_SMALL_ROOM,
     NO_OPINION,
     Ballot,
     Certificate,
@@ -43,6 +46,7 @@ type RoomPermissions = Mapping[int, Mapping[str, Permissions]]
 UNDISCLOSED = "undisclosed"
 """Stands in for an evidence ID that may not be named."""
 
+_OVERRULED_STEP = 10
 _TOTAL_STEPS = ((10, 0.1), (3, 1.0))
 """From this many secret ballots, mean scores are published in these steps. With fewer, they are not published."""
 
@@ -52,7 +56,7 @@ class OptionTotal(Value):
 
     Attributes:
         option: The option's ID.
-        ruled_out: It does not work for somebody.
+        ruled_out: Vetoes block it.
         mean_score: From 0 to 5, in multiples of `step` from 2.5. None if it is ruled out or too few ballots are secret.
         step: The precision of `mean_score`; 0 if it is exact.
     """
@@ -71,12 +75,17 @@ class Reader:
     insider: bool = False
 
 
-def list_cited_evidence(record: RoundRecord, person: str) -> frozenset[str] | None:
-    """Return the evidence IDs that a person cited in a round, or None if all of it is secret."""
-    parts = [parse_payload(Position, each.payload) for each in _find_events(record, person, "candidates", "position")]
-    parts += [parse_payload(Ballot, each.payload) for each in _find_events(record, person, "ballot:sealed")]
+def list_cited_evidence(record: RoundRecord, person: str, moves: Iterable[Move] | None = None) -> frozenset[str] | None:
+    """Return the evidence IDs that a person cited in a round, or None if all of it is secret.
+
+    Pass the round's `moves` when asking about many people.
+    """
+    parts = [record.parse(Position, each) for each in _find_events(record, person, "candidates", "position")]
+    parts += [record.parse(Ballot, each) for each in _find_events(record, person, "ballot:sealed")]
     sources = [id for each in parts if isinstance(each, Position) for one in each.sources for id in one.evidence]
-    sources += (id for move in record.moves if move.speaker == person for id in move.evidence)
+    sources += (
+        id for move in (record.moves if moves is None else moves) if move.speaker == person for id in move.evidence
+    )
     if not sources and all(each.secret for each in parts):
         return None
     return collect_evidence(stance for each in parts for stance in list_stances(each)).union(sources)
@@ -112,6 +121,13 @@ class PublishedRound:
         """Return the visible ballots in the order in which they were cast, once all sealed ones are in."""
         stored = self._record.read(Ballot, prefix).values() if "unsealed" in self._record.events else ()
         return [self.publish_ballot(each) for each in stored if self.is_visible(each.person)]
+
+    def sample_ballots(self) -> list[Ballot]:
+        """Like `list_ballots`, but in a large room only the reader's own ballot and the first 24 open ones."""
+        if not self._config.is_large or "unsealed" not in self._record.events:
+            return self.list_ballots()
+        people = {self._reader.person, *islice(filter(self._is_open, self._sealed), MAX_SMALL_ROOM)}
+        return [self.publish_ballot(each) for person, each in self._sealed.items() if person in people]
 
     def publish_ballot(self, ballot: Ballot) -> Ballot:
         """Return a visible ballot without the words and the evidence that may not be named."""
@@ -207,7 +223,10 @@ class PublishedRound:
                 person: each for person, ballot in self._final.items() if (each := ballot.find_stance(option.id))
             }
             scores = [each.score for person, each in stances.items() if self._config.is_elector(person)]
-            total = OptionTotal(option=option.id, ruled_out=any(each.veto for each in stances.values()))
+            is_vetoed = any(each.veto for each in stances.values())
+            total = OptionTotal(
+                option=option.id, ruled_out=is_vetoed and option.id not in self._record.overruled_options
+            )
             if step is not None and scores and not total.ruled_out:
                 total = total.model_copy(update={"mean_score": _round_score(fmean(scores), step), "step": step})
             totals.append(total)
@@ -276,9 +295,10 @@ class PublishedRound:
         return describe_recount(self._history, last, self._record, verdict, set(visible))
 
     def _is_open(self, person: str) -> bool:
+        if not (self._reader.insider and person in self._permissions and self._permissions[person].open_ballot):
+            return False
         parts = _find_events(self._record, person, "candidates", "position", "ballot:sealed")
-        was_secret = any(each.payload.get("secret") for each in parts)
-        return self._reader.insider and not was_secret and self._permissions.get(person, Permissions()).open_ballot
+        return not any(each.payload.get("secret") for each in parts)
 
     @cached_property
     def _hidden(self) -> frozenset[str]:
@@ -373,6 +393,9 @@ class PublishedRound:
                 "predictions": tuple(each for each in certificate.predictions if each.person not in self._hidden),
                 "predicted_share": sum(each.predicted for each in visible) / max(1, len(visible)),
             }
+            if rule := certificate.veto_rule:
+                rounded = _OVERRULED_STEP * ceil(rule.overruled / _OVERRULED_STEP)
+                changes["veto_rule"] = rule.model_copy(update={"overruled": rounded, "is_rounded": True})
         return certificate.model_copy(update=changes)
 
     def _publish_veto(self, person: str, veto: Veto) -> Veto | None:

@@ -61,6 +61,7 @@ def build_review(history: RoomHistory, record: RoundRecord, published: Published
         person: x for each in history.rounds[: record.number] for person, x in each.read(Position, "position:").items()
     }
     ballots, yes = record.read(Ballot, "ballot:sealed:"), next((x.id for x in record.options if x.label == "yes"), "")
+    asked = {each.person for each in verdict.questions}
     responses, secret = list[TwinResponse](), list[tuple[str, ObjectionKind]]()
     for person in proposal.participants if ballots else ():
         ballot, position = ballots.get(person), positions.get(person)
@@ -75,7 +76,7 @@ def build_review(history: RoomHistory, record: RoundRecord, published: Published
                 person=person,
                 response=_classify(ballot, stance, objections, plan) if ballot else "unknown",
                 objections=_publish(objections, plan) if ballot else (),
-                asked=any(each.person == person for each in verdict.questions),
+                asked=person in asked,
             )
         )
     status = _find_status(verdict, responses)
@@ -153,7 +154,8 @@ def _find_status(verdict: Verdict, responses: Sequence[TwinResponse]) -> PlanSta
     """Use only what the reader sees anyway, so that the status reveals no secret ballot."""
     if verdict.outcome in ("cancelled", "set_aside", "no_quorum"):
         return "cancelled" if verdict.outcome == "cancelled" else "failed"
-    kinds = {each.response for each in responses}
+    may_overrule = verdict.certificate.veto_rule and verdict.certificate.veto_rule.limit
+    kinds = {each.response for each in responses if not may_overrule}
     has_won = verdict.winner is not None and verdict.winner.label == "yes" and verdict.outcome != "tied"
     if kinds & {"accept_if", "reject"} or not (has_won or verdict.outcome == "no_opinion"):
         return "needs_revision"

@@ -22,22 +22,21 @@ from negotiation.mediation.interface import Mediator
 from negotiation.mediation.offline import OfflineMediator
 from negotiation.outcomes.acceptance import keep_accepted
 from negotiation.outcomes.bookings import book_verdict
-from negotiation.outcomes.changes import describe_recount
+from negotiation.outcomes.changes import can_recount_incrementally, describe_recount
+from negotiation.outcomes.memories import build_verdict_memories
 from negotiation.people.submissions import Submission
 from negotiation.round import VotingRound
 from negotiation.tally.certificate import build_blank_certificate
-from negotiation.tally.explanation import state_outcome
 from parley.ballots import Absence, Verdict
 from parley.errors import BookingConflict, Fenced, RequestError, TwinError
-from parley.identity import is_pseudonym, twin_address
 from parley.ports import Participant
 from parley.processes import ServerFailed
 from parley.records import Draft, EpisodeKind, Value
-from parley.text.quotation import quote_text
 
 log = logging.getLogger(__name__)
 
 MAX_FAILURES = 3
+_PAUSE_PER_PERSON_S = 0.01
 
 
 class RoomFailure(Value):
@@ -106,6 +105,7 @@ class Room:
             await self._open()
             while not self._journal.history.is_settled:
                 if self._journal.history.has_new_submissions:
+                    await self._gather_submissions()
                     await self._journal.begin_round()
                 with suppress(RoundSuperseded):
                     await self._decide_or_abort()
@@ -113,6 +113,13 @@ class Room:
             return parse_payload(Verdict, self._journal["verdict"])
         finally:
             heartbeat.cancel()
+
+    async def _gather_submissions(self) -> None:
+        """Let a large room pause before a recount, so that one round counts the votes of many people."""
+        history = self._journal.history
+        if can_recount_incrementally(history):
+            await asyncio.sleep(_PAUSE_PER_PERSON_S * len(history.get_config().proposal.participants))
+            await self._journal.catch_up()
 
     async def _decide_or_abort(self) -> None:
         """Run a round, and abort it once the same non-transient failure has occurred `MAX_FAILURES` times."""
@@ -164,7 +171,7 @@ class Room:
         ).run()
         if config.on_unknown == "wait" and any(each.person not in config.optional for each in verdict.questions):
             await self._journal.wait("answers", self._config.wait_s, verdict.questions)
-        if history.has_new_submissions:
+        if history.has_new_submissions and not can_recount_incrementally(history):  # steady votes must not starve it
             raise RoundSuperseded
         await self._commit_verdict(verdict)
 
@@ -179,7 +186,7 @@ class Room:
 
     async def _commit_verdict(self, verdict: Verdict) -> None:
         """Write the verdict and each twin's memory of it in one transaction."""
-        history, retractions = self._journal.history, list[Draft]()
+        history = self._journal.history
         verdict = keep_accepted(history, verdict, self._participants)
         proposal = history.get_config(history.current).proposal
         if history.completed_rounds:
@@ -187,13 +194,7 @@ class Room:
                 history, history.completed_rounds[-1], history.current, verdict, proposal.participants
             )
             verdict = verdict.model_copy(update={"changed": changed})
-            for person in history.get_config(history.completed_rounds[-1]).proposal.participants:
-                if person not in proposal.participants and not is_pseudonym(person):
-                    retractions += self._build_memory_events(person, verdict)[1:]
-        people = [person for person in proposal.participants if person in self._participants]  # current members
-        await self._write(
-            verdict, *retractions, *(draft for person in people for draft in self._build_memory_events(person, verdict))
-        )
+        await self._write(verdict, *build_verdict_memories(history, verdict, self._participants))
 
     async def _write(self, verdict: Verdict, *memories: Draft) -> None:
         """Write the verdict with its bookings. If another room took the time first, start a new round instead."""
@@ -208,29 +209,6 @@ class Room:
         except BookingConflict as conflict:
             await self._journal.write_all([(EpisodeKind.SUBMISSION, "submission:retry", Submission(kind="retry"))])
             raise RoundSuperseded from conflict
-
-    def _build_memory_events(self, person: str, verdict: Verdict) -> list[Draft]:
-        """Build a twin's memory of the verdict, and retract its memory of the previous one.
-
-        Reasons are left out, because their owners could not withdraw them from another twin's memory.
-        """
-        proposal, earlier = self._config.proposal, len(self._journal.history.completed_rounds)
-        first = f"verdict:{proposal.room}"
-        keys = [first, *(f"{first}:{number + 2}" for number in range(earlier))]
-        outcome = state_outcome(self._journal.history.get_config(), verdict)
-        text = f"We were asked: {quote_text(proposal.question)} {outcome}"
-        memory = Draft(
-            stream=twin_address(person),
-            kind=EpisodeKind.MEMORY,
-            key=keys[-1],
-            occurred_at=proposal.asked_at,
-            payload={"text": text, "room": proposal.room, "proposal": proposal.id, "project": proposal.project},
-        )
-        if not earlier:
-            return [memory]
-        payload = {"item": first, "ids": [str(memory.model_copy(update={"key": keys[-2]}).id)]}
-        retraction = {"kind": EpisodeKind.RETRACTED, "key": f"retracted:{keys[-2]}", "payload": payload}
-        return [memory, memory.model_copy(update=retraction)]
 
 
 class FailingRoom(Room):

@@ -11,6 +11,7 @@ import asyncio
 from collections import Counter
 from collections.abc import Callable, Coroutine, Mapping, Sequence
 from dataclasses import replace
+from itertools import chain
 from typing import Any
 
 from pydantic import BaseModel
@@ -27,12 +28,14 @@ from negotiation.mediation.interface import Mediator
 from negotiation.mediation.standing import Standing
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import Pool, build_pool
+from negotiation.outcomes.changes import can_recount_incrementally
 from negotiation.outcomes.conclusion import build_verdict
 from negotiation.outcomes.questions import build_approval_question
 from negotiation.outcomes.terms import ask_about_terms
 from negotiation.people.approvals import Approvals
-from negotiation.people.mandate import Mandate, infer_ballot
+from negotiation.people.mandate import build_mandates, infer_ballot
 from negotiation.tally.inputs import TallyInput
+from negotiation.tally.vetoes import list_overruled_options, overrule_positions
 from negotiation.validation import (
     list_labels,
     redact_ballot,
@@ -42,6 +45,7 @@ from negotiation.validation import (
     validate_position,
 )
 from parley.ballots import (
+    MAX_SMALL_ROOM,
     Absence,
     Ballot,
     IssueKind,
@@ -52,19 +56,28 @@ from parley.ballots import (
     format_option,
     make_option,
 )
+from parley.batching import BATCH_SIZE
 from parley.context_checks import fill_shortlists
-from parley.debate import MAX_SMALL_ROOM, Speech, Turn
+from parley.debate import Speech, Turn
 from parley.errors import VoteError
 from parley.ports import Participant
 from parley.records import EpisodeKind
 
+_PHASE_SHARE = 0.8  # of a large room's remaining time, so that slow positions leave time for the ballots
 
-async def _ask_all(people: Sequence[str], ask: Callable[[str], Coroutine[Any, Any, None]]) -> None:
-    """Run `ask` for all people concurrently. The first exception cancels the rest and is raised."""
+
+async def _ask_all(people: Sequence[str], ask: Callable[[str], Coroutine[Any, Any, None]], at_once: int) -> None:
+    """Run `ask` for all people, `at_once` at a time. The first exception cancels the rest and is raised."""
+    queue = iter(people[at_once:])
+
+    async def work(first: str) -> None:
+        for person in chain([first], queue):
+            await ask(person)
+
     try:
         async with asyncio.TaskGroup() as group:
-            for person in people:
-                group.create_task(ask(person))
+            for person in people[:at_once]:
+                group.create_task(work(person))
     except ExceptionGroup as errors:
         raise errors.exceptions[0] from errors
 
@@ -76,9 +89,9 @@ class _FormerMember:
     veto, and would reveal the ballot through the difference between two rounds.
     """
 
-    def __init__(self, person: str, earlier_rounds: Sequence[RoundRecord]) -> None:
+    def __init__(self, person: str, earlier: RoundRecord) -> None:
         self.person = person
-        self._events = RoundRecord(events={key: each for one in earlier_rounds for key, each in one.events.items()})
+        self._events = earlier
 
     async def take_position(self, proposal: Proposal) -> Position:
         """Of the candidates that they proposed, only those that the room chose stay in the vote."""
@@ -118,15 +131,16 @@ class VotingRound:
         self._context = context
         self._journal, self._debate, self._mediator = journal, debate, mediator
         *earlier, self._record = journal.history.rounds
-        voters = {person for record in earlier for person in record.read(Ballot, "ballot:sealed:")}
-        former = {person: _FormerMember(person, earlier) for person in voters - participants.keys()}
+        past = _merge_events(earlier)
+        voters = {key.removeprefix("ballot:sealed:") for key in past.events if key.startswith("ballot:sealed:")}
+        former = {person: _FormerMember(person, past) for person in voters - participants.keys()}
         self._config = config = journal.history.get_config(self._record)
         everybody: Mapping[str, Participant] = {**participants, **former}
         self._participants = {
-            person: twin for person, twin in everybody.items() if person in config.proposal.participants
+            person: everybody[person] for person in config.proposal.participants if person in everybody
         }
         self._submissions = journal.history.get_submissions(self._record)
-        self._mandates = {person: Mandate(person, config, self._submissions) for person in config.proposal.participants}
+        self._mandates = build_mandates(config.proposal.participants, config, self._submissions)
         self._deadline = RoundDeadline(config.answer_s, config.deadline_s)
 
     async def run(self) -> Verdict:
@@ -150,11 +164,24 @@ class VotingRound:
         proposal = self._add_terms(self._journal.history.build_proposal(self._record))
         twins = await self._collect_positions(proposal)
         positions = {person: self._mandates[person].apply_to_position(each, proposal) for person, each in twins.items()}
-        pool = await self._build_pool(proposal, positions)
+        counted = overrule_positions(self._config, proposal, positions)
+        pool = await self._build_pool(proposal, counted)
         await self._wait_for_people(Opinions(proposal, twins), pool)
-        sealed = await self._collect_ballots(proposal, pool, positions)
+        if pool.options:
+            await self._collect_ballots(proposal, pool, positions)
+            await self._unseal(Opinions(proposal, counted), pool)
+        sealed = dict(sorted(self._record.ballots.items()))
         await self._form_groups(proposal, positions, sealed)
-        return TallyInput(self._config, proposal, positions, pool.options, list(sealed.values()), exact=pool.exact)
+        overruled = {x.id: self._record.list_vetoers(x) for x in pool.options if x.id in self._record.overruled_options}
+        return TallyInput(
+            self._config, proposal, counted, pool.options, [*sealed.values()], exact=pool.exact, overruled=overruled
+        )
+
+    async def _unseal(self, opinions: Opinions, pool: Pool) -> None:
+        ballots, payload = self._read(Ballot, "ballot:sealed:").values(), dict[str, Any](round="sealed")
+        if overruled := list_overruled_options(self._config, opinions, pool.options, ballots):
+            payload["overruled"] = overruled
+        await self._journal.write(EpisodeKind.UNSEALED, "unsealed", payload)
 
     async def _form_groups(
         self, proposal: Proposal, positions: Mapping[str, Position], ballots: Mapping[str, Ballot]
@@ -207,19 +234,20 @@ class VotingRound:
         """Journal the twins' candidates for the open issues.
 
         LLMs word one idea differently, and a set would take every wording. So for a set they propose in turn, each
-        seeing the labels so far, for up to a quarter of the room's time.
+        seeing the labels so far, for up to a quarter of the room's time. In a large room, only the first 24 do.
         """
         proposal = self._add_terms(fill_shortlists(self._config.proposal))
-        if not proposal.open_issues:
+        if not proposal.open_issues or self._record.is_incremental:
             return
-
+        deadline, first = self._limit_phase(_PHASE_SHARE / 2), proposal.participants[:MAX_SMALL_ROOM]
         in_turn = self._config.model and any(each.kind is IssueKind.SUBSET for each in proposal.open_issues)
 
         async def ask(participant: Participant, person: str) -> Position:
-            earlier = self._read(Position, "candidates:").values() if in_turn else ()
+            events = (self._record.events.get(f"candidates:{each}") for each in first if in_turn)
+            earlier = (self._record.parse(Position, each) for each in events if each)
             labels = {each.label for one in earlier for own in one.candidates.values() for each in own}
             asked = proposal.model_copy(update={"proposed": tuple(sorted(labels))})
-            position = await self._call(participant, participant.take_position(asked))
+            position = await call_twin(person, participant.take_position(asked), deadline)
             return Position(
                 person=person,
                 candidates=validate_candidates(position, person, proposal),
@@ -229,7 +257,7 @@ class VotingRound:
                 secret=position.secret,
             )
 
-        for person in proposal.participants if in_turn else ():
+        for person in first if in_turn else ():
             if self._deadline.left_s > 0.75 * self._config.deadline_s:
                 await self._collect("candidates", "candidates", EpisodeKind.POSITION, ask, [person])
         await self._collect("candidates", "candidates", EpisodeKind.POSITION, ask)
@@ -242,19 +270,18 @@ class VotingRound:
         """Return everybody's stances on the candidates, by person."""
         if not proposal.issues:
             return self._read(Position, "candidates:")
-        names = list_labels(proposal)
+        names, deadline = list_labels(proposal), self._limit_phase(_PHASE_SHARE)
 
         async def ask(participant: Participant, person: str) -> Position:
-            position = await self._call(participant, participant.take_position(proposal))
+            position = await call_twin(person, participant.take_position(proposal), deadline)
             known = validate_position(position, person, proposal)
             return redact_position(known, self._config.disclosure, names)
 
         await self._collect("positions", "position", EpisodeKind.POSITION, ask)
         submitters = (person for person, mandate in self._mandates.items() if mandate.has_input)
         known = {person: Position(person=person, secret=True) for person in submitters}
-        for record in self._journal.history.ballot_records:
-            known |= record.read(Position, "position:")
-        return {person: known[person] for person in sorted(known) if person in proposal.participants}
+        known |= _merge_events(self._journal.history.ballot_records).read(Position, "position:")
+        return {person: known[person] for person in sorted(known) if person in self._mandates}
 
     async def _build_pool(self, proposal: Proposal, positions: Mapping[str, Position]) -> Pool:
         if "pool" not in self._journal:
@@ -277,21 +304,17 @@ class VotingRound:
                 [build_approval_question(person, twins, pool.options) for person in awaited],
             )
             self._deadline = RoundDeadline(self._config.answer_s, self._config.deadline_s)
-        if self._journal.history.has_new_submissions:
+        if self._journal.history.has_new_submissions and not can_recount_incrementally(self._journal.history):
             raise RoundSuperseded
 
-    async def _collect_ballots(
-        self, proposal: Proposal, pool: Pool, positions: Mapping[str, Position]
-    ) -> dict[str, Ballot]:
+    async def _collect_ballots(self, proposal: Proposal, pool: Pool, positions: Mapping[str, Position]) -> None:
         """Collect ballots concurrently. None is revealed until everybody has voted or is absent."""
-        if not pool.options:
-            return {}
         names, opinions = list_labels(proposal, pool.options), Opinions(proposal, positions)
         sets = {issue.name for issue in proposal.issues if issue.kind is IssueKind.SUBSET}
 
         async def ask(participant: Participant, person: str) -> Ballot:
             try:
-                ballot = await self._call(participant, participant.vote(proposal, pool.options))
+                ballot = await call_twin(person, participant.vote(proposal, pool.options), self._deadline)
                 ballot = validate_ballot(ballot, person, pool.options)
             except VoteError:
                 if person not in positions or not self._has_voted(person):
@@ -307,8 +330,6 @@ class VotingRound:
             return redact_ballot(ballot, self._config.disclosure, names)
 
         await self._collect("ballots", "ballot:sealed", EpisodeKind.BALLOT, ask)
-        await self._journal.write(EpisodeKind.UNSEALED, "unsealed", {"round": "sealed"})
-        return self._read(Ballot, "ballot:sealed:")
 
     def _has_voted(self, person: str) -> bool:
         """Return whether the person voted directly or has a ballot in any round."""
@@ -350,7 +371,11 @@ class VotingRound:
         ask: Callable[[Participant, str], Coroutine[Any, Any, BaseModel | dict[str, Any]]],
         people: Sequence[str] | None = None,
     ) -> None:
-        """Ask everybody without an answer or absence in this phase, and journal each result as it arrives."""
+        """Ask everybody without an answer or absence in this phase, and journal each result as it arrives.
+
+        A twin's time to answer starts when it is asked, not while it queues.
+        """
+        write = self._journal.write_batched if self._config.is_large else self._journal.write
 
         async def collect_one(person: str) -> None:
             try:
@@ -361,16 +386,17 @@ class VotingRound:
             payload = _to_payload(answer) if isinstance(answer, BaseModel) else answer
             if kind is EpisodeKind.BALLOT:
                 payload |= {"proposal": self._config.proposal.id, "project": self._config.proposal.project}
-            await self._journal.write(kind, f"{prefix}:{person}", payload)
+            await write(kind, f"{prefix}:{person}", payload)
 
         everybody = self._config.proposal.participants if people is None else people
         done = self._journal
-        await _ask_all(
-            [p for p in everybody if f"{prefix}:{p}" not in done and f"absence:{phase}:{p}" not in done], collect_one
-        )
+        remaining = [p for p in everybody if f"{prefix}:{p}" not in done and f"absence:{phase}:{p}" not in done]
+        if self._config.is_large and len(remaining) > 1:  # a deadline must not always cut off the same people
+            self._config.make_rng("queue").shuffle(remaining)
+        await _ask_all(remaining, collect_one, self._config.concurrent_twins if self._config.model else BATCH_SIZE)
 
-    async def _call[Answer](self, participant: Participant, call: Coroutine[Any, Any, Answer]) -> Answer:
-        return await call_twin(participant.person, call, self._deadline)
+    def _limit_phase(self, share: float) -> RoundDeadline:
+        return self._deadline.take_share(share) if self._config.is_large else self._deadline
 
     def _get_participant(self, person: str) -> Participant:
         if person not in self._participants:
@@ -380,6 +406,14 @@ class VotingRound:
     def _read[Read: (Position, Ballot)](self, kind: type[Read], prefix: str) -> dict[str, Read]:
         """Return the answers of one phase, sorted by person."""
         return dict(sorted(self._record.read(kind, prefix).items()))
+
+
+def _merge_events(records: Sequence[RoundRecord]) -> RoundRecord:
+    """Return a record with the latest event of each key."""
+    merged = replace(records[-1], events={}) if records else RoundRecord()
+    for record in records:
+        merged.events |= record.events
+    return merged
 
 
 def _to_payload(value: BaseModel) -> dict[str, Any]:

@@ -192,6 +192,10 @@ DisclosureTier = Literal["reasons", "scores", "totals"]
 """The most that a room shows of an open ballot: also its reasons and the debate's words, its scores, or nothing."""
 
 
+MAX_SMALL_ROOM = 24
+"""A room with more participants is large. See docs/reference/large-rooms.md."""
+
+
 class Proposal(Value):
     """A room's question, as it is sent to every twin.
 
@@ -234,6 +238,11 @@ class Proposal(Value):
     added: tuple[tuple[str, str], ...] = Field(default=(), exclude_if=lambda added: not added)
     claims: tuple[Claim, ...] = Field(default=(), exclude_if=lambda claims: not claims)
     commitments: tuple[Commitment, ...] = Field(default=(), exclude_if=lambda commitments: not commitments)
+
+    @property
+    def is_large(self) -> bool:
+        """Whether it has more than `MAX_SMALL_ROOM` participants."""
+        return len(self.participants) > MAX_SMALL_ROOM
 
     def with_context(self, context: ProjectContext) -> "Proposal":
         """Return a copy with another project context."""
@@ -730,8 +739,28 @@ class Prediction(Value):
     confidence: float
 
 
+VetoPolicy = Literal["any", "share", "fewest"]
+
+
+class VetoRule(Value):
+    """What a veto meant in one round.
+
+    Attributes:
+        limit: More vetoes than this rule an option out.
+        overruled: The number of people who vetoed the winner.
+        is_rounded: `overruled` is rounded up to a multiple of ten, because some ballots are secret.
+    """
+
+    policy: VetoPolicy
+    limit: int
+    overruled: int = 0
+    is_rounded: bool = False
+
+
 class Certificate(Value):
     """The figures with which anybody can verify a verdict.
+
+    In a large room, `regrets`, `predictions` and `flips` are empty.
 
     Attributes:
         contested: The voting rules select different winners.
@@ -748,6 +777,7 @@ class Certificate(Value):
         flips: Small changes that would give another winner.
         struck: Vetoes that were ignored because the person's memory does not support them.
         gave_way: Doubtful vetoes that were ignored. Only in verdicts of earlier versions.
+        veto_rule: What a veto meant. None in a small room in which any veto blocks.
     """
 
     rule: Rule
@@ -770,6 +800,7 @@ class Certificate(Value):
     flips: tuple[Flip, ...] = ()
     struck: tuple[VetoRecord, ...] = ()
     gave_way: tuple[VetoRecord, ...] = ()
+    veto_rule: VetoRule | None = Field(default=None, exclude_if=lambda rule: rule is None)
 
 
 class Verdict(Value):

@@ -13,8 +13,6 @@ from parley.terms import Need
 MEDIATOR = "@mediator"
 """The mediator's name as a speaker. No person can have this ID."""
 
-MAX_SMALL_ROOM = 24
-"""A room with more participants is large, and debates through representatives. See docs/reference/large-rooms.md."""
 
 MAX_MOVES_PER_TURN = 16
 MAX_NEW_CANDIDATES = 3

@@ -88,6 +88,7 @@ class DisclosureRecord(Value):
 
     Attributes:
         audience: The other participants, and the person who opened the room.
+        room_size: The number of participants of a large room, whom `audience` does not list.
         open_ballot: They can read the person's scores.
         named: The IDs of the entries that were given as a reason, or that a proposal names.
         limits: The constraints that the options were checked against without being named.
@@ -96,6 +97,7 @@ class DisclosureRecord(Value):
     project: str
     room: str
     audience: tuple[str, ...]
+    room_size: int | None = Field(default=None, exclude_if=lambda size: size is None)
     open_ballot: bool = False
     named: tuple[str, ...] = ()
     limits: tuple[LimitUse, ...] = ()

@@ -8,6 +8,7 @@ import time
 from collections.abc import Sequence
 
 from parley.errors import Fenced
+from parley.identity import new_transaction
 from parley.ports import Clock
 from parley.records import Draft, Episode, Fence
 
@@ -69,6 +70,10 @@ class VolatileJournal:
         if fence is not None:
             self._leases.check(fence)
         return [self._write(draft, transaction_id) for draft in drafts]
+
+    async def append_batched(self, draft: Draft, fence: Fence) -> None:
+        """Store one draft. In memory there is nothing to gain from a batch."""
+        await self.append([draft], new_transaction(), fence=fence)
 
     def _write(self, draft: Draft, transaction_id: str) -> Episode:
         known = self._by_key.get((draft.stream, draft.key))

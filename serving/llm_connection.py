@@ -16,6 +16,7 @@ from actors.tracing import TracedModel
 from memory.llm.connection import load_connection, save_connection
 from memory.model_ledger import ModelLedger
 from memory.postgres import Postgres
+from parley.batching import share_calls
 from parley.errors import RequestError
 from parley.llm.metered import MeteredModel
 from parley.llm.openai_model import OpenAIModel
@@ -61,6 +62,7 @@ class ActiveLlm:
         self._encrypted: str | None = None
         self._model: ChatModel | None = None
         self._checked_at = -math.inf
+        self._load_connection = share_calls(load_connection)
 
     @property
     def name(self) -> str | None:
@@ -94,7 +96,7 @@ class ActiveLlm:
         started = time.monotonic()
         if self._environment.has_model or started - self._checked_at < _MAX_AGE_S:
             return
-        encrypted = await load_connection(self._postgres)
+        encrypted = await self._load_connection(self._postgres)
         if started < self._checked_at:  # A later lookup finished first.
             return
         self._checked_at = started

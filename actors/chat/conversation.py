@@ -145,8 +145,8 @@ class Conversation:
         payload, people = message.payload, self._dependencies.people
         sender, projects = payload["sender"], None
         if sender != self._principal.uid:
-            ours = {project.id for project in await people.list_person_projects(self._principal.uid)}
-            theirs = {project.id for project in await people.list_person_projects(sender)}
+            ours = await people.get_memberships(self._principal.uid)
+            theirs = await people.get_memberships(sender)
             projects = frozenset(ours & (theirs | parse_planner_projects(sender)))
         wide = self._dependencies.model is not None
         return RetrievalRequest(payload["content"], payload["session_id"], str(message.id), sender, projects, wide)

@@ -244,9 +244,7 @@ class Retrieval:
     async def _search_projects(self, request: RetrievalRequest, query: RewrittenQuery, found: Retrieved) -> None:
         projects = request.projects
         if projects is None:
-            projects = {
-                project.id for project in await self._dependencies.people.list_person_projects(self._principal.uid)
-            }
+            projects = await self._dependencies.people.get_memberships(self._principal.uid)
         for project in sorted(projects):
             await self._search_facts(project_group(project), query, found, anchored=request.projects is None)
             try:

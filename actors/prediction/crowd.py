@@ -1,6 +1,7 @@
 """Collaborative filtering over a project's votes: predict a member's opinions and rank questions."""
 
 import threading
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
 from typing import NamedTuple
@@ -57,10 +58,14 @@ class CrowdModel:
     Args:
         people: Each person's votes, by person ID.
         vectors: The text embedding of every proposition that was voted on or will be predicted.
+
+    Attributes:
+        voters: The number of votes on each proposition.
     """
 
     def __init__(self, people: Mapping[str, Opinions], vectors: Mapping[Proposition, Vector]) -> None:
         self._people = people
+        self.voters = Counter(each for opinions in people.values() for each in opinions)
         self._columns = {statement: column for column, statement in enumerate(sorted(vectors))}
         votes = self._encode_votes([people[person] for person in sorted(people)])
         matrix = np.array([vectors[statement] for statement in self._columns], dtype=np.float32)
@@ -74,8 +79,8 @@ class CrowdModel:
         Only propositions with at least two other voters are included. The result is empty if the person voted on none
         of them.
         """
-        others = [opinions for other, opinions in self._people.items() if other != person]
-        shared = {each for each in self._columns if sum(each in opinions for opinions in others) >= MIN_OTHER_VOTERS}
+        counted = self._people.get(person, {})
+        shared = {each for each in self._columns if self.voters[each] - (each in counted) >= MIN_OTHER_VOTERS}
         if not shared & own.keys():
             return {}
         probability = self._model.predict_agreement(self._locate_person(own), self._encode_votes([own]))[0]

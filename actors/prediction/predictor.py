@@ -3,14 +3,14 @@
 import logging
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from functools import lru_cache, partial
 
-from actors.dependencies import TwinDependencies
+from actors.dependencies import SharedVotes, TwinDependencies
 from actors.matching.similarity import SimilarityService, run_scoring
 from actors.prediction import precedents
 from actors.prediction.crowd import (
     MIN_OTHER_VOTERS,
     CrowdModel,
-    Opinions,
     Proposition,
     apply_prediction,
     collect_opinions,
@@ -23,7 +23,9 @@ from actors.prediction.questions import (
     rank_questions,
 )
 from parley.ballots import Stance
+from parley.batching import Batcher, share_calls
 from parley.errors import RetrievalError, SyncError
+from parley.ports import Embedder
 from parley.profile.entries import Profile
 
 log = logging.getLogger(__name__)
@@ -45,8 +47,7 @@ class Predictor:
         """Predict the person's votes from the project's votes outside `room`. Empty if a store is unavailable."""
         own = collect_opinions(precedents.exclude_room_votes(profile, room).decisions.values())
         try:
-            if own and len(people := await self._fetch_opinions(project, room)) >= MIN_OTHER_VOTERS:
-                crowd = await self._fit_crowd(people)
+            if own and (crowd := await self._load_crowd(project, room)):
                 return await run_scoring(crowd.predict_agreement, self._person, own)
         except (RetrievalError, SyncError) as error:
             log.warning("a store is unavailable; no votes are predicted", extra={"code": error.code})
@@ -102,19 +103,28 @@ class Predictor:
         own = collect_opinions(profile.decisions.values())
         stakes = {each: stake for each, stake in estimate_stakes(pending).items() if each not in own}
         information: dict[Proposition, float] = {}
-        for project in await self._dependencies.people.list_person_projects(self._person):
-            if len(people := await self._fetch_opinions(project.id)) >= MIN_OTHER_VOTERS:
-                unanswered = {each: 0.1 for opinions in people.values() for each in opinions if each not in own}
-                gains = (await self._fit_crowd(people)).estimate_information(own, unanswered | stakes)
+        for project in sorted(await self._dependencies.people.get_memberships(self._person)):
+            if crowd := await self._load_crowd(project):
+                unanswered = {each: 0.1 for each in crowd.voters if each not in own}
+                gains = crowd.estimate_information(own, unanswered | stakes)
                 information |= {each: gain for each, gain in gains.items() if each in unanswered}
         return add_onboarding_questions(rank_questions(pending, stakes, information), profile)
 
-    async def _fetch_opinions(self, project: str, room: str = "") -> dict[str, Opinions]:
-        votes = await self._dependencies.shared_votes(project, room)
-        return {person: collect_opinions(decisions) for person, decisions in votes.items()}
+    async def _load_crowd(self, project: str, room: str = "") -> CrowdModel | None:
+        return await _get_crowd_loader(self._dependencies.shared_votes, self._dependencies.embedder)((project, room))
 
-    async def _fit_crowd(self, people: Mapping[str, Opinions]) -> CrowdModel:
-        counts = Counter(proposition for opinions in people.values() for proposition in opinions)
-        propositions = [proposition for proposition, _ in counts.most_common(_MAX_PROPOSITIONS)]
-        vectors = await self._similarity.embed_texts(each.text for each in propositions)
-        return await run_scoring(CrowdModel, people, {each: vectors[each.text] for each in propositions})
+
+@lru_cache(maxsize=4)
+def _get_crowd_loader(votes: SharedVotes, embedder: Embedder) -> Batcher[tuple[str, str], CrowdModel | None]:
+    """The twins of a room ask at the same time, and all need the same model."""
+    return share_calls(partial(_fit_crowd, votes, SimilarityService(embedder)))
+
+
+async def _fit_crowd(votes: SharedVotes, similarity: SimilarityService, room: tuple[str, str]) -> CrowdModel | None:
+    people = {person: collect_opinions(decisions) for person, decisions in (await votes(*room)).items()}
+    if len(people) < MIN_OTHER_VOTERS:
+        return None
+    counts = Counter(proposition for opinions in people.values() for proposition in opinions)
+    propositions = [proposition for proposition, _ in counts.most_common(_MAX_PROPOSITIONS)]
+    vectors = await similarity.embed_texts(each.text for each in propositions)
+    return await run_scoring(CrowdModel, people, {each: vectors[each.text] for each in propositions})

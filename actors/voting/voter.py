@@ -228,11 +228,13 @@ def _narrow(permissions: Permissions, proposal: Proposal) -> Permissions:
 def _build_record(position: Position, proposal: Proposal, limits: Sequence[LimitUse]) -> DisclosureRecord:
     named = collect_named(list_stances(position)).union(*(source.evidence for source in position.sources))
     named |= {each.evidence_id for each in position.objections if each.reason}
-    audience = {*proposal.participants, proposal.opened_by or position.person} - {position.person}
+    listed = () if proposal.is_large else proposal.participants
+    audience = {*listed, proposal.opened_by or position.person} - {position.person}
     return DisclosureRecord(
         project=proposal.project,
         room=proposal.room,
         audience=tuple(sorted(audience)),
+        room_size=len(proposal.participants) if proposal.is_large else None,
         open_ballot=not position.secret,
         named=tuple(sorted(named)),
         limits=tuple(limits),

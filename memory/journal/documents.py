@@ -261,7 +261,7 @@ class DocumentStore:
 
     async def has_unfinished_import(self, person: str) -> bool:
         """Return whether any of the person's files is queued or still being read."""
-        return await self._postgres.fetch_one("person_has_unread", person=person) is not None
+        return bool(await self._postgres.fetch_batched("person_has_unread", person=person))
 
     async def count_by_source(self, person: str) -> list[SourceProgress]:
         """Count a person's files and items by source type and state."""

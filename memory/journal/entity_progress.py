@@ -18,7 +18,7 @@ def build_entity_job(person: str) -> NewJob:
 
 async def enqueue_entity_job_if_idle(connection: Connection, person: str) -> None:
     """Enqueue entity extraction in the caller's transaction, unless the person has unread files."""
-    if not (await connection.execute(SQL["person_has_unread"], {"person": person})).rowcount:
+    if not (await connection.execute(SQL["person_has_unread"], {"person": [person]})).rowcount:
         await enqueue(connection, [build_entity_job(person)])
 
 

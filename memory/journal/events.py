@@ -1,6 +1,8 @@
 """The journal in Postgres. Events commit with their outbox rows, and versions are gapless and in commit order."""
 
+import asyncio
 from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
@@ -13,7 +15,9 @@ from psycopg.types.json import Jsonb
 from pydantic_core import PydanticSerializationError, from_json, to_json
 
 from memory.postgres import SQL, Connection, Postgres
+from parley.batching import Batcher
 from parley.errors import Fenced, RequestError, SyncError
+from parley.identity import new_transaction
 from parley.ports import Clock
 from parley.records import Draft, Episode, EpisodeKind, Fence
 
@@ -30,6 +34,7 @@ PROJECTED_KINDS: dict[str, frozenset[EpisodeKind]] = {
 """The event kinds that get an outbox row, by type of stream."""
 
 _CONTENT = "content"
+_EVENT_COLUMNS = ("stream", "version", "kind", "key", "occurred_at", "recorded_at", "transaction_id", "payload")
 
 type AfterAppend = Callable[[Connection, Sequence[Episode]], Awaitable[None]]
 """A write that takes the appended events and commits with them."""
@@ -57,6 +62,7 @@ class PostgresJournal:
     def __init__(self, postgres: Postgres, clock: Clock) -> None:
         self._postgres = postgres
         self._clock = clock
+        self._appends = Batcher(self._append_batch)
 
     async def append(
         self, drafts: Sequence[Draft], transaction_id: str, *, fence: Fence | None = None
@@ -85,10 +91,27 @@ class PostgresJournal:
 
         async def work(connection: Connection) -> list[Episode]:
             if fence is not None:
-                await _check_fence(connection, fence)
+                await _check_fences(connection, [fence])
             return await writer.append(connection, batch)
 
         return await self._postgres.run(work)
+
+    async def append_batched(self, draft: Draft, fence: Fence) -> None:
+        """Append one event, in a transaction that concurrent callers may share. Raises like `append`."""
+        await self._appends((draft, fence))
+
+    async def _append_batch(self, calls: Sequence[tuple[Draft, Fence]]) -> Sequence[object]:
+        writer = _EventWriter(new_transaction(), self._clock.now())
+
+        async def work(connection: Connection) -> list[Episode]:
+            await _check_fences(connection, [fence for _, fence in calls])
+            return await writer.append(connection, _DraftBatch.from_drafts([draft for draft, _ in calls]))
+
+        if len(calls) > 1:
+            with suppress(Fenced, RequestError):  # only the caller at fault may fail
+                return await self._postgres.run(work)
+        alone = (self.append([draft], new_transaction(), fence=fence) for draft, fence in calls)
+        return await asyncio.gather(*alone, return_exceptions=True)
 
     async def append_if_new(self, drafts: Sequence[Draft], transaction_id: str) -> bool:
         """Append all drafts, unless the first one's key exists. Return whether they were appended."""
@@ -160,7 +183,8 @@ class PostgresJournal:
 
     async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[Episode]:
         """Return up to `limit` events with a version above `after`, oldest first."""
-        return await self._query_events("events_after", stream=stream, after=after, limit=limit)
+        rows = await self._postgres.fetch_batched("events_after", stream=stream, after=after, limit=limit)
+        return list(map(parse_event, rows))
 
     async def read_kinds(self, stream: str, kinds: Sequence[EpisodeKind]) -> list[Episode]:
         """Return all events of these kinds, oldest first."""
@@ -230,7 +254,8 @@ class PostgresJournal:
 
     async def list_person_rooms(self, person: str, limit: int) -> list[str]:
         """List the addresses of a person's rooms in their current projects, newest first."""
-        return [address for (address,) in await self._postgres.fetch_all("rooms_of_person", person=person, limit=limit)]
+        rows = await self._postgres.fetch_batched("rooms_of_person", person=person, limit=limit)
+        return rows[0][0] if rows else []
 
     def listen(self) -> AsyncGenerator[str]:
         """Yield a stream's address after each append, and "" whenever appends may have been missed."""
@@ -350,10 +375,17 @@ def _build_row(draft: Draft, offset: int) -> dict[str, object]:
     }
 
 
-async def _check_fence(connection: Connection, fence: Fence) -> None:
-    row = await (await connection.execute(SQL["hold_lease"], {"address": fence.address})).fetchone()
-    if row is None or row[0] != fence.epoch:
-        raise Fenced(f"{fence.address} is owned by epoch {row and row[0]}, this one was {fence.epoch}")
+def parse_event(row: Sequence[object]) -> Episode:
+    """Validate the columns of an event, in the order in which the statements select them."""
+    return Episode.model_validate(dict(zip(_EVENT_COLUMNS, row, strict=True)))
+
+
+async def _check_fences(connection: Connection, fences: Sequence[Fence]) -> None:
+    rows = await connection.execute(SQL["hold_leases"], {"addresses": [fence.address for fence in fences]})
+    epochs: dict[str, int] = dict(await rows.fetchall())
+    for fence in fences:
+        if (epoch := epochs.get(fence.address)) != fence.epoch:
+            raise Fenced(f"{fence.address} is owned by epoch {epoch}, this one was {fence.epoch}")
 
 
 async def _lock_streams(connection: Connection, addresses: list[str], transaction_id: str) -> None:

@@ -1,8 +1,10 @@
 """Leases on stream addresses: an epoch that fences earlier owners, a position and a heartbeat."""
 
 from collections.abc import Sequence
+from functools import partial
 
 from memory.postgres import SQL, Connection, Postgres
+from parley.batching import Batcher
 from parley.errors import Fenced
 from parley.identity import new_transaction, twin_address
 from parley.records import Fence
@@ -16,36 +18,43 @@ class PostgresLeases:
 
     def __init__(self, postgres: Postgres) -> None:
         self._postgres = postgres
+        self._placers: dict[tuple[str, ...], Batcher[str, str]] = {}
 
     async def claim(self, address: str, owner: str) -> tuple[int, int]:
         """Take over an address, fencing its previous owner. Return the new epoch and the position."""
-        row = await self._postgres.fetch_one(
+        [(epoch, position)] = await self._postgres.fetch_batched(
             "claim_lease", address=address, owner=owner, transaction_id=str(new_transaction())
         )
-        assert row is not None, "an upsert with RETURNING gives its row"
-        return row[0], row[1]
+        return epoch, position
 
     async def assign_host(self, person: str, hosts: Sequence[str]) -> str:
         """Return the host of a person's twin, assigning the one with the fewest twins if it has none.
 
         An unknown person gets the first host, which then reports the error.
         """
-        parameters = {"address": twin_address(person), "hosts": list(hosts)}
+        if (key := tuple(hosts)) not in self._placers:
+            self._placers[key] = Batcher(partial(self._assign_hosts, list(hosts)))
+        return await self._placers[key](twin_address(person))
 
-        async def assign(connection: Connection) -> tuple[str, ...] | None:
+    async def _assign_hosts(self, hosts: list[str], addresses: Sequence[str]) -> list[str]:
+        places: dict[str, str] = dict(await self._postgres.fetch_all("hosted_by", addresses=[*addresses], hosts=hosts))
+        unplaced = list(set(addresses) - places.keys())
+
+        async def assign(connection: Connection) -> dict[str, str]:
             await connection.execute(SQL["lock_placement"])
-            values = {**parameters, "person": person, "transaction_id": str(new_transaction())}
-            return await (await connection.execute(SQL["place_twin"], values)).fetchone()
+            values = {"addresses": unplaced, "hosts": hosts, "transaction_id": str(new_transaction())}
+            return dict(await (await connection.execute(SQL["place_twins"], values)).fetchall())
 
-        row = await self._postgres.fetch_one("hosted_by", **parameters) or await self._postgres.run(assign)
-        return row[0] if row else hosts[0]
+        if unplaced:
+            places |= await self._postgres.run(assign)
+        return [places.get(address, hosts[0]) for address in addresses]
 
     async def advance(self, fence: Fence, before: int, after: int) -> None:
         """Move the position from `before` to `after` by compare-and-swap. Repeating the call succeeds."""
-        changed = await self._postgres.execute(
+        changed = await self._postgres.fetch_batched(
             "advance_lease", address=fence.address, epoch=fence.epoch, before=before, after=after
         )
-        self._require_current(changed, fence, f"or its position is not {before}")
+        self._require_current(len(changed), fence, f"or its position is not {before}")
 
     async def beat(self, fence: Fence) -> None:
         """Record a heartbeat of the owner."""

@@ -3,13 +3,12 @@
 from collections.abc import Sequence
 from itertools import groupby
 
-from memory.journal.events import PROJECTED_KINDS
+from memory.journal.events import PROJECTED_KINDS, parse_event
 from memory.postgres import SQL, Connection, Postgres
+from parley.batching import Batcher
 from parley.errors import ErrorCode
 from parley.identity import new_transaction
 from parley.records import Episode, Value
-
-_EVENT_COLUMNS = ("stream", "version", "kind", "key", "occurred_at", "recorded_at", "transaction_id", "payload")
 
 
 class OutboxRow(Value):
@@ -64,6 +63,7 @@ class Outbox:
     def __init__(self, postgres: Postgres, *, max_backoff_s: float = 60.0) -> None:
         self._postgres = postgres
         self._max_backoff_s = max_backoff_s
+        self._acknowledge = Batcher(self._delete)
 
     async def fetch_pending(self, limit: int = 500, exclude: Sequence[str] = ()) -> list[OutboxBatch]:
         """Return due rows grouped by stream, oldest first. A failed row holds back the rest of its stream.
@@ -73,9 +73,7 @@ class Outbox:
             exclude: Streams to skip.
         """
         rows = [
-            OutboxRow(
-                id=id, attempts=attempts, episode=Episode.model_validate(dict(zip(_EVENT_COLUMNS, event, strict=True)))
-            )
+            OutboxRow(id=id, attempts=attempts, episode=parse_event(event))
             for id, attempts, *event in await self._postgres.fetch_all("pending", limit=limit, but=list(exclude))
         ]
         rows.sort(key=lambda row: (row.episode.stream, row.episode.version))
@@ -87,7 +85,11 @@ class Outbox:
 
     async def acknowledge(self, ids: Sequence[int]) -> None:
         """Delete rows whose events have been projected."""
-        await self._postgres.execute("outbox_done", ids=list(ids))
+        await self._acknowledge(ids)
+
+    async def _delete(self, calls: Sequence[Sequence[int]]) -> list[None]:
+        await self._postgres.execute("outbox_done", ids=[id for ids in calls for id in ids])
+        return [None] * len(calls)
 
     async def record_failure(self, id: int, error: str) -> None:
         """Count a failed attempt and delay the row by 1, 2, 4 ... seconds, up to `max_backoff_s`."""

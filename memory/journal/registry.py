@@ -68,26 +68,14 @@ class Registry:
         Raises:
             RequestError: 404 for an unknown person.
         """
-        matches = await self._fetch_people("person", uid=uid)
+        matches = await self._postgres.fetch_batched("person", uid=uid)
         if not matches:
             raise RequestError(f"There is no person {uid!r}.", 404, f"Create them first: PUT /people/{uid}.")
-        return matches[0]
+        return _parse_person(*matches[0])
 
     async def list_people(self, uids: list[str] | None = None) -> list[Person]:
         """List everyone, or those of `uids` who exist, ordered by ID."""
-        return await self._fetch_people("people", uids=uids)
-
-    async def _fetch_people(self, statement: str, **parameters: object) -> list[Person]:
-        rows = await self._postgres.fetch_all(statement, **parameters)
-        return [
-            Person(
-                uid=uid,
-                name=sanitize_title(name, uid),
-                aliases=tuple(sanitize_title(alias, uid) for alias in aliases),
-                timezone=timezone,
-            )
-            for uid, name, aliases, timezone in rows
-        ]
+        return [_parse_person(*row) for row in await self._postgres.fetch_all("people", uids=uids)]
 
     async def set_trusted_projects(self, person: str, projects: list[str], transaction_id: str) -> None:
         """Replace the projects whose rooms may use the person's confidential entries.
@@ -105,7 +93,7 @@ class Registry:
 
     async def get_trusted_projects(self, person: str) -> frozenset[str]:
         """Return the projects whose rooms may use the person's confidential entries."""
-        return frozenset(project for (project,) in await self._postgres.fetch_all("confidences", person=person))
+        return frozenset(project for (project,) in await self._postgres.fetch_batched("confidences", person=person))
 
     async def put_project(self, project: Project, transaction_id: str) -> None:
         """Create or replace a project and its members, without invitations.
@@ -149,6 +137,15 @@ class Registry:
         """List the projects that a person is a member of, ordered by ID."""
         return await self._fetch_projects("projects_of", person=person)
 
+    async def get_memberships(self, person: str) -> frozenset[str]:
+        """Return the IDs of the projects that a person is a member of."""
+        return frozenset(project for (project,) in await self._postgres.fetch_batched("memberships", person=person))
+
     async def _fetch_projects(self, statement: str, **parameters: object) -> list[Project]:
         rows = await self._postgres.fetch_all(statement, **parameters)
         return [Project(id=id, title=sanitize_title(title, id), members=tuple(members)) for id, title, members in rows]
+
+
+def _parse_person(uid: str, name: str, aliases: list[str], timezone: str) -> Person:
+    sanitized = tuple(sanitize_title(alias, uid) for alias in aliases)
+    return Person(uid=uid, name=sanitize_title(name, uid), aliases=sanitized, timezone=timezone)

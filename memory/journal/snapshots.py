@@ -16,8 +16,8 @@ class PostgresSnapshots:
 
     async def load(self, address: str, schema: str) -> tuple[int, dict[str, Any]] | None:
         """Return the stream version and state last saved with this schema ID, or None."""
-        row = await self._postgres.fetch_one("load_snapshot", address=address, shape=schema)
-        return (row[0], row[1]) if row else None
+        rows = await self._postgres.fetch_batched("load_snapshot", address=address, shape=schema)
+        return (rows[0][0], rows[0][1]) if rows else None
 
     async def save(self, fence: Fence, version: int, schema: str, state: dict[str, Any]) -> bool:
         """Save the state at `version`. Return False if the fence is stale or the stored state is as new."""

@@ -5,9 +5,9 @@ from math import prod
 
 from negotiation.options.candidates import extend_issue
 from negotiation.options.opinions import Opinions
-from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Move, Option, Proposal
+from parley.ballots import MAX_SMALL_ROOM, NO_OPINION, Candidate, Issue, IssueKind, Move, Option, Proposal
 from parley.context_checks import keeps_context
-from parley.debate import DISLIKED_BELOW, MAX_SMALL_ROOM
+from parley.debate import DISLIKED_BELOW
 from parley.moves import rules_out
 
 

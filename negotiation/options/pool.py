@@ -1,5 +1,6 @@
 """The pool of options that a room votes on: the twins' proposals and composed compromises."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from itertools import combinations
 from math import prod
@@ -15,6 +16,7 @@ from parley.ballots import Candidate, Choice, Issue, IssueKind, Option, Position
 from parley.records import Value
 
 _MAX_ASSIGNMENTS = 8
+_MAX_LARGE_ROOM_PROPOSALS = 8
 
 
 class Pool(Value):
@@ -110,12 +112,18 @@ def _list_votable(issue: Issue, allowed: tuple[Candidate, ...]) -> Sequence[Cand
 
 
 def _collect_proposals(proposal: Proposal, positions: Mapping[str, Position]) -> list[Option]:
-    """Return the twins' feasible proposals, rebuilt from the room's own candidates."""
+    """Return the twins' feasible proposals, rebuilt from the room's own candidates.
+
+    A large room takes only the most frequent ones, so that its ballot does not grow with it.
+    """
+    proposed = [option for person in sorted(positions) for option in positions[person].proposals]
+    if proposal.is_large:
+        by_parts, counts = {each.parts: each for each in proposed}, Counter(each.parts for each in proposed)
+        proposed = [by_parts[parts] for parts, _ in counts.most_common(_MAX_LARGE_ROOM_PROPOSALS)]
     issues = {issue.name: issue for issue in proposal.issues}
     return [
         make_option(resolved)
-        for person in sorted(positions)
-        for option in positions[person].proposals
+        for option in proposed
         if (resolved := _resolve_choices(option, issues)) is not None and _is_feasible(resolved, issues, proposal)
     ]
 

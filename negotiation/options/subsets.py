@@ -77,25 +77,24 @@ def _assess_member(issue: Issue, candidate: Candidate, opinions: Opinions) -> Me
 
 def _add_minority_favourites(wanted: Sequence[Member], members: Sequence[Member]) -> list[Member]:
     """For each person who likes none of `wanted`, add the most popular item that they do like."""
-    added: dict[str, Member] = {}
-    for person in sorted({supporter for each in members for supporter in _list_supporters(each.scores)}):
-        liked = [each for each in members if person in _list_supporters(each.scores)]
-        if liked and not any(each in wanted for each in liked):
-            best = max(liked, key=_sum_net_score)
-            added[best.id] = best
+    served = {person for each in wanted for person in _list_supporters(each.scores)}
+    ranked = sorted(members, key=_sum_net_score, reverse=True)
+    favourites = {person: each for each in reversed(ranked) for person in _list_supporters(each.scores)}
+    added = {favourites[person].id: favourites[person] for person in sorted(favourites.keys() - served)}
     return [*wanted, *added.values()]
 
 
 def _add_acceptable_items(selected: set[str], members: Sequence[Member], issue: Issue) -> set[str]:
     """For each person who scores every selected item 0, add the item that they score highest."""
+    totals = {each.id: _sum_net_score(each) for each in members}
     for person in sorted({person for each in members for person in each.scores}):
+        if any(each.scores.get(person, NO_OPINION) for each in members if each.id in selected):
+            continue
         own = {
-            each.id: (each.scores.get(person, NO_OPINION), _sum_net_score(each))
-            for each in members
-            if not each.vetoed_by
+            each.id: (each.scores.get(person, NO_OPINION), totals[each.id]) for each in members if not each.vetoed_by
         }
         possible = [id for id, (score, _) in own.items() if score and _is_affordable({*selected, id}, issue)]
-        if possible and selected.isdisjoint(possible):
+        if possible:
             selected = {*selected, max(possible, key=own.__getitem__)}
     return selected
 

@@ -6,7 +6,7 @@ from itertools import takewhile
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.people.submissions import NO, YES
 from negotiation.tally.explanation import describe_alternative, describe_pending, format_result, state_outcome
-from parley.ballots import Ballot, Verdict
+from parley.ballots import Verdict
 from parley.identity import derive_id
 from parley.outcomes import PendingCheck, Question
 
@@ -26,20 +26,23 @@ def keep_accepted(history: RoomHistory, counted: Verdict, members: Collection[st
         return counted
     questions = _ask_to_change(history, accepted, counted, members)
     given = {each.question: each.confirms for each in history.get_submissions(history.current).values()}
-    answers = {given.get(each.id) for each in questions}
-    if answers == {True}:
+    answers = [given.get(each.id) for each in questions]
+    config = history.get_config(history.current)
+    needed = len(answers) // 2 + 1 if config.is_large else max(1, len(answers))
+    if answers.count(True) >= needed:
         return counted
-    config, pending = history.get_config(history.current), _list_obstacles(accepted, counted, history.current)
+    is_refused = len(answers) - answers.count(False) < needed
+    pending = _list_obstacles(accepted, counted, history.current)
     kept = counted.model_copy(
         update={
             **{name: getattr(accepted, name) for name in _KEPT_FIELDS},
             "alternative": format_result(config, counted),
             "provisional": bool(pending),
             "pending": pending,
-            "questions": () if False in answers else tuple(each for each in questions if each.id not in given),
+            "questions": () if is_refused else tuple(each for each in questions if each.id not in given),
         }
     )
-    sentences = [state_outcome(config, kept), *describe_pending(config, kept), describe_alternative(kept)]
+    sentences = [state_outcome(config, kept), *describe_pending(config, kept), describe_alternative(config, kept)]
     return kept.model_copy(update={"explanation": " ".join(sentences)})
 
 
@@ -83,13 +86,14 @@ def _ask_to_change(
 
     *_, first = takewhile(is_unchanged, reversed(history.completed_rounds))
     change = (first.number, history.action and history.action.version, *_identify(counted))
+    standing = format_result(config, accepted)
     people = [each for each in config.proposal.participants if each in members]
     return [
         Question(
             id=derive_id("question", person, *change).hex[:16],
             person=person,
             kind="change",
-            text=f"“{format_result(config, accepted)}” was accepted. {text}",
+            text=f"“{standing}” was accepted. {text}",
             answers=(YES, NO),
         )
         for person in [each for each in people if each not in config.optional] or people
@@ -98,7 +102,7 @@ def _ask_to_change(
 
 def _list_obstacles(accepted: Verdict, counted: Verdict, record: RoundRecord) -> tuple[PendingCheck, ...]:
     """Say for whom the accepted decision may be impossible. An earlier doubt stays unless a ballot settles it."""
-    winner, ballots = accepted.winner, record.read(Ballot, "ballot:sealed:")
+    winner, ballots = accepted.winner, record.ballots
     groups = {person: each.option for each in accepted.subgroups for person in each.people}
     stances = {x: each.find_stance(winner.id if winner else groups.get(x, "")) for x, each in ballots.items()}
     candidates = {id for _, id in winner.parts} if winner else set[str]()

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.options.opinions import Opinions
-from negotiation.people.mandate import Mandate
+from negotiation.people.mandate import build_mandates
 from parley.ballots import Candidate, Issue, Option, Position, Verdict
 from parley.identity import is_pseudonym, sanitize_title, twin_address
 from parley.pricing import MAX_FIXED_PERIOD
@@ -75,7 +75,8 @@ class _Decision:
             return {}
         positions, bookings = self._record.read(Position, "position:"), dict[str, Booking]()
         opinions = self._apply_votes(positions)
-        for person in (each for each in proposal.participants if not is_pseudonym(each)):
+        overruled = self._history.list_overruled(self._record, self._verdict)
+        for person in (each for each in proposal.participants if not is_pseudonym(each) and each not in overruled):
             own = {
                 uid: slots
                 for uid, issue, candidate, people, slots in parts
@@ -93,7 +94,7 @@ class _Decision:
                 )
         return bookings
 
-    def _list_timed_parts(self) -> Iterator[tuple[str, Issue, Candidate, Sequence[str], list[Slot]]]:
+    def _list_timed_parts(self) -> Iterator[tuple[str, Issue, Candidate, set[str], list[Slot]]]:
         numbers = Counter[str]()
         for option, people in self._list_results():
             for choice in option.choices:
@@ -102,7 +103,7 @@ class _Decision:
                     numbers[issue.name] += 1
                     if slots := self._list_slots(issue, candidate, option):
                         uid = derive_event_uid(self._proposal.room, issue.name, numbers[issue.name])
-                        yield uid, issue, candidate, people, slots
+                        yield uid, issue, candidate, set(people), slots
 
     def _list_results(self) -> list[tuple[Option, Sequence[str]]]:
         if self._verdict.winner:
@@ -125,7 +126,7 @@ class _Decision:
 
     def _apply_votes(self, positions: dict[str, Position]) -> Opinions:
         proposal, submissions = self._history.build_proposal(self._record), self._history.get_submissions(self._record)
-        mandates = {person: Mandate(person, self._config, submissions) for person in positions}
+        mandates = build_mandates(positions, self._config, submissions)
         return Opinions(proposal, {x: mandates[x].apply_to_position(positions[x], proposal) for x in positions})
 
     def _attends(self, person: str, issue: Issue, candidate: Candidate, opinions: Opinions) -> bool:

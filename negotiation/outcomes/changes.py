@@ -3,8 +3,8 @@
 from collections.abc import Collection
 
 from negotiation.history import RoomHistory, RoundRecord
-from negotiation.people.submissions import SIGNED_KINDS
-from parley.ballots import Ballot, Position, Stance, Verdict, format_option
+from negotiation.people.submissions import SIGNED_KINDS, Submission
+from parley.ballots import Ballot, IssueKind, Position, Stance, Verdict, format_option
 
 _CAUSES = {
     "vote": "{} cast their own vote",
@@ -22,6 +22,7 @@ _CAUSES = {
     "expect": "the size of the group changed",
 }
 _MAX_LISTED_CHANGES = 4
+_MAX_INCREMENTAL_SHARE = 0.5  # More changes than this share of the room deserve a new debate.
 
 
 def needs_recount(before: Position, now: Position, *, was_asked: bool) -> bool:
@@ -41,6 +42,32 @@ def needs_recount(before: Position, now: Position, *, was_asked: bool) -> bool:
         if was_asked or not only_added or (old.veto is None) != (new.veto is None):
             return True
     return (before.hours, before.max_tasks) != (now.hours, now.max_tasks)
+
+
+def can_recount_incrementally(history: RoomHistory) -> bool:
+    """Return whether the new submissions of a large room leave everybody else's position and the debate valid."""
+    last = history.current
+    if not (history.get_config(last).is_large and last.options):
+        return False
+    proposal = history.build_proposal(last)
+    issues = proposal.issues
+    subjects = (x for issue in issues for each in issue.candidates for x in proposal.list_checked(issue, each))
+    is_cost_shared = any(price.per == "group" for each in subjects for price in each.attributes.prices)
+    depends_on_size = is_cost_shared or any(issue.kind is IssueKind.ASSIGNMENT for issue in issues)
+    bound = {move.speaker for move in last.moves if move.term}
+
+    def is_personal(submission: Submission) -> bool:
+        match submission.kind:
+            case "vote" | "answer":
+                return not (submission.proposed or (bound and submission.confirms is not None))
+            case "memory":
+                return submission.person not in bound
+            case kind:
+                return kind in ("optional", "required", "expect") or (kind == "join" and not depends_on_size)
+
+    known = history.get_submissions(last)
+    new = [each for id, each in history.get_submissions().items() if id not in known]
+    return len(new) <= _MAX_INCREMENTAL_SHARE * len(proposal.participants) and all(map(is_personal, new))
 
 
 def describe_recount(
@@ -65,6 +92,8 @@ def describe_recount(
         for id, each in history.get_submissions(current).items()
         if id not in known
     )
+    if config.is_large and len(causes) > _MAX_LISTED_CHANGES:
+        causes = [f"of {len(history.get_submissions(current)) - len(known)} votes or other changes"]
     before, now = _describe_result(history, last, last.verdict), _describe_result(history, current, verdict)
     result = f"The result is unchanged: {now}." if before == now else f"The result was {before} and is now {now}."
     moved = _describe_score_changes(history, last, current, visible)[:_MAX_LISTED_CHANGES]
@@ -86,6 +115,7 @@ def _describe_score_changes(
     return [
         f"{config.format_names([person])} on {labels[new.option]}: from {_format_score(old)} to {_format_score(new)}."
         for person in sorted(before.keys() & now.keys() & set(visible))
+        if before[person] is not now[person]
         for new in now[person].stances
         if (old := before[person].find_stance(new.option)) is not None and _format_score(old) != _format_score(new)
     ]

@@ -14,7 +14,8 @@ from negotiation.people.approvals import Approvals
 from negotiation.people.submissions import Submission
 from negotiation.tally.certificate import tally_ballots
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import Ballot, Certificate, IssueKind, Verdict, Winners
+from negotiation.tally.vetoes import describe_veto_rule
+from parley.ballots import Ballot, Certificate, IssueKind, Verdict, VetoRule, Winners
 from parley.context import describe_checks
 from parley.context_checks import check_choices, list_joint_violations
 from parley.outcomes import Member, Outcome, Turnout
@@ -45,7 +46,7 @@ def build_verdict(inputs: TallyInput, submissions: Mapping[str, Submission]) -> 
     if verdict.winner is not None:
         verdict = _add_members(inputs, verdict)
     verdict = attach_terms(verdict, inputs, Approvals(submissions.values()))
-    verdict = _cite_context(inputs, verdict)
+    verdict = _add_veto_rule(inputs, _cite_context(inputs, verdict))
     confirmations = Confirmations(inputs, verdict, submissions)
     verdict = confirmations.mark_provisional()
     if asked := select_questions(
@@ -56,6 +57,16 @@ def build_verdict(inputs: TallyInput, submissions: Mapping[str, Submission]) -> 
             verdict, f"The room has asked {people}, and will recount when they answer.", questions=asked
         )
     return verdict
+
+
+def _add_veto_rule(inputs: TallyInput, verdict: Verdict) -> Verdict:
+    config = inputs.config
+    if config.veto_policy == "any" and not config.is_large:
+        return verdict
+    overruled = inputs.overruled.get(verdict.winner.id, ()) if verdict.winner else ()
+    rule = VetoRule(policy=config.veto_policy, limit=config.veto_limit, overruled=len(overruled))
+    certificate = verdict.certificate.model_copy(update={"veto_rule": rule})
+    return _append_sentence(verdict, describe_veto_rule(rule), certificate=certificate)
 
 
 def _cite_context(inputs: TallyInput, verdict: Verdict) -> Verdict:

@@ -6,7 +6,7 @@ A room knows a constraint only by its evidence ID, so nothing here can name a ne
 from collections.abc import Iterator, Mapping, Sequence
 
 from negotiation.options.opinions import Opinions
-from negotiation.people.mandate import Mandate
+from negotiation.people.mandate import build_mandates
 from negotiation.people.submissions import NO, YES, Submission, format_refusal, has_confirmed_context
 from negotiation.tally.explanation import CONTEXT_PENDING, PENDING_SENTENCES, describe_unused
 from negotiation.tally.inputs import TallyInput
@@ -30,13 +30,16 @@ class Confirmations:
         self._inputs, self._verdict, self._submissions = inputs, verdict, submissions
         self._opinions = Opinions(inputs.proposal, inputs.positions)
         self._ballots = {ballot.person: ballot for ballot in inputs.ballots}
+        self._mandates = build_mandates(inputs.proposal.participants, inputs.config, submissions)
+        self._absent = {each.person for each in inputs.absences if each.phase == "positions"}
+        self._overruled = inputs.overruled.get(verdict.winner.id, ()) if verdict.winner else ()
         self._parts = {person: self._find_unconfirmed(person, option) for person, option in self._list_results()}
 
     def mark_provisional(self) -> Verdict:
         """Return the verdict, with whatever makes it provisional at the start of its explanation."""
         config, verdict = self._inputs.config, self._verdict
         pending, sentences = [*verdict.pending], [PENDING_SENTENCES[each.kind] for each in verdict.pending]
-        for reason, sentence in PENDING_SENTENCES.items():
+        for reason, sentence in PENDING_SENTENCES.items() if self._could_be_blocked() else ():
             if people := [person for person, parts in self._parts.items() if reason in _list_reasons(parts)]:
                 pending += (PendingCheck(kind=reason, person=person) for person in people)
                 sentences.append(sentence.format(config.format_names(people)))
@@ -61,9 +64,14 @@ class Confirmations:
             questions.setdefault(question.person, question)
         return list(questions.values())
 
+    def _could_be_blocked(self) -> bool:
+        """Whether the result would fall if everybody who is in doubt vetoed it."""
+        config, in_doubt = self._inputs.config, sum(map(bool, self._parts.values()))
+        return config.veto_policy != "share" or len(self._overruled) + in_doubt > config.veto_limit
+
     def _list_results(self) -> list[tuple[str, Option]]:
         if self._verdict.winner is not None:
-            return [(person, self._verdict.winner) for person in self._inputs.proposal.participants]
+            return [(x, self._verdict.winner) for x in self._inputs.proposal.participants if x not in self._overruled]
         options = {option.id: option for option in self._inputs.options}
         return [(person, options[group.option]) for group in self._verdict.subgroups for person in group.people]
 
@@ -72,7 +80,7 @@ class Confirmations:
         stance = self._ballots[person].find_stance(option.id) if person in self._ballots else None
         option_unknowns = set(stance.unknown_constraints if stance else ()).difference(*(ids for _, _, ids in own))
         option_unknowns.update(self._list_gaps(person))
-        mandate = Mandate(person, self._inputs.config, self._submissions)
+        mandate = self._mandates[person]
         joint = {  # asked about all parts at once, even those that the person has accepted alone
             id
             for id in (stance.joint_constraints if stance else ())
@@ -110,8 +118,7 @@ class Confirmations:
         proposal = self._inputs.proposal
         if person in proposal.optional and all(issue.kind is IssueKind.DAY for issue in proposal.issues):
             return
-        missed = any(each.person == person and each.phase == "positions" for each in self._inputs.absences)
-        if missed or person not in self._ballots:
+        if person in self._absent or person not in self._ballots:
             yield "absent"
         elif person in self._inputs.positions and self._inputs.positions[person].importing:
             yield "import"
@@ -127,8 +134,10 @@ class Confirmations:
             for candidate in sorted(issue.candidates, key=lambda each: -totals[each.id]):
                 vetoers = opinions.list_vetoers(issue, candidate.id)
                 stances = {person: opinions.find_stance(person, issue.name, candidate.id) for person in vetoers}
+                if not all(each and each.is_disputed for each in stances.values()):
+                    continue
                 for person, stance in stances.items():
-                    if stance and stance.veto and all(each and each.is_disputed for each in stances.values()):
+                    if stance and stance.veto:
                         part = self._build_part(issue, candidate, stance.unknown_constraints)
                         yield _build_question(person, [part], despite=stance.veto.evidence_id)
 

@@ -37,12 +37,13 @@ def select_questions(
             (question for question, _ in sorted(_ask_unknowns(inputs, verdict.winner), key=lambda each: -each[1])),
             _ask_pivotal_opinions(inputs, verdict.winner, rivals),
             _ask_opinions(inputs, inputs.unfilled_issues, inputs.config.electors),
-            _ask_pivotal_unknowns(inputs, verdict.winner, rivals),
+            () if inputs.config.is_large else _ask_pivotal_unknowns(inputs, verdict.winner, rivals),
         )
     elif verdict.outcome in ("no_opinion", "no_candidates"):
         found = _ask_opinions(inputs, [*inputs.proposal.issues, *inputs.unfilled_issues], inputs.config.electors)
     elif verdict.outcome == "no_quorum" and verdict.turnout:  # everybody's answer is useful
         silent = verdict.without_opinion if inputs.ballots else inputs.config.electors
+        silent = () if inputs.config.is_large and inputs.options else silent  # their invitation asks for a vote
         opinions = _ask_opinions(inputs, [*inputs.proposal.issues, *inputs.unfilled_issues], silent)
         return tuple({each.person: each for each in opinions if each.id not in answered}.values())
     asked = {question.person for question in required}
@@ -148,7 +149,7 @@ def _ask_pivotal_opinions(inputs: TallyInput, winner: Option, rivals: Sequence[O
             one for one in rivals if any(c.issue == issue.name and c not in winner.choices for c in one.choices)
         ]
         gain = (MAX_SCORE - NO_OPINION) / len(inputs.proposal.issues)
-        if silent and any(_could_flip(inputs, winner, silent, {rival.id: gain}) for rival in differing):
+        if silent and any(_could_flip(inputs, winner, set(silent), {rival.id: gain}) for rival in differing):
             yield from _ask_opinions(inputs, [issue], silent)
 
 

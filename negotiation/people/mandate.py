@@ -1,7 +1,7 @@
 """Apply a person's own input and their twin's autonomy level to the twin's position and ballot."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from negotiation.config import RoomTerms
 from negotiation.options.opinions import Opinions
@@ -180,6 +180,16 @@ class Mandate:
         if self._ignores_scores and stance.veto is None:
             return _make_neutral_stance(stance.option).add_unknown_constraints(stance.unknown_constraints)
         return stance.model_copy(update={"predicted": True}) if self._is_predicted else stance
+
+
+def build_mandates(
+    people: Iterable[str], terms: RoomTerms, submissions: Mapping[str, Submission]
+) -> dict[str, Mandate]:
+    """Return each person's mandate, in one pass over everybody's `submissions`."""
+    own = defaultdict[str | None, dict[str, Submission]](dict)
+    for id, submission in submissions.items():
+        own[submission.person][id] = submission
+    return {person: Mandate(person, terms, own[person]) for person in people}
 
 
 def _make_neutral_stance(option: str) -> Stance:

@@ -1,29 +1,56 @@
 """Changes to who takes part in a room. Each is a submission, so that earlier rounds keep their participants."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from functools import reduce
+from itertools import groupby
 
 from negotiation.config import MAX_PARTICIPANTS, RoomConfig
 from negotiation.people.submissions import Submission
-from parley.ballots import Candidate, Issue, IssueKind
+from parley.ballots import MAX_SMALL_ROOM, Candidate, Issue, IssueKind
 from parley.errors import RequestError
 from parley.records import Episode, EpisodeKind
 
+_CONFIG_KINDS = ("understanding", "join", "leave", "expect", "optional", "required")
 
-def apply_participation(config: RoomConfig, change: Submission) -> RoomConfig:
-    """Return the configuration after a submission. One that lost a race and no longer applies has no effect."""
+
+def apply_submissions(config: RoomConfig, submissions: Iterable[Submission]) -> RoomConfig:
+    """Return the configuration after these submissions. One that lost a race and no longer applies has no effect."""
+    changes = (each for each in submissions if each.kind in _CONFIG_KINDS)
+    for kind, group in groupby(changes, key=lambda each: each.kind):
+        run = list(group)
+        config = _apply_joins(config, run) if kind == "join" else reduce(_apply_change, run, config)
+    return config
+
+
+def _apply_joins(config: RoomConfig, joins: Iterable[Submission]) -> RoomConfig:
+    people, optional, seats = set(config.proposal.participants), set(config.optional), _count_seats(config)
+    names, electorate = dict(config.names), list(config.electorate)
+    for join in joins:
+        if (person := join.person) and person not in people and len(people) < seats:
+            electorate += [person] if electorate and person not in names else []
+            names[person] = join.name
+            people.add(person)
+            (optional.add if join.optional else optional.discard)(person)
+    return _set_participants(config.model_copy(update={"names": names, "electorate": (*electorate,)}), people, optional)
+
+
+def _count_seats(config: RoomConfig) -> int:
+    """A task that was offered to everybody is offered to each newcomer too."""
+    tasks = (issue for issue in config.proposal.issues if issue.kind is IssueKind.ASSIGNMENT)
+    if any(len(task.candidates) == len(config.proposal.participants) for task in tasks):
+        return MAX_SMALL_ROOM
+    return MAX_PARTICIPANTS
+
+
+def _apply_change(config: RoomConfig, change: Submission) -> RoomConfig:
+    if change.kind == "understanding":
+        return config.apply_review(change.issues)
     people, person = set(config.proposal.participants), change.person or ""
     if change.kind == "expect":
         return config.model_copy(update={"expected": change.expected})
-    optional = (
-        {*config.optional, person} if change.optional or change.kind == "optional" else {*config.optional} - {person}
-    )
+    optional = {*config.optional, person} if change.kind == "optional" else {*config.optional} - {person}
     if change.kind in ("optional", "required") and person in people:
         return _set_participants(config, people, optional)
-    if change.kind == "join" and person not in people and len(people) < MAX_PARTICIPANTS:
-        is_new_elector = config.electorate and person not in config.names
-        electorate = (*config.electorate, person) if is_new_elector else config.electorate
-        named = config.model_copy(update={"names": {**config.names, person: change.name}, "electorate": electorate})
-        return _set_participants(named, people | {person}, optional)
     if change.kind == "leave" and person in people and config.electors != (person,):
         if config.expected == len(config.electors) and config.is_elector(person):
             config = config.model_copy(update={"expected": max(2, len(config.electors) - 1)})
@@ -33,7 +60,7 @@ def apply_participation(config: RoomConfig, change: Submission) -> RoomConfig:
 
 def check_can_join(config: RoomConfig) -> None:
     """Raise RequestError (409) if the room has no free seat."""
-    limit = 2 if config.mode == "bargain" else MAX_PARTICIPANTS
+    limit = 2 if config.mode == "bargain" else _count_seats(config)
     if len(config.proposal.participants) >= limit:
         raise RequestError(f"This room is full: it takes {limit} people.", 409, "Ask its organiser for a seat.")
 

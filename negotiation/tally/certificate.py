@@ -132,15 +132,17 @@ def _build_certificate(
         present=len(ballots),
         pareto=None if result is None else witness is None,
         dominated_by=witness,
-        regrets=() if result is None else _compute_regrets(inputs.config, matrix, result.winner),
+        regrets=()
+        if result is None or inputs.config.is_large
+        else _compute_regrets(inputs.config, matrix, result.winner),
         seed=inputs.config.seed,
         lot=() if result is None else result.drawn,
         turn_taking=result is not None and result.turn_taking,
         charter_hash=inputs.config.hash,
         predicted_share=sum(ballot.predicted for ballot in ballots) / len(ballots) if ballots else 0.0,
-        predictions=_list_predictions(inputs),
+        predictions=() if inputs.config.is_large else _list_predictions(inputs),
         flips=()
-        if result is None
+        if result is None or inputs.config.is_large
         else _find_flips(inputs, matrix, lambda other: _apply_rule(inputs, other, tie_breaker).winner),
         struck=_list_struck(inputs),
     )

@@ -9,6 +9,7 @@ from negotiation.options.candidates import list_over_budget
 from negotiation.options.opinions import Opinions
 from negotiation.tally.inputs import TallyInput
 from negotiation.tally.registry import describe_win
+from negotiation.tally.vetoes import describe_veto_rule
 from parley.ballots import NO_OPINION, Ballot, IssueKind, Option, Verdict, VetoRecord, format_option
 from parley.context import describe_checks
 from parley.outcomes import Outcome, PendingReason
@@ -46,10 +47,10 @@ def format_result(config: RoomConfig, verdict: Verdict) -> str:
     return format_option(verdict.winner, config.proposal.issues) if verdict.winner else groups
 
 
-def describe_alternative(verdict: Verdict) -> str:
+def describe_alternative(config: RoomConfig, verdict: Verdict) -> str:
     """Say that an accepted decision stands against the latest count."""
-    result = verdict.alternative or "no result"
-    return f"A recount gives {result}, but an accepted decision changes only if all required people agree."
+    result, needed = verdict.alternative or "no result", "most" if config.is_large else "all"
+    return f"A recount gives {result}, but an accepted decision changes only if {needed} required people agree."
 
 
 def state_outcome(config: RoomConfig, verdict: Verdict, *, with_tasks: bool = True) -> str:
@@ -71,7 +72,7 @@ def explain_published(inputs: TallyInput, verdict: Verdict) -> str:
     """Explain a verdict to a reader who cannot see every ballot. `inputs` must hold only the visible ones."""
     sentences = [state_outcome(inputs.config, verdict), *describe_pending(inputs.config, verdict)]
     if verdict.alternative is not None:
-        return " ".join([*sentences, describe_alternative(verdict)])
+        return " ".join([*sentences, describe_alternative(inputs.config, verdict)])
     if verdict.certificate.turn_taking:
         sentences.append(TURN_TAKING)
     sentences += describe_checks(verdict.context)
@@ -82,7 +83,9 @@ def explain_published(inputs: TallyInput, verdict: Verdict) -> str:
             *_describe_dissent(inputs, winner.id),
         ]
     sentences += _describe_vetoes(inputs, verdict)
-    if verdict.ruled_out:
+    if rule := verdict.certificate.veto_rule:
+        sentences.append(describe_veto_rule(rule))
+    if verdict.ruled_out and not inputs.config.is_large:
         sentences.append(f"Not possible for somebody: {_join_labels({label: label for label in verdict.ruled_out})}.")
     sentences += [*_describe_over_budget(inputs), *_describe_unfilled(inputs), *_describe_absences(inputs)]
     if verdict.outcome in ("no_candidates", "no_opinion"):
@@ -165,6 +168,8 @@ def _describe_method(inputs: TallyInput, verdict: Verdict) -> str:
         return "Each item was voted on separately."
     vetoed = {each.option for each in verdict.certificate.vetoes}
     if sum(option.id not in vetoed for option in inputs.options) == 1:
+        if vetoed and inputs.config.veto_limit:
+            return "It was the only option left."
         return "It was the only option without a veto." if vetoed else "It was the only option."
     if inputs.config.mode != "bargain" or len(inputs.ballots) != 2:
         return describe_win(inputs.config.rule)
@@ -222,6 +227,8 @@ def _describe_unknowns(inputs: TallyInput, winner: str) -> list[str]:
     for ballot in sorted(inputs.ballots, key=lambda each: each.person):
         if (stance := ballot.find_stance(winner)) is not None and stance.unknowns:
             people[stance.unknowns[0]].append(ballot.person)
+    if people and inputs.config.is_large:
+        return [f"Still to be asked: {inputs.config.format_names(x for asked in people.values() for x in asked)}."]
     parts = [f"{inputs.config.format_names(asked)} ({unknown})" for unknown, asked in people.items()]
     return [f"Still to be asked: {', '.join(parts)}."] if parts else []
 
@@ -268,6 +275,9 @@ def _explain_no_quorum(inputs: TallyInput, verdict: Verdict) -> list[str]:
 
 def _describe_vetoes(inputs: TallyInput, verdict: Verdict) -> list[str]:
     """Who rules out what, and why: a sentence a person and reason, about candidates rather than whole options."""
+    if inputs.config.is_large:
+        labels = {*verdict.ruled_out, *(each.label for each in verdict.certificate.vetoes)}
+        return [f"Ruled out by vetoes: {_join_labels({label: label for label in labels})}."] if labels else []
     grouped: defaultdict[str, defaultdict[str, dict[str, str]]] = defaultdict(lambda: defaultdict(dict))
     opinions = Opinions(inputs.proposal, inputs.positions)
     for record in verdict.certificate.vetoes:
@@ -309,12 +319,12 @@ def _describe_dissent(inputs: TallyInput, winner: str) -> list[str]:
         for ballot in sorted(inputs.ballots, key=lambda each: each.person)
         if (stance := ballot.find_stance(winner)) is not None and stance.score < _DISSENT_BELOW
     ]
-    return [f"Dissent: {', '.join(against)}."] if against else []
+    return [f"Dissent: {_join_people(inputs, against)}."] if against else []
 
 
 def _describe_predictions(inputs: TallyInput) -> list[str]:
     predicted = [inputs.get_name(ballot.person) for ballot in inputs.ballots if ballot.predicted]
-    return [f"Votes that are partly predicted: {', '.join(sorted(predicted))}."] if predicted else []
+    return [f"Votes that are partly predicted: {_join_people(inputs, sorted(predicted))}."] if predicted else []
 
 
 def _describe_over_budget(inputs: TallyInput) -> list[str]:
@@ -333,7 +343,7 @@ def _describe_blank_ballots(inputs: TallyInput) -> list[str]:
     for person in sorted(ballot.person for ballot in inputs.ballots if is_blank_ballot(ballot)):
         why = "did not cast their own vote" if config.get_autonomy(person) == "advise" else "had no opinion"
         silent[why if config.is_elector(person) else "took part without a vote"].append(inputs.get_name(person))
-    return [f"{', '.join(sorted(names))} {why}." for why, names in silent.items()]
+    return [f"{_join_people(inputs, sorted(names))} {why}." for why, names in silent.items()]
 
 
 def is_blank_ballot(ballot: Ballot) -> bool:
@@ -347,9 +357,15 @@ def is_blank_ballot(ballot: Ballot) -> bool:
 def _describe_absences(inputs: TallyInput) -> list[str]:
     voted = {ballot.person for ballot in inputs.ballots}
     reasons = {each.person: each.reason for each in inputs.absences if each.person not in voted}
+    if reasons and inputs.config.is_large:
+        return [f"{inputs.config.format_names(reasons)} did not vote."]
     return [
         f"{inputs.get_name(person)} did not vote: {reason.rstrip('.')}." for person, reason in sorted(reasons.items())
     ]
+
+
+def _join_people(inputs: TallyInput, people: list[str]) -> str:
+    return f"{len(people)} people" if inputs.config.is_large and len(people) > _MAX_REASONS else ", ".join(people)
 
 
 def _pluralise(number: int, noun: str) -> str:

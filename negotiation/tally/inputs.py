@@ -22,6 +22,7 @@ class TallyInput:
         exact: The search for options finished within its limit.
         excluded: Why the project's context removed candidates before the vote.
         concessions: In how many earlier rooms each person gave way.
+        overruled: By option ID, the people whose vetoes were removed from `ballots`.
     """
 
     config: RoomConfig
@@ -34,6 +35,7 @@ class TallyInput:
     moves: Sequence[Move] = ()
     excluded: Sequence[ContextCheck] = ()
     concessions: Mapping[str, int] = field(default_factory=dict[str, int])
+    overruled: Mapping[str, set[str]] = field(default_factory=dict[str, set[str]])
 
     @cached_property
     def overrun(self) -> AssignmentResult | None:

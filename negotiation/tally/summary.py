@@ -16,6 +16,7 @@ from negotiation.tally.explanation import (
     state_outcome,
 )
 from negotiation.tally.inputs import TallyInput
+from negotiation.tally.vetoes import describe_veto_rule
 from parley.ballots import NO_OPINION, Choice, IssueKind, Option, Verdict, format_option, make_option
 from parley.context import ContextStatus, describe_checks
 from parley.debate import MEDIATOR
@@ -38,14 +39,15 @@ _NEXT_STEPS: dict[Outcome, str] = {
 
 def summarise_verdict(inputs: TallyInput, verdict: Verdict) -> VerdictSummary:
     """Summarise a verdict for one reader. Both arguments must hold only what that reader may see."""
-    winner = verdict.winner
+    winner, vetoes = verdict.winner, verdict.certificate.veto_rule
     reasons = _explain_winner(inputs, verdict, winner) if winner else _explain_no_winner(inputs, verdict)
     if verdict.alternative is not None:
-        reasons = [describe_alternative(verdict)]
+        reasons = [describe_alternative(inputs.config, verdict)]
     sentences = filter(
         None,
         (
             *describe_pending(inputs.config, verdict),
+            describe_veto_rule(vetoes) if vetoes and (vetoes.overruled or verdict.outcome == "all_vetoed") else "",
             _cite_context(verdict, "unknown"),
             _cite_context(verdict, "violated"),
             *reasons,
@@ -141,12 +143,13 @@ def _describe_vote(inputs: TallyInput, verdict: Verdict, winner: Option) -> str:
         return "Each item was voted on separately."
     ruled_out = {*verdict.ruled_out, *(each.label for each in verdict.certificate.vetoes)}
     if all(id == winner.id or label in ruled_out for id, label in inputs.labels.items()):
-        return "It is the only option that nobody ruled out." if ruled_out else "It was the only option left."
+        is_unopposed = ruled_out and not inputs.config.veto_limit
+        return "It is the only option that nobody ruled out." if is_unopposed else "It was the only option left."
     if inputs.config.mode == "bargain":
         return describe_bargain(inputs, verdict) if inputs.moves else "It is the result of the twins' bargaining."
     if inputs.config.rule == "least_cost":
         return "It disturbs people's calendars the least."
-    if verdict.secret_ballots:
+    if verdict.secret_ballots or inputs.config.is_large:
         return "It won the vote."
     voters = [
         each
@@ -175,8 +178,10 @@ def _describe_support(inputs: TallyInput, winner: Option) -> str:
         reasons = [each for each in stances[person].reasons if each not in (*delegated, OWN_VOTE_REASON)]
         if reasons and stances[person].score > NO_OPINION:
             given[person] = min(reasons, key=lambda each: each in given.values())
+        if len(given) == _MAX_LISTED:
+            break
     clauses = [f"{inputs.get_name(person)} {reason}" for person, reason in given.items()]
-    return f"{_join(clauses[:_MAX_LISTED])}." if clauses else ""
+    return f"{_join(clauses)}." if clauses else ""
 
 
 def _describe_ruled_out(inputs: TallyInput, verdict: Verdict) -> str:

@@ -790,6 +790,8 @@ class LoggedDisclosure(Model):
     """Not a room, but one day's briefs for members and planners."""
     audience: list[str]
     """Who could read it, beside a planner that opened the room."""
+    room_size: int | None = None
+    """For a large room, whose participants `audience` does not list."""
     open_ballot: bool
     named: list[str]
     """The entries that were given as a reason or proposed."""
@@ -860,10 +862,11 @@ class Notice(Model):
     """A warning that only this person can see.
 
     `probing`: a room came close to measuring a constraint, so the twin left the answer to them. `conflict`: a
-    room chose an option that may break a constraint which was not allowed to count there.
+    room chose an option that may break a constraint which was not allowed to count there. `overruled`: a room
+    chose an option against their veto.
     """
 
-    kind: Literal["probing", "conflict"]
+    kind: Literal["probing", "conflict", "overruled"]
     room_id: str
     project: str
     entry: str
@@ -962,9 +965,9 @@ class OptionAnswerOut(Model):
 class OptionTotal(Model):
     """All ballots on one option.
 
-    Attributes:     option: The option's ID.     ruled_out: It does not work for somebody.     mean_score: From
-    0 to 5, in multiples of `step` from 2.5. None if it is ruled out or too few ballots are secret.     step:
-    The precision of `mean_score`; 0 if it is exact.
+    Attributes:     option: The option's ID.     ruled_out: Vetoes block it.     mean_score: From 0 to 5, in
+    multiples of `step` from 2.5. None if it is ruled out or too few ballots are secret.     step: The precision
+    of `mean_score`; 0 if it is exact.
     """
 
     option: str
@@ -1447,6 +1450,8 @@ class RoomState(Model):
     options: list[parley.ballots.Option]
     ballots: list[parley.ballots.Ballot]
     """Your own ballot and the open ones, once all are cast."""
+    ballots_cast: int = 0
+    """The number of ballots so far, including secret ones."""
     totals: list[OptionTotal] = Field(default_factory=list)
     """Totals over all ballots, including secret ones."""
     opinion_map: OpinionMap | None = None

@@ -473,6 +473,8 @@ class Operations:
         confirm: bool = NOT_GIVEN,
         wait_s: float = NOT_GIVEN,
         late_vetoes: Literal["count", "strike"] = NOT_GIVEN,
+        vetoes: Literal["any", "share", "fewest"] | None = NOT_GIVEN,
+        veto_share: float | None = NOT_GIVEN,
         may_split: bool = NOT_GIVEN,
         expected: int | None = NOT_GIVEN,
         issues: Sequence[models.IssueIn] | None = NOT_GIVEN,
@@ -505,6 +507,8 @@ class Operations:
         confirm: bool = NOT_GIVEN,
         wait_s: float = NOT_GIVEN,
         late_vetoes: Literal["count", "strike"] = NOT_GIVEN,
+        vetoes: Literal["any", "share", "fewest"] | None = NOT_GIVEN,
+        veto_share: float | None = NOT_GIVEN,
         may_split: bool = NOT_GIVEN,
         expected: int | None = NOT_GIVEN,
         issues: Sequence[models.IssueIn] | None = NOT_GIVEN,
@@ -522,9 +526,14 @@ class Operations:
     def list_voting_rules(self) -> dict[str, str]:
         """List the voting rules that a room can use, as labels by name. They include the operator's plugins."""
 
-    @operation("GET", "/rooms/{id}", query=["as_of", "person"])
+    @operation("GET", "/rooms/{id}", query=["as_of", "person", "all_ballots"])
     def get_room(
-        self, id: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN
+        self,
+        id: str,
+        *,
+        as_of: datetime | None = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+        all_ballots: bool = NOT_GIVEN,
     ) -> models.RoomState:
         """Get a room's phase, options, totals, visible ballots, debate and verdict."""
 
@@ -560,6 +569,8 @@ class Operations:
         end: datetime | None = NOT_GIVEN,
         price: parley.attributes.Price | None = NOT_GIVEN,
         participants: Sequence[str] = NOT_GIVEN,
+        vetoes: Literal["any", "share"] | None = NOT_GIVEN,
+        veto_share: float | None = NOT_GIVEN,
         revises: str | None = NOT_GIVEN,
         deadline_s: float | None = NOT_GIVEN,
     ) -> models.PlanReview:

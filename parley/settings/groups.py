@@ -308,6 +308,7 @@ class RoomSettings(SettingsGroup):
     """Defaults for new rooms."""
 
     answer_s: float = Field(30.0, gt=0, description="Timeout of one call to a twin in seconds")
+    concurrent_twins: int = Field(32, ge=1, description="Twins that one room asks at once if they use an LLM")
     speeches: int = Field(2, ge=0, le=10, description="Maximum debate turns per twin and version of a proposal")
     voting_rules: str = Field("", description="More voting rules, as comma-separated import paths: module:function")
     debate_tokens: int = Field(100_000, ge=1, description="LLM tokens after which the debate of a round ends")

@@ -1,5 +1,7 @@
 """Build the configuration of a new room, from a question or from a whole plan."""
 
+from statistics import mode
+
 from memory.journal.listings import Listings
 from negotiation.config import (
     RoomConfig,
@@ -114,10 +116,11 @@ async def _load_environment(room: str, request: RoomRequest, replica: Replica) -
         room=room,
         names={person.uid: person.name for person in people},
         asked_at=adapters.clock.now(),
-        timezone=max(zones, key=zones.count),
+        timezone=mode(zones),
         context=tuple(each.text for each in await replica.context.list_entries(project.id))[-_MAX_CONTEXT_NOTES:],
         answer_s=replica.settings.room.answer_s,
         speeches=replica.settings.room.speeches,
+        concurrent_twins=replica.settings.room.concurrent_twins,
         debate_tokens=replica.settings.room.debate_tokens,
         model=replica.adapters.llm.name,
     )

@@ -2,7 +2,9 @@
 
 import asyncio
 import logging
+from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
+from functools import cached_property
 from typing import Any, Self
 
 from actors.directory import TwinHandle
@@ -38,6 +40,8 @@ _PHASES = {
 }
 """The phase a room is in after an event of this kind."""
 
+_ANSWER_KINDS = (EpisodeKind.POSITION, EpisodeKind.BALLOT)
+_MAX_LARGE_ROOM_ROUNDS = 10
 _PUBLIC_KINDS = frozenset(
     map(EpisodeKind, ("charter", "pool", "absence", "failure", "debated", "revised", "count", "waited", "action"))
 )
@@ -87,20 +91,24 @@ class RoomView:
         history = RoomHistory(episodes)
         proposal = history.get_config().proposal
         permissions: dict[int, dict[str, Permissions]] = {record.number: {} for record in history.rounds}
+        moves = {record.number: record.moves for record in history.rounds}
 
         async def ask(person: str) -> None:
-            found = ((record.number, list_cited_evidence(record, person)) for record in history.rounds)
+            found = (
+                (record.number, list_cited_evidence(record, person, moves[record.number])) for record in history.rounds
+            )
             if not (cited := {number: ids for number, ids in found if ids is not None}):
                 return
+            unique = list(dict.fromkeys(cited.values()))
             try:
-                allowed = await find_twin(person).resolve_permissions(proposal.project, [*cited.values()])
+                allowed = await find_twin(person).resolve_permissions(proposal.project, unique)
             except (TwinError, RequestError) as error:
                 log.warning("A twin is unavailable; its ballot is not shown", extra={"twin": person}, exc_info=error)
                 return
-            for number, each in zip(cited, allowed, strict=True):
-                permissions[number][person] = each
+            for number, ids in cited.items():
+                permissions[number][person] = allowed[unique.index(ids)]
 
-        await asyncio.gather(*(ask(person) for person in list_all_participants(episodes) if not is_pseudonym(person)))
+        await asyncio.gather(*(ask(person) for person in _list_disclosing(episodes) if not is_pseudonym(person)))
         return cls(episodes, reader, permissions)
 
     def rewind_to(self, version: int) -> "RoomView":
@@ -118,14 +126,18 @@ class RoomView:
 
     def find_round(self, episode: Episode) -> PublishedRound:
         """Return the round during which an event was written."""
-        round_index = sum(each.kind is EpisodeKind.COUNT and each.version <= episode.version for each in self.episodes)
-        record = self.history.rounds[round_index]
+        record = self.history.rounds[bisect_right(self._round_starts, episode.version)]
         if episode.kind in (EpisodeKind.BALLOT, EpisodeKind.UNSEALED):
-            record = next((each for each in record.earlier if episode in each.events.values()), record)
+            key = episode.key.rpartition("/")[2]
+            record = next((each for each in record.earlier if each.events.get(key) == episode), record)
         return self.get_round(record)
 
-    def build_state(self) -> RoomState:
-        """Return the room as it stands, with its last verdict."""
+    @cached_property
+    def _round_starts(self) -> list[int]:
+        return [each.version for each in self.episodes if each.kind is EpisodeKind.COUNT]
+
+    def build_state(self, *, all_ballots: bool = False) -> RoomState:
+        """Return the room as it stands, with its last verdict. A large room lists all open ballots only on request."""
         history = self.history
         record = (history.completed_rounds or history.rounds)[-1]
         config, published_round, waiting = history.get_config(record), self.get_round(record), history.current.waiting
@@ -133,7 +145,8 @@ class RoomView:
         filled = (
             {issue.name: issue for issue in history.build_proposal(record).issues} if "pool" in record.events else {}
         )
-        summaries = [self._summarise_round(each) for each in history.completed_rounds]
+        listed = history.completed_rounds[-_MAX_LARGE_ROOM_ROUNDS if config.is_large else 0 :]
+        summaries = [self._summarise_round(each) for each in listed]
         verdict = record.verdict and published_round.publish_verdict(record.verdict)
         if waiting and not history.has_new_submissions:
             awaited = self.get_round(history.current).publish_waiting(parse_payload(Waiting, waiting.payload))
@@ -159,7 +172,8 @@ class RoomView:
             charter=config.model_dump(mode="json", exclude={"opener"}),
             charter_hash=config.hash,
             options=record.options,
-            ballots=published_round.list_ballots(),
+            ballots=published_round.list_ballots() if all_ballots else published_round.sample_ballots(),
+            ballots_cast=sum(key.startswith("ballot:sealed:") for key in record.events),
             totals=published_round.list_totals(),
             opinion_map=published_round.publish_groups(),
             absences=[event.payload for event in record.events.values() if event.kind is EpisodeKind.ABSENCE],
@@ -171,7 +185,7 @@ class RoomView:
             times={
                 _publish_key(episode): episode.occurred_at
                 for episode in self.episodes
-                if episode.kind is not EpisodeKind.TURN
+                if episode.kind is not EpisodeKind.TURN and not (config.is_large and self._is_by_another(episode))
             },
             understanding=describe_understanding(latest),
             count=record.number,
@@ -181,6 +195,9 @@ class RoomView:
             fallbacks=list((verdict or config).fallbacks),
             rejected=dict((verdict or config).rejected),
         )
+
+    def _is_by_another(self, episode: Episode) -> bool:
+        return episode.kind in _ANSWER_KINDS and episode.payload["person"] != self._reader.person
 
     def publish_event(self, episode: Episode) -> dict[str, Any] | None:
         """Return what the event stream shows of one of `episodes`, or None if it is hidden."""
@@ -227,8 +244,11 @@ class RoomView:
                     "candidates": payload.get("candidates", {}) if published_round.is_visible(person) else {},
                 }
             case EpisodeKind.UNSEALED:
-                return payload | {
-                    "ballots": [each.model_dump(mode="json") for each in published_round.list_ballots("ballot:sealed:")]
+                return {
+                    "round": payload["round"],
+                    "ballots": [
+                        each.model_dump(mode="json") for each in published_round.list_ballots("ballot:sealed:")
+                    ],
                 }
             case EpisodeKind.MOVE:
                 move = published_round.publish_move(parse_payload(Move, payload))
@@ -248,7 +268,7 @@ class RoomView:
                 return {}  # only their effects show
             case kind:
                 return (
-                    {name: value for name, value in payload.items() if name != "opener"}
+                    {name: value for name, value in payload.items() if name not in ("opener", "incremental")}
                     if kind in _PUBLIC_KINDS
                     else None
                 )
@@ -264,6 +284,14 @@ class RoomView:
             winner=format_option(verdict.winner, issues) if verdict.winner else None,
             changed=self.get_round(record).describe_change(verdict),
         )
+
+
+def _list_disclosing(episodes: Sequence[Episode]) -> set[str]:
+    """Return the participants who sent the room anything that is not secret."""
+    answers = (each.payload for each in episodes if each.kind in _ANSWER_KINDS)
+    people = {each["person"] for each in answers if each.get("sources") or not each.get("secret")}
+    people.update(each.payload["speaker"] for each in episodes if each.kind is EpisodeKind.MOVE)
+    return people & list_all_participants(episodes).keys()
 
 
 def _publish_key(episode: Episode) -> str:

@@ -7,14 +7,13 @@ from datetime import UTC, date, datetime, time, timedelta
 from typing import TYPE_CHECKING, Literal
 from zoneinfo import ZoneInfo
 
-from negotiation.config import RoomConfig, read_config
-from parley.ballots import Candidate, Choice, Option
+from negotiation.history import RoomHistory, RoundRecord
+from parley.ballots import Candidate, Choice, Issue, format_option
 from parley.identity import sanitize_title
 from parley.profile.bookings import derive_event_uid
 from parley.records import Episode, EpisodeKind
 from parley.schedule import write_rule
 from serving.api.room_view import RoomView
-from serving.schemas.rooms import RoomState
 
 if TYPE_CHECKING:
     from icalendar import Calendar
@@ -52,69 +51,79 @@ def build_calendar_events(episodes: Sequence[Episode], person: str | None = None
         episodes: All of the room's journal events.
         person: If given, include only what this person attends.
     """
-    config, view = read_config(episodes[0].payload), RoomView(episodes)
-    known: dict[str, FeedEvent] = {}
-    state: RoomState | None = None
-    decided, cancelled = list[FeedEvent](), False
-    changes = [episode for episode in episodes if episode.kind in (EpisodeKind.VERDICT, EpisodeKind.ACTION)]
-    for sequence, change in enumerate(changes):
-        if change.kind is EpisodeKind.ACTION:
-            cancelled = change.payload["status"] == "cancelled"
-        else:
-            before, state = state, view.rewind_to(change.version).build_state()
-            if before and "alternative" in change.payload:  # An accepted decision may be none of this round's options.
-                state = before.model_copy(update={"verdict": state.verdict, "participants": state.participants})
-            decided = list(_build_verdict_events(state, config, change.occurred_at, person))
-        current = {uid: replace(event, status="CANCELLED") for uid, event in known.items()}
-        current |= {event.uid: event for event in decided if not cancelled}
-        for uid, event in current.items():
-            if event != known.get(uid):
-                known[uid] = replace(event, sequence=sequence, changed_at=change.occurred_at)
-    return list(known.values())
+    return RoomCalendar(RoomView(episodes)).list_events(person)
+
+
+class RoomCalendar:
+    """Replays a room's verdicts and actions once, for the calendars of any number of its people."""
+
+    def __init__(self, view: RoomView) -> None:
+        self._changes: list[tuple[datetime, list[tuple[FeedEvent, set[str]]]]] = []
+        records = {record.events["verdict"].version: record for record in view.history.completed_rounds}
+        decided, cancelled, chosen_in = list[tuple[FeedEvent, set[str]]](), False, None
+        for change in (each for each in view.episodes if each.kind is EpisodeKind.ACTION or each.version in records):
+            if change.kind is EpisodeKind.ACTION:
+                cancelled = change.payload["status"] == "cancelled"
+            else:
+                if chosen_in is None or "alternative" not in change.payload:
+                    chosen_in = records[change.version]
+                decided = list(_build_verdict_events(view.history, records[change.version], chosen_in))
+            self._changes.append((change.occurred_at, [] if cancelled else decided))
+
+    def list_events(self, person: str | None = None) -> list[FeedEvent]:
+        """Return the events that a person attends, or all. Those that no longer apply are cancelled."""
+        known: dict[str, FeedEvent] = {}
+        for sequence, (at, decided) in enumerate(self._changes):
+            current = {uid: replace(event, status="CANCELLED") for uid, event in known.items()}
+            current |= {event.uid: event for event, people in decided if person is None or person in people}
+            for uid, event in current.items():
+                if event != known.get(uid):
+                    known[uid] = replace(event, sequence=sequence, changed_at=at)
+        return list(known.values())
 
 
 def _build_verdict_events(
-    state: RoomState, config: RoomConfig, at: datetime, person: str | None
-) -> Iterator[FeedEvent]:
-    """Yield one verdict's events. UIDs depend on the room and issue, so a new date moves the event."""
-    positions, zone = Counter[str](), ZoneInfo(config.proposal.timezone)
-    tentative = state.verdict is not None and (
-        state.verdict.outcome in ("tied", "decided_by_few") or state.verdict.provisional
-    )
-    absent_from = {issue.name for issue in state.issues if person and not issue.concerns(person)}
-    for option, people in _list_chosen_options(state):
+    history: RoomHistory, record: RoundRecord, chosen_in: RoundRecord
+) -> Iterator[tuple[FeedEvent, set[str]]]:
+    """Yield one verdict's events with their people. UIDs depend on the room and issue, so a new date moves the event.
+
+    An accepted decision may have been `chosen_in` an earlier round, with other issues and options.
+    """
+    config, verdict = history.get_config(chosen_in), record.verdict
+    assert verdict is not None
+    proposal = config.proposal
+    positions, zone = Counter[str](), ZoneInfo(proposal.timezone)
+    tentative = verdict.outcome in ("tied", "decided_by_few") or verdict.provisional
+    chosen = [(history.get_option(each.option, chosen_in), set(each.people)) for each in verdict.subgroups]
+    if verdict.winner:
+        chosen = [
+            (verdict.winner, {*history.get_config(record).proposal.participants} - history.list_overruled(record))
+        ]
+    for option, people in chosen:
+        issues = {issue.name: issue for issue in (*proposal.issues, *history.build_proposal(chosen_in).issues)}
         times = [
             (choice.issue, each, _find_first_time(each, zone))
             for choice in option.choices
-            for each in _list_attended(choice, state)
+            for each in _list_attended(choice, issues[choice.issue])
         ]
         several = sum(first is not None for _, _, first in times) > 1
         for issue, candidate, first in times:
             positions[issue] += 1
-            if first is not None and issue not in absent_from and person in (None, *people):
-                yield FeedEvent(
-                    derive_event_uid(state.room_id, issue, positions[issue]),
-                    sanitize_title(issue if several else config.title or state.question, "Decision"),
-                    sanitize_title(state.labels.get(option.id, option.label), ""),
+            if first is not None:
+                event = FeedEvent(
+                    derive_event_uid(proposal.room, issue, positions[issue]),
+                    sanitize_title(issue if several else config.title or proposal.question, "Decision"),
+                    sanitize_title(format_option(option, proposal.issues), ""),
                     *first,
                     status="TENTATIVE" if tentative else "CONFIRMED",
-                    changed_at=at,
+                    changed_at=record.events["verdict"].occurred_at,
                     rrule=write_rule(candidate.series, zone) if candidate.series else None,
                 )
+                yield event, set(filter(issues[issue].concerns, people))
 
 
-def _list_chosen_options(state: RoomState) -> list[tuple[Option, Sequence[str]]]:
-    """Return the winner with all participants, or each subgroup's option with its people."""
-    if state.verdict is None:
-        return []
-    if state.verdict.winner is not None:
-        return [(state.verdict.winner, state.participants)]
-    return [(each, part.people) for part in state.verdict.subgroups for each in state.options if each.id == part.option]
-
-
-def _list_attended(choice: Choice, state: RoomState) -> Sequence[Candidate]:
+def _list_attended(choice: Choice, issue: Issue) -> Sequence[Candidate]:
     """The "yes" to "Shall we meet every Monday?" stands for that meeting."""
-    issue = next(each for each in state.issues if each.name == choice.issue)
     is_accepted = issue.is_yes_or_no and not issue.plan and choice.label.casefold() == "yes"
     return [issue.subject] if issue.subject and is_accepted else choice.candidates
 

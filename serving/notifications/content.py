@@ -1,11 +1,13 @@
 """The words of a notification, for the inbox and for e-mail.
 
 They hold only what every member of the project may read: the room's question and its current result. A question to a
-person is never quoted, because it can name their constraints.
+person is never quoted, because it can name their constraints. The one exception is that a person learns
+if their own veto was overruled.
 """
 
 from collections.abc import Sequence
 from datetime import datetime
+from functools import cached_property
 from zoneinfo import ZoneInfo
 
 from memory.journal.registry import Registry
@@ -15,10 +17,10 @@ from negotiation.tally.explanation import describe_alternative, state_outcome
 from parley.identity import parse_owner, sanitize_title
 from parley.ports import Journal
 from parley.profile.description import describe_interval
-from parley.records import Episode, EpisodeKind, Value
+from parley.records import Episode, Value
 from parley.schedule import Interval
 from serving.api.room_view import RoomView
-from serving.integrations.calendar_events import FeedEvent, build_calendar_events
+from serving.integrations.calendar_events import FeedEvent, RoomCalendar
 from serving.workers.recounts import read_stream
 
 
@@ -31,17 +33,38 @@ class NotificationContent(Value):
     link: str
 
 
+class NotifiedRoom:
+    """What the notifications of all people in one room have in common."""
+
+    def __init__(self, episodes: Sequence[Episode]) -> None:
+        self._view = RoomView(episodes)
+        self.history = self._view.history
+
+    @cached_property
+    def calendar(self) -> RoomCalendar:
+        """The decided times."""
+        return RoomCalendar(self._view)
+
+    @cached_property
+    def overruled(self) -> set[str]:
+        """Who vetoed the decision, unless it has been called off."""
+        history = self.history
+        return set() if history.status == "cancelled" else history.list_overruled(history.completed_rounds[-1])
+
+
 class ContentBuilder:
-    """Describes notifications from the current journal. It caches rooms, so use it for one request or message."""
+    """Describes notifications from the current journal. It caches rooms, so keep it only briefly."""
 
     def __init__(self, journal: Journal, registry: Registry) -> None:
         self._journal, self._registry = journal, registry
-        self._rooms: dict[str, list[Episode]] = {}
+        self._rooms: dict[str, NotifiedRoom | None] = {}
 
-    async def load_room(self, stream: str) -> list[Episode]:
-        """Return a room's events; none if it has been deleted."""
-        if stream not in self._rooms:
-            self._rooms[stream] = await read_stream(self._journal, stream)
+    async def load_room(self, stream: str) -> NotifiedRoom | None:
+        """Return a room, or None if it has been deleted. It is read again once it has new events."""
+        known = self._rooms.get(stream)
+        if known is None or known.history.version != await self._journal.head(stream):
+            episodes = await read_stream(self._journal, stream)
+            self._rooms[stream] = NotifiedRoom(episodes) if episodes else None
         return self._rooms[stream]
 
     async def describe(self, notification: Notification, timezone: str) -> NotificationContent | None:
@@ -50,9 +73,9 @@ class ContentBuilder:
             title = sanitize_title((await self._registry.get_project(notification.project)).title, "A project")
             text = "You are invited to this project. Your twin takes part only if you join."
             return NotificationContent(heading="Invited", title=title, text=text, link="#/projects")
-        if not (episodes := await self.load_room(notification.stream)):
+        if not (room := await self.load_room(notification.stream)):
             return None
-        history = RoomView(episodes).history
+        history = room.history
         config = history.get_config()
         match notification.kind:
             case _ if notification.person not in (*config.proposal.participants, config.opened_by):
@@ -64,8 +87,10 @@ class ContentBuilder:
             case "deadline":
                 heading, text = "Deadline near", _describe_wait(history, timezone)
             case _:
-                heading, text = _describe_result(episodes, history, is_change=notification.kind == "changed")
-                text += _describe_times(build_calendar_events(episodes, notification.person), timezone)
+                heading, text = _describe_result(history, is_change=notification.kind == "changed")
+                text += _describe_times(room.calendar.list_events(notification.person), timezone)
+                if notification.person in room.overruled:
+                    text += " Your veto was overruled, and nothing is booked for you."
         title = sanitize_title(config.proposal.question, "A decision")
         link = f"#/rooms/{parse_owner(notification.stream)}"
         return NotificationContent(heading=heading, title=title, text=text, link=link)
@@ -73,7 +98,7 @@ class ContentBuilder:
 
 def _describe_wait(history: RoomHistory, timezone: str) -> str:
     if (verdict := history.current.verdict) and verdict.alternative is not None:
-        return describe_alternative(verdict)
+        return describe_alternative(history.get_config(), verdict)
     if history.current.waiting is None:
         return "Your answer could change the result."
     waiting = parse_payload(Waiting, history.current.waiting.payload)
@@ -93,13 +118,12 @@ def _describe_times(events: Sequence[FeedEvent], timezone: str) -> str:
     return f" Your time ({timezone}): {'; '.join(times)}." if times else ""
 
 
-def _describe_result(episodes: Sequence[Episode], history: RoomHistory, *, is_change: bool) -> tuple[str, str]:
+def _describe_result(history: RoomHistory, *, is_change: bool) -> tuple[str, str]:
     """Return the heading and the text."""
     record = history.completed_rounds[-1]
     verdict = record.verdict
     assert verdict is not None
-    actions = [each.payload["status"] for each in episodes if each.kind is EpisodeKind.ACTION]
-    if verdict.outcome == "cancelled" or actions[-1:] == ["cancelled"]:
+    if verdict.outcome == "cancelled" or history.status == "cancelled":
         return "Cancelled", "This has been called off."
     text = state_outcome(history.get_config(record), verdict)
     if is_change:

@@ -51,9 +51,11 @@ def _ask(episodes: Sequence[Episode], history: RoomHistory, config: RoomConfig) 
     """A question dates from when it was first asked, so a recount that repeats it notifies nobody."""
     asking = (each for each in reversed(episodes) if each.kind in (EpisodeKind.WAITING, EpisodeKind.VERDICT))
     first_asked = {question["id"]: each.version for each in asking for question in each.payload.get("questions", ())}
+    questions = sorted(history.list_open_questions(), key=lambda each: first_asked[each.id])
+    latest = {each.person: first_asked[each.id] for each in questions}
     for person in config.proposal.participants:
-        if versions := [first_asked[each.id] for each in history.list_open_questions(person)]:
-            yield NotificationDraft(person=person, kind="question", version=max(versions))
+        if person in latest:
+            yield NotificationDraft(person=person, kind="question", version=latest[person])
 
 
 def _announce(episodes: Sequence[Episode], history: RoomHistory) -> Iterator[NotificationDraft]:
@@ -76,7 +78,10 @@ def _replay_results(episodes: Sequence[Episode], history: RoomHistory) -> Iterat
         elif episode.version in records:
             verdict = parse_payload(Verdict, episode.payload)
             if results or not _is_open(verdict):
-                results = _identify_results(verdict, history.get_config(records[episode.version]))
+                record = records[episode.version]
+                results = _identify_results(
+                    verdict, history.get_config(record), history.list_overruled(record, verdict)
+                )
         else:
             continue
         yield episode.version, dict.fromkeys(results, "called off") if called_off else results
@@ -86,13 +91,14 @@ def _is_open(verdict: Verdict) -> bool:
     return verdict.outcome in _STILL_OPEN or (verdict.turnout is not None and verdict.turnout.is_low)
 
 
-def _identify_results(verdict: Verdict, config: RoomConfig) -> dict[str, object]:
-    """Reduce a verdict to what happens, how firmly, and what each person attends. Ballots play no part."""
+def _identify_results(verdict: Verdict, config: RoomConfig, overruled: set[str]) -> dict[str, object]:
+    """Reduce a verdict to what happens, how firmly, and what each person attends."""
     proposal, choices = config.proposal, verdict.winner.choices if verdict.winner else ()
     chosen = {(choice.issue, each.label, each.start, each.end) for choice in choices for each in choice.candidates}
     is_tentative = verdict.provisional or verdict.outcome == "tied" or _is_open(verdict)
     result = (chosen or verdict.subgroups or verdict.outcome, is_tentative)
+    attending = set(proposal.participants) - overruled
     return {
-        person: (result, person in proposal.participants, [issue.concerns(person) for issue in proposal.issues])
+        person: (result, person in attending, [issue.concerns(person) for issue in proposal.issues])
         for person in filter(None, (*proposal.participants, config.opened_by))
     }

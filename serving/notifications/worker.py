@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import time
 from collections.abc import Awaitable
 from datetime import UTC, date, datetime
 
@@ -13,7 +14,7 @@ from memory.postgres import Postgres
 from parley.ports import Journal
 from parley.resilience.backoff import Backoff
 from parley.settings import Settings
-from serving.integrations.calendar_events import FeedEvent, build_calendar_events
+from serving.integrations.calendar_events import FeedEvent
 from serving.notifications.content import ContentBuilder, NotificationContent
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.messages import attach_invitation, compose_notification
@@ -24,6 +25,7 @@ from serving.workers.recounts import read_stream
 log = logging.getLogger(__name__)
 
 _MAX_ROOMS_PER_STEP = 25
+_BATCH_S = 5.0
 _MAX_BACKOFF_S = 7200.0
 _ORPHANED = NotificationContent(
     heading="Cancelled",
@@ -55,21 +57,30 @@ class NotificationWorker:
 
     async def _send_due(self) -> None:
         try:
-            while notification := await self._outbox.claim_email():
-                await self._outbox.settle_email(notification, await self._attempt(notification))
+            while await self._send_batch():
+                pass
             while orphan := await self._outbox.claim_orphan():
                 await self._outbox.settle_orphan(orphan, await self._cancel(orphan))
         except Exception as error:
             log.warning("sending e-mail failed; retrying", exc_info=error)
 
-    async def _attempt(self, notification: Notification) -> float | None:
+    async def _send_batch(self) -> bool:
+        """Send messages for a few seconds, reading each room once. Return whether more may be due."""
+        builder, until = ContentBuilder(self._journal, self._registry), time.monotonic() + _BATCH_S
+        while notification := await self._outbox.claim_email():
+            await self._outbox.settle_email(notification, await self._attempt(notification, builder))
+            if time.monotonic() > until:
+                return True
+        return False
+
+    async def _attempt(self, notification: Notification, builder: ContentBuilder) -> float | None:
         """Send a notification if its person wants it. Return the seconds until a retry, if one is needed."""
         recipient, smtp = await self._addresses.load(notification.person), self._settings.smtp
         if recipient.address is None or notification.kind in recipient.muted or notification.attempts > smtp.tries:
             return None
         if notification.read and notification.kind in ("invited", "question"):
             return None
-        return await self._track(self._send(notification, recipient), notification)
+        return await self._track(self._send(notification, recipient, builder), notification)
 
     async def _cancel(self, orphan: OrphanedEvent) -> float | None:
         """Send a CANCEL for an event that is not over. Return like `_attempt`."""
@@ -107,9 +118,8 @@ class NotificationWorker:
         await self._addresses.record_result(notification.person, None)
         return None
 
-    async def _send(self, notification: Notification, recipient: EmailSettings) -> None:
+    async def _send(self, notification: Notification, recipient: EmailSettings, builder: ContentBuilder) -> None:
         """Send one message, or one per calendar event, because an iTIP message has a single UID."""
-        builder = ContentBuilder(self._journal, self._registry)
         person, base_url = await self._registry.get_person(notification.person), find_base_url(self._settings)
         if (content := await builder.describe(notification, person.timezone)) is None:
             return
@@ -128,11 +138,12 @@ class NotificationWorker:
         """List new and changed events, and the cancellations of those that the person may have received."""
         if notification.stream is None or notification.kind not in ("decided", "changed"):
             return []
-        episodes = await builder.load_room(notification.stream)
+        if (room := await builder.load_room(notification.stream)) is None:
+            return []
         mailed = await self._outbox.list_mailed_events(notification)
         return [
             event
-            for event in await asyncio.to_thread(build_calendar_events, episodes, notification.person)
+            for event in room.calendar.list_events(notification.person)
             if mailed.get(event.uid) != event.sequence and (event.uid in mailed or event.status != "CANCELLED")
         ]
 

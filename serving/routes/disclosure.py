@@ -8,8 +8,8 @@ from fastapi import APIRouter, Query
 from actors.profile.disclosure import DisclosureOverview
 from actors.voting.probing import PRICE_WINDOW
 from negotiation.config import read_config
-from negotiation.history import RoomHistory
-from parley.ballots import Position, Stance, format_option
+from negotiation.history import RoomHistory, RoundRecord
+from parley.ballots import Ballot, Option, Position, Proposal, Stance, format_option
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, collect_evidence
 from parley.identity import new_transaction, room_address, twin_address
 from parley.profile.description import describe_value
@@ -126,6 +126,7 @@ async def _summarise_room(
         question=read_config(opening.payload).proposal.question if opening else None,
         brief=records[0].room.startswith(BRIEF_PREFIX),
         audience=sorted({person for record in records for person in record.audience}),
+        room_size=max((record.room_size for record in records if record.room_size), default=None),
         open_ballot=any(record.open_ballot for record in records),
         named=describe(id for record in records for id in record.named),
         checked=describe(use.evidence_id for record in records for use in record.limits if not use.suspended),
@@ -163,6 +164,8 @@ async def _list_conflicts(uid: str, descriptions: dict[str, str], replica: Repli
         ):
             continue
         proposal = history.build_proposal(record)
+        if history.status != "cancelled" and uid in history.list_overruled(record):
+            notices.append(_report_overruled(uid, record, proposal, winner, descriptions))
         for entry in await replica.twin(uid).find_conflicts(proposal, winner):
             text = (
                 f"The room chose “{format_option(winner, proposal.issues)}”, which may conflict with "
@@ -173,3 +176,17 @@ async def _list_conflicts(uid: str, descriptions: dict[str, str], replica: Repli
                 Notice(kind="conflict", room_id=proposal.room, project=proposal.project, entry=entry.id, text=text)
             )
     return notices
+
+
+def _report_overruled(
+    uid: str, record: RoundRecord, proposal: Proposal, winner: Option, descriptions: dict[str, str]
+) -> Notice:
+    ballot = record.read(Ballot, "ballot:sealed:").get(uid)
+    stance = ballot and ballot.find_stance(winner.id)
+    entry = stance.veto.evidence_id if stance and stance.veto else ""
+    cause = f", which rests on “{descriptions[entry]}”" if entry in descriptions else ""
+    text = (
+        f"The room chose “{format_option(winner, proposal.issues)}” against your veto{cause}. "
+        "Nothing is booked for you. If it is possible after all, vote for it."
+    )
+    return Notice(kind="overruled", room_id=proposal.room, project=proposal.project, entry=entry, text=text)

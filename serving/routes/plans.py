@@ -30,10 +30,12 @@ async def get_brief(id: Uid, body: BriefIn, replica: ReplicaDep) -> Brief:
 
     Members see in their disclosure log what was included.
     """
+    slots = asyncio.Semaphore(replica.settings.room.concurrent_twins)
 
     async def ask(person: Person) -> MemberBrief:
         try:
-            return await replica.twin(person.uid).brief(id, body.topic)
+            async with slots:
+                return await replica.twin(person.uid).brief(id, body.topic)
         except RetrievalError:
             return MemberBrief(person=person.uid, name=person.name, available=False)
 
@@ -60,7 +62,10 @@ async def _configure(body: PlanIn, replica: Replica, room: str) -> RoomConfig:
     previous = await load_plan_proposal(body.revises, body.project, replica) if body.revises else None
     people = body.participants or [each for each in members if previous is None or each in previous.participants]
     request = RoomRequest(
-        project=body.project, question=body.title, participants=tuple(people), deadline_s=body.deadline_s
+        project=body.project,
+        question=body.title,
+        participants=tuple(people),
+        **body.model_dump(include={"deadline_s", "vetoes", "veto_share"}),
     )
     plan = PlanRequest.model_validate(body.model_dump(include=set(PlanRequest.model_fields), exclude_none=True))
     return await configure_plan(room, request, plan, previous, replica)

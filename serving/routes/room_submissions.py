@@ -15,7 +15,7 @@ from negotiation.people.approvals import derive_question_id
 from negotiation.people.participation import check_can_join
 from negotiation.people.submissions import NO, YES, BallotPaper, Submission, has_confirmed_context
 from negotiation.understanding import Understanding, describe_understanding
-from parley.ballots import Ballot, IssueKind, Proposal
+from parley.ballots import IssueKind, Proposal
 from parley.candidates import derive_candidate_id
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
@@ -32,6 +32,7 @@ from serving.api.choices import (
 from serving.api.dependencies import Replica, ReplicaDep, Uid, require_member
 from serving.api.profile_view import load_evidence
 from serving.api.room_view import RoomView
+from serving.api.withdrawal import withdraw_proposals
 from serving.auth.access import AccessDep
 from serving.routes.rooms import build_issue_requests, load_own_room, load_room_events, require_manager
 from serving.schemas.rooms import RoomAnswerIn, SubmissionOut, UnderstandingIn, VoteIn, VotesIn
@@ -53,7 +54,10 @@ async def correct_understanding(
     """Confirm or correct a room's issues. Only its opener and the project's planners may do so."""
     history = RoomHistory(await load_room_events(id, replica))
     require_manager(config := history.get_config(), access)
-    for person in config.proposal.participants if body.issues else ():  # A former member gets no new question.
+    members = (await replica.adapters.registry.get_project(config.proposal.project)).members
+    for person in (
+        sorted({*config.proposal.participants} - {*members}) if body.issues else ()
+    ):  # they get no new question
         await require_member(replica, person, config.proposal.project)
     issues = ()
     if body.issues:
@@ -134,11 +138,13 @@ async def cancel_room(id: Uid, replica: ReplicaDep, access: AccessDep) -> Submis
 
 async def load_room_to_vote(person: str, id: str, replica: Replica) -> RoomHistory:
     """Return a room as a voter sees it. A new member first gets a seat. Raises RequestError (404, 409)."""
-    history = RoomHistory(await load_room_events(id, replica))
+    episodes = await load_room_events(id, replica)
+    history = RoomHistory(episodes)
     config, registry = history.get_config(), replica.adapters.registry
-    if config.admits(person) and person in (await registry.get_project(config.proposal.project)).members:
+    if config.admits(person) and config.proposal.project in await registry.get_memberships(person):
         await seat_member(person, history, replica)
-    history = (await load_own_room(person, id, replica)).history
+    if person not in config.proposal.participants or withdraw_proposals(episodes, {}) is not episodes:
+        history = (await load_own_room(person, id, replica)).history  # only proposals need the twins' permissions
     if not history.get_config().is_elector(person):
         raise RequestError(f"{person} is not a voter in this room.", 409, "Ask its planner for another room.")
     return history
@@ -218,7 +224,7 @@ async def _ask_to_propose(person: str, history: RoomHistory, replica: Replica) -
 def _open_deadlocked_issues(history: RoomHistory, record: RoundRecord) -> Proposal:
     """Return the question, with its lists of choices open if the debate has left the room deadlocked."""
     config = history.get_config()
-    asked, ballots = fill_shortlists(config.proposal), record.read(Ballot, "ballot:sealed:")
+    asked, ballots = fill_shortlists(config.proposal), record.ballots
     if not (record.turns and record.verdict and Standing(config, record.options, ballots).is_deadlocked):
         return asked
     lists = [

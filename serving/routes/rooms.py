@@ -3,7 +3,7 @@
 import asyncio
 import uuid
 from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
-from contextlib import aclosing
+from contextlib import aclosing, suppress
 from typing import Annotated
 
 from fastapi import APIRouter, Header, Query
@@ -38,6 +38,8 @@ from serving.workers.hosts import start_room
 from serving.workers.recounts import read_stream
 
 router = APIRouter(tags=["rooms"])
+
+_MAX_EVENT_DELAY_S = 10.0
 
 IdempotencyKey = Annotated[str | None, Header(max_length=200)]
 ReadAs = Annotated[PersonId | None, Query(description="Without sign-in: also show this participant's secret ballot.")]
@@ -121,6 +123,7 @@ async def get_room(
     access: AccessDep,
     as_of: Annotated[Timestamp | None, Query(description="Return the state at this time.")] = None,
     person: ReadAs = None,
+    all_ballots: Annotated[bool, Query(description="In a large room, list every open ballot, not only 24.")] = False,
 ) -> RoomState:
     """Get a room's phase, options, totals, visible ballots, debate and verdict."""
     view = await load_room(id, replica, access, person)
@@ -128,7 +131,8 @@ async def get_room(
         if not (versions := [episode.version for episode in view.episodes if episode.occurred_at <= as_of]):
             raise RequestError(f"The room {id!r} did not exist at that time.", 404, "Give a later as_of, or none.")
         view = view.rewind_to(versions[-1])
-    return view.build_state().model_copy(update={"cost": await replica.adapters.ledger.get_room_cost(id)})
+    state = view.build_state(all_ballots=all_ballots)
+    return state.model_copy(update={"cost": await replica.adapters.ledger.get_room_cost(id)})
 
 
 @router.get("/people/{uid}/rooms/{id}/certificate", responses={404: {}, 409: {}})
@@ -182,6 +186,21 @@ async def _follow_events(room: str, after: int, reader: Reader, replica: Replica
         seen = view.history.version
         if view.history.is_settled:
             return
+        await _wait_for_result(view.history, _MAX_EVENT_DELAY_S, replica)
+
+
+async def _wait_for_result(history: RoomHistory, seconds: float, replica: Replica) -> None:
+    """Let a large room run until its next verdict or wait, for up to `seconds`, because rereading it is expensive."""
+    if history.last is None or not history.get_config().is_large:
+        return
+    last = history.last
+    with suppress(TimeoutError):
+        async with asyncio.timeout(seconds), aclosing(replica.notifier.watch(last.stream)) as changes:
+            async for _ in changes:
+                while new := await replica.adapters.journal.read(last.stream, after=last.version):
+                    if any(each.kind in (EpisodeKind.VERDICT, EpisodeKind.WAITING) for each in new):
+                        return
+                    last = new[-1]
 
 
 async def wait_for_room(
@@ -202,6 +221,7 @@ async def wait_for_room(
             is_suspended = history.current.waiting and not history.has_new_submissions
             if history.is_settled or (or_suspended and is_suspended) or now() >= deadline:
                 break
+            await _wait_for_result(history, deadline - now(), replica)
     await access.require("GET /rooms/{id}", id=id)
 
 

@@ -55,6 +55,7 @@ class LoggedDisclosure(Schema):
     question: str | None = Field(description="Null if the room was deleted.")
     brief: bool = Field(False, description="Not a room, but one day's briefs for members and planners.")
     audience: list[PersonId] = Field(description="Who could read it, beside a planner that opened the room.")
+    room_size: int | None = Field(None, description="For a large room, whose participants `audience` does not list.")
     open_ballot: bool
     named: list[str] = Field(description="The entries that were given as a reason or proposed.")
     checked: list[str] = Field(description="The constraints that options were checked against, without being named.")
@@ -65,9 +66,10 @@ class Notice(Schema):
 
     `probing`: a room came close to measuring a constraint, so the twin left the answer to them.
     `conflict`: a room chose an option that may break a constraint which was not allowed to count there.
+    `overruled`: a room chose an option against their veto.
     """
 
-    kind: Literal["probing", "conflict"]
+    kind: Literal["probing", "conflict", "overruled"]
     room_id: RoomId
     project: ProjectId
     entry: str = Field(description="The constraint's ID.")

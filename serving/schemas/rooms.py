@@ -136,6 +136,7 @@ class RoomState(Schema):
     charter_hash: str
     options: list[Option]
     ballots: list[Ballot] = Field(description="Your own ballot and the open ones, once all are cast.")
+    ballots_cast: int = Field(default=0, description="The number of ballots so far, including secret ones.")
     totals: list[OptionTotal] = Field([], description="Totals over all ballots, including secret ones.")
     opinion_map: OpinionMap | None = Field(default=None, description="The opinion groups of more than 24 voters.")
     absences: list[dict[str, Any]]

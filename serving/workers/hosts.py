@@ -7,6 +7,7 @@ import time
 from collections.abc import AsyncGenerator, Iterable
 from contextlib import asynccontextmanager, suppress
 from functools import partial
+from itertools import islice
 from zlib import crc32
 
 from actors.directory import Directory, TwinHandle, get_twin_hosts
@@ -22,7 +23,7 @@ from negotiation.mediation.fallback import build_mediator
 from negotiation.room import FailingRoom, Room, is_transient
 from negotiation.room_actor import RoomHost
 from negotiation.tally.audit import AuditedParticipant
-from parley.ballots import Choice, Proposal
+from parley.ballots import MAX_SMALL_ROOM, Choice, Proposal
 from parley.errors import Fenced, SyncError
 from parley.identity import parse_owner, room_address
 from parley.liveness import AsyncLazy
@@ -201,9 +202,10 @@ async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, 
 
 
 async def _load_twins(adapters: Adapters, twins: Directory, config: RoomConfig) -> dict[str, AuditedParticipant]:
-    members = (await adapters.registry.get_project(config.proposal.project)).members  # Never call former members.
+    members = {*(await adapters.registry.get_project(config.proposal.project)).members}  # Never call former members.
     participants = {person: twins.twin(person) for person in config.proposal.participants if person in members}
-    await _preload_twins(participants.values(), config.deadline_s)
+    # This also starts the hosts. The rest of a large room wakes when asked, as a recount needs only a few.
+    await _preload_twins(islice(participants.values(), MAX_SMALL_ROOM), config.deadline_s)
     people = await adapters.registry.list_people(list(participants))
     return {
         each.uid: AuditedParticipant(participants[each.uid], _AuditRecords(adapters, each), config, each.timezone)

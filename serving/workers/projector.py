@@ -9,6 +9,7 @@ import time
 from collections.abc import AsyncGenerator, Callable, Collection, Iterable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
+from itertools import batched
 
 from graph.projection import build_project_entities, build_project_facts
 from memory.journal.documents import DocumentStore
@@ -27,6 +28,7 @@ from serving.workers.recounts import RecountScheduler, read_stream
 log = logging.getLogger(__name__)
 
 _BATCH_ROWS = 500
+_BATCH_FACTS = 200
 _CHAT_BUDGET_S = 0.5
 _MAX_SLOW_STREAMS = 4  # Each holds up to a batch of events in memory.
 
@@ -132,7 +134,7 @@ class Projector:
                     await self._deps.recounts.handle_events(batch.episodes)
             elif kind == "project":
                 await self._write_shared_facts(parse_owner(batch.stream), list(batch.episodes))
-            else:
+            elif not all(map(_is_sealed_ballot, batch.episodes)):
                 await self._project_room(batch.stream, batch.episodes[0].version)
         except Exception as error:  # one stream that cannot be projected must not stop the others
             reason = f"{error.code}: {error}" if isinstance(error, TwinError) else f"SYNC_ERROR: {type(error).__name__}"
@@ -163,7 +165,8 @@ class Projector:
         }
         try:
             await self._deps.graph.put_entities(project_group(project), build_project_entities(project, episodes))
-            await self._deps.graph.put_facts(build_project_facts(project, episodes, names, since))
+            for facts in batched(build_project_facts(project, episodes, names, since), _BATCH_FACTS):
+                await self._deps.graph.put_facts(facts)
         except TwinError as error:
             raise SyncError(f"{project}'s facts cannot be written: {error}", retryable=True) from error
 
@@ -177,3 +180,8 @@ class Projector:
 
 def _is_chat_only(batch: OutboxBatch) -> bool:
     return all(episode.kind in (EpisodeKind.CHAT_TURN, EpisodeKind.EXTRACTION) for episode in batch.episodes)
+
+
+def _is_sealed_ballot(episode: Episode) -> bool:
+    """It is projected with its room's `unsealed` event."""
+    return episode.kind is EpisodeKind.BALLOT and episode.payload["round"] == "sealed"

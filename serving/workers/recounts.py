@@ -4,6 +4,7 @@ import logging
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import cached_property
 from typing import NamedTuple
 
 from actors.directory import TwinHandle
@@ -13,6 +14,7 @@ from negotiation.history import RoomHistory, RoundRecord
 from negotiation.outcomes.changes import needs_recount
 from negotiation.people.submissions import Submission
 from parley.ballots import Ballot, IssueKind, Position, Proposal
+from parley.batching import Batcher, share_calls
 from parley.clock import next_timestamp
 from parley.errors import VoteError
 from parley.identity import new_transaction, parse_owner, room_address
@@ -114,6 +116,15 @@ class RecountScheduler:
     embedder: Embedder
     _closed: set[str] = field(default_factory=set[str], init=False)  # rooms that no finished import reopens
 
+    @cached_property
+    def _load_room(self) -> Batcher[str, RoomHistory]:
+        """One verdict books all of its people, who mostly share their other rooms too."""
+
+        async def load(room: str) -> RoomHistory:
+            return RoomHistory(await read_stream(self.journal, room))
+
+        return share_calls(load)
+
     async def handle_events(self, learned: Sequence[Episode]) -> None:
         """Request recounts of the rooms that these new events of one twin affect."""
         if not (relevant := list(filter(_may_affect_rooms, learned))):
@@ -137,11 +148,13 @@ class RecountScheduler:
 
     async def follow_imports(self, is_importing: Callable[[str], Awaitable[bool]]) -> None:
         """Recount the rooms that were counted during an import which has now ended. Safe to repeat."""
+        visited = set[str]()
         for position in await self.journal.list_positions_awaiting_import():
             person = position.payload["person"]
-            if position.stream in self._closed or await is_importing(person):
+            if position.stream in self._closed or position.stream in visited or await is_importing(person):
                 continue
-            history = RoomHistory(await read_stream(self.journal, position.stream))
+            visited.add(position.stream)
+            history = await self._load_room(position.stream)
             if _is_final(history, self.clock.now()):
                 self._closed.add(position.stream)
             elif not history.has_new_submissions:
@@ -152,7 +165,7 @@ class RecountScheduler:
 
     async def _is_looking_for_time(self, room: str) -> bool:
         """One room's booking never moves another's decision, so recounts cannot chase each other."""
-        history = RoomHistory(await read_stream(self.journal, room))
+        history = await self._load_room(room)
         if history.last is None or not any(each.decides_time for each in history.get_config().proposal.issues):
             return False
         verdict = history.current.verdict
@@ -162,7 +175,7 @@ class RecountScheduler:
         self, rooms: Sequence[str], person: str, change_id: str, preferences: _SoftPreferences | None
     ) -> None:
         for room in rooms:
-            history = RoomHistory(await read_stream(self.journal, room))
+            history = await self._load_room(room)
             try:
                 if not _is_final(history, self.clock.now()) and await self._is_affected(history, person, preferences):
                     draft = build_submission_draft(

@@ -1,8 +1,8 @@
 """Postgres-specific journal behaviour: outbox, chat turns, notifications, invalid text and leases."""
 
 import asyncio
-from datetime import timedelta
-from uuid import UUID
+from datetime import UTC, datetime, timedelta
+from uuid import UUID, uuid4
 
 import pytest
 
@@ -216,3 +216,22 @@ async def test_an_event_is_found_by_its_journal_id(journal: PostgresJournal) -> 
     (written,) = await journal.append([turn(new_stream(), "m1", "hello")], "t")
     assert await journal.find_by_id(str(written.id)) == written
     assert await journal.find_by_id(str(UUID(int=0))) is None
+
+
+async def test_one_bad_call_does_not_fail_its_batch(journal: PostgresJournal, leases: PostgresLeases) -> None:
+    streams = [f"twin/{uuid4().hex}" for _ in range(3)]
+    claims = await asyncio.gather(*(leases.claim(each, "host") for each in (*streams, streams[0])))
+    assert [epoch for epoch, _ in claims] == [1, 1, 1, 2]
+    drafts = [
+        Draft(stream=x, kind=EpisodeKind.DISCLOSURE, key="a", occurred_at=datetime.now(UTC), payload={})
+        for x in streams
+    ]
+    appends = (journal.append_batched(each, Fence(address=each.stream, epoch=1)) for each in drafts)
+    assert [isinstance(x, Fenced) for x in await asyncio.gather(*appends, return_exceptions=True)] == [
+        True,
+        False,
+        False,
+    ]
+    *read, refused = await asyncio.gather(*map(journal.read, [*streams, "twin/\x00"]), return_exceptions=True)
+    assert read == [[], *[[await journal.find(each, "a")] for each in streams[1:]]]
+    assert isinstance(refused, RequestError)

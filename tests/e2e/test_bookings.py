@@ -187,3 +187,17 @@ def test_new_member_joins_by_voting_and_is_booked(team: Team) -> None:
     dev = team.client.create_person(f"dev-{team.project}")
     team.client.create_project(team.project, team.ana, team.ben, team.cleo, dev)
     assert dev in team.send(room, "PUT", f"votes/{dev}", option=EARLY)["participants"] and team.is_busy(dev)
+
+
+def test_overruled_person_is_informed_privately_and_is_not_booked(team: Team) -> None:
+    team.block(team.cleo, 16)
+    team.block(team.ben, 17)
+    room = team.decide(EARLY, NEXT_DAY, participants=[team.ana, team.ben, team.cleo], vetoes="fewest")
+    overruled = team.cleo if room["winner"] == EARLY else team.ben
+    for person in (team.ana, team.ben, team.cleo):
+        notices = team.client.http.get(f"/people/{person}/notices").json()
+        assert [each["kind"] for each in notices] == ["overruled"] * (person == overruled)
+        answer = team.client.ask(person, f"Am I free on {room['winner']}?")["answer"]
+        assert ("budget meeting" in answer.lower()) == (person != overruled)
+    inbox = f"/people/{overruled}/notifications"
+    wait_until(lambda: "veto was overruled" in team.client.http.get(inbox).text, "they are notified", 0.1, 60)

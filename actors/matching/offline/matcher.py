@@ -109,7 +109,9 @@ def _build_proposal(subject: str) -> Candidate:
 
 def _check_option(request: MatchRequest, option: MatchOption) -> Assessment:
     typed = assess_typed(request, option)
-    screening = screen_option(request, option, list_open_constraints(request.profile, option, typed))
+    if not (constraints := list_open_constraints(request.profile, option, typed)):
+        return typed
+    screening = screen_option(request, option, constraints)
     return typed.model_copy(update={"checks": (*typed.checks, *screening.checks)})
 
 

@@ -98,7 +98,7 @@ class _EmptyStores:
     async def load(self, *_: object) -> None:
         return None
 
-    list_person_projects = search_entities = search
+    get_memberships = search_entities = search
     put_facts = retract = save = publish = load
 
 

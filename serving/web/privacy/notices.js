@@ -4,7 +4,7 @@ import { get, path } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { actions } from "../lib/widgets.js";
 
-const TITLES = { probing: "Rooms are testing one of your limits", conflict: "A decision may not work for you" };
+const TITLES = { probing: "Rooms are testing one of your limits", conflict: "A decision may not work for you", overruled: "Your veto was overruled" };
 
 /** An element that fills itself once, since the check may need an LLM. With `room`, only that room's notices. */
 export function renderNotices(me, room) {

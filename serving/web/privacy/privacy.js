@@ -104,10 +104,10 @@ function createEntryLevels(me, project, overview, profile) {
 
 function renderLog(log, names = {}) {
   const items = (title, subset) => subset.length > 0 && h("div", h("small", title), h("ul", subset.map((text) => h("li", text))));
-  const row = ({ room_id, at, question, brief, audience, open_ballot, named, checked }) =>
+  const row = ({ room_id, at, question, brief, audience, room_size, open_ballot, named, checked }) =>
     h("li.stack.entry",
       h("h3", brief ? "A planner’s brief" : question === null ? "A deleted room" : h("a", { href: path`#/rooms/${room_id}` }, question)),
-      h("small", joinParts(formatDate(at), audience.length && `to ${formatNames(audience.map((uid) => (Object.hasOwn(names, uid) ? names[uid] : uid)))}`)),
+      h("small", joinParts(formatDate(at), room_size ? `to a room of ${room_size} people` : audience.length && `to ${formatNames(audience.map((uid) => (Object.hasOwn(names, uid) ? names[uid] : uid)))}`)),
       !brief && h("p", open_ballot ? tag("open ballot", "fair") : tag("secret ballot", "good"), " ", !named.length && tag("nothing named", "good")),
       items("Named", named),
       items("Checked against the options, not named", checked));

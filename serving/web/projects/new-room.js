@@ -11,6 +11,7 @@ import { createIssueEditor } from "../room/issues.js";
 const listSettings = (votingRules) => ({
   mode: ["Mode", [["", "Automatic"], ["deliberate", "Vote, debate, vote again"], ["poll", "A quick poll"], ["schedule", "Find a time"], ["assign", "Assign tasks"], ["bargain", "Bargain, between two"]]],
   rule: ["Voting rule", [["", "Automatic"], ...Object.entries(votingRules)]],
+  vetoes: ["A veto", [["", "Always blocks, up to 24 people"], ["any", "Always blocks, at any size"], ["share", "Blocks if over 10 % veto"], ["fewest", "Exclude as few as possible"]]],
   autonomy: ["Twins may", [["", "Decide for us"], ["ask_first", "Vote once we have agreed"], ["advise", "Only advise: we vote ourselves"]]],
   on_unknown: ["When a twin does not know", [["", "It guesses, and says so"], ["wait", "The room waits for its person"]]],
   disclosure: ["Others learn", [["", "What each person allows"], ["scores", "At most scores, no reasons"], ["totals", "Totals only: all ballots secret"]]],

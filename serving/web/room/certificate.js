@@ -23,6 +23,7 @@ export function renderCertificate(state) {
       renderTurnout(state, certificate),
       renderSecrecy(state.verdict),
       winner && !("alternative" in state.verdict) && certificate.margin !== null && renderStrength(state, certificate),
+      certificate.veto_rule && renderVetoRule(certificate.veto_rule),
       renderVetoes(state, certificate),
       changes.length > 0 && finding("", "What would change it", ...changes.map(({ text }) => text)),
       state.history.length > 1 && finding("", `${state.history.length} rounds`, ...state.history.map(({ at, winner }) => `${formatTime(at)}: ${winner ?? "no decision"}`)),
@@ -63,6 +64,11 @@ function renderStrength({ labels, name, participants }, { rule, margin, lot, con
       ? finding("", "Who compromised", `Below their own best option: ${formatNames(compromises.map(({ person, points }) => `${name(person)} by ${pluralise(points, "point")}`))}.`)
       : !gave_way.length && !isLarge(participants) && finding("good", "In the final vote, nobody preferred another option"),
   ];
+}
+
+function renderVetoRule({ policy, limit, overruled, is_rounded }) {
+  const title = { any: "Any veto rules an option out", share: `An option is ruled out by more than ${pluralise(limit, "veto", "vetoes")}`, fewest: "Only the options with the fewest vetoes can win" }[policy];
+  return finding(overruled ? "fair" : "", title, overruled > 0 && `${is_rounded ? "Up to " : ""}${pluralise(overruled, "person was", "people were")} overruled. They are informed privately, and nothing is booked for them.`);
 }
 
 function renderVetoes({ me, room_id, name, labels, participants }, { vetoes, struck, gave_way }) {

@@ -103,11 +103,6 @@ class NoSnapshots:
         return True
 
 
-@dataclass(frozen=True)
-class Project:
-    id: str
-
-
 class TwinWorld:
     """People in one project. `names` maps IDs to display names; `streamed` collects answer pieces."""
 
@@ -142,8 +137,8 @@ class TwinWorld:
     async def get_trusted_projects(self, person: str) -> frozenset[str]:
         return frozenset()
 
-    async def list_person_projects(self, person: str) -> list[Project]:
-        return [Project(PROJECT)]
+    async def get_memberships(self, person: str) -> frozenset[str]:
+        return frozenset([PROJECT])
 
     def _build_author(self, uid: str) -> Author:
         return Author(uid=uid, name=self.names[uid])

@@ -4,7 +4,7 @@ import pytest
 
 from negotiation.config import RoomConfig
 from negotiation.people.ballot_form import BallotForm
-from negotiation.people.participation import apply_participation, check_can_leave
+from negotiation.people.participation import apply_submissions, check_can_leave
 from negotiation.people.submissions import Submission
 from negotiation.tally.explanation import state_outcome
 from parley.ballots import Stance
@@ -71,7 +71,7 @@ async def test_erasure_finds_a_late_joiner() -> None:
 def test_tasks_and_quorum_follow_the_participants(quorum: int | None, afterwards: int) -> None:
     config = make_config([*"ab"], {"issues": [{"name": "cook", "kind": "assignment"}], "quorum": quorum})
     for change in (join("c"), join("c"), join("d"), join("e"), leave("a")):
-        config = apply_participation(config, change)
+        config = apply_submissions(config, [change])
     assert ([each.id for each in config.proposal.issues[0].candidates], config.quorum) == ([*"bcde"], afterwards)
 
 

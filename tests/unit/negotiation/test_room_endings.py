@@ -82,7 +82,7 @@ async def test_aborts_when_commit_keeps_failing(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     harness = RoomHarness(FILMS)
-    monkeypatch.setattr("negotiation.room.state_outcome", lambda *_: {}["x"])
+    monkeypatch.setattr("negotiation.outcomes.memories.state_outcome", lambda *_: {}["x"])
     for _ in range(2):
         with pytest.raises(KeyError):
             await harness.room(*make_voters()).run()

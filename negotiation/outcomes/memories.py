@@ -1,0 +1,51 @@
+"""Give each twin a memory of its room's verdict, and retract the memory of the verdict before."""
+
+from collections.abc import Collection
+from itertools import pairwise
+
+from negotiation.history import RoomHistory
+from negotiation.tally.explanation import state_outcome
+from parley.ballots import Verdict
+from parley.identity import is_pseudonym, twin_address
+from parley.records import Draft, EpisodeKind
+from parley.text.quotation import quote_text
+
+
+def build_verdict_memories(history: RoomHistory, verdict: Verdict, members: Collection[str]) -> list[Draft]:
+    """Build the events to append with the current round's verdict. Only the project's `members` get a memory.
+
+    Reasons are left out, because their owners could not withdraw them from another twin's memory. If an incremental
+    round leaves the result as it was, only newcomers get one.
+    """
+    config, earlier = history.get_config(history.current), history.completed_rounds
+    proposal, changes = config.proposal, _list_changes(history, verdict)
+    stated = verdict.model_copy(update={"turnout": None}) if config.is_large else verdict  # it changes with each vote
+    text = f"We were asked: {quote_text(proposal.question)} {state_outcome(history.get_config(), stated)}"
+    payload = {"text": text, "room": proposal.room, "proposal": proposal.id, "project": proposal.project}
+    item = f"verdict:{proposal.room}"
+
+    def remember(person: str, number: int) -> Draft:
+        key, at = f"{item}:{number + 1}" if number else item, proposal.asked_at
+        return Draft(stream=twin_address(person), kind=EpisodeKind.MEMORY, key=key, occurred_at=at, payload=payload)
+
+    def retract(person: str) -> Draft:
+        old = remember(person, sum(changes[:-1]))
+        content = {"item": item, "ids": [str(old.id)]}
+        return old.model_copy(update={"kind": EpisodeKind.RETRACTED, "key": f"retracted:{old.key}", "payload": content})
+
+    before = set(history.get_config(earlier[-1]).proposal.participants if earlier else ())
+    drafts = [retract(person) for person in sorted(before - {*proposal.participants}) if not is_pseudonym(person)]
+    for person in (each for each in proposal.participants if each in members):
+        if changes and changes[-1]:
+            drafts += [remember(person, sum(changes)), retract(person)]
+        elif person not in before:
+            drafts.append(remember(person, sum(changes)))
+    return drafts
+
+
+def _list_changes(history: RoomHistory, verdict: Verdict) -> list[bool]:
+    """Return, for each verdict after the first, whether it replaces the twins' memories."""
+    rounds = [*history.completed_rounds, history.current]
+    verdicts = [*(each.events["verdict"].payload for each in rounds[:-1]), verdict.model_dump(mode="json")]
+    results = [[each.get(name) for name in ("outcome", "winner", "provisional", "subgroups")] for each in verdicts]
+    return [old != new or not x.is_incremental for (old, new), x in zip(pairwise(results), rounds[1:], strict=True)]

@@ -1,0 +1,86 @@
+"""Decide which vetoes block an option. One that does not is overruled, and counts as a score of 0.
+
+The journal keeps every veto as it was cast, so that an overruled person can be informed and is not booked.
+"""
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Mapping, Sequence
+
+from negotiation.config import RoomConfig
+from negotiation.options.opinions import Opinions
+from parley.ballots import Ballot, IssueKind, IssueStance, Option, Position, Proposal, Stance, VetoRule
+
+_MIN_COST = 1.0
+
+
+def overrule_positions(
+    config: RoomConfig, proposal: Proposal, positions: Mapping[str, Position]
+) -> Mapping[str, Position]:
+    """Return the positions, by person, without the vetoes that do not block their candidate."""
+    if config.veto_policy == "any":
+        return positions
+    opinions = Opinions(proposal, positions)
+    allowed = {
+        issue.name: _select_overruled(config, {x.id: len(opinions.list_vetoers(issue, x.id)) for x in issue.candidates})
+        for issue in proposal.issues
+    }
+
+    def overrule(position: Position) -> Position:
+        issues = (
+            IssueStance(issue=each.issue, stances=_overrule(each.stances, allowed.get(each.issue, ())))
+            for each in position.stances
+        )
+        return position.model_copy(update={"stances": tuple(issues)})
+
+    return {person: overrule(each) for person, each in positions.items()} if any(allowed.values()) else positions
+
+
+def list_overruled_options(
+    config: RoomConfig, opinions: Opinions, options: Sequence[Option], ballots: Iterable[Ballot]
+) -> list[str]:
+    """Return the IDs of the options that have vetoes, but too few to block them.
+
+    A set is decided item by item, and so are its vetoes. `opinions` must come from `overrule_positions`.
+    """
+    if config.veto_policy == "any":
+        return []
+    counts = Counter(stance.option for ballot in ballots for stance in ballot.stances if stance.veto)
+    issues = opinions.proposal.issues
+    if all(issue.kind is not IssueKind.SUBSET for issue in issues):
+        return _select_overruled(config, {option.id: counts[option.id] for option in options})
+    blocked = {(issue.name, x.id) for issue in issues for x in issue.candidates if opinions.list_vetoers(issue, x.id)}
+    half = len(config.proposal.participants) // 2
+    return [option.id for option in options if 0 < counts[option.id] <= half and not option.parts & blocked]
+
+
+def overrule_ballot(ballot: Ballot, options: Collection[str]) -> Ballot:
+    """Return the ballot without its vetoes against these option IDs."""
+    if not any(each.veto and each.option in options for each in ballot.stances):
+        return ballot
+    return ballot.model_copy(update={"stances": _overrule(ballot.stances, options)})
+
+
+def describe_veto_rule(rule: VetoRule) -> str:
+    """Say in one sentence what a veto meant, and how many people the result overrules."""
+    meaning = {
+        "any": "any veto rules an option out",
+        "share": f"an option is ruled out by more than {rule.limit} vetoes",
+        "fewest": "only the options with the fewest vetoes can win",
+    }[rule.policy]
+    if not rule.overruled:
+        return f"In this room, {meaning}."
+    people = "1 person" if rule.overruled == 1 else f"{'up to ' if rule.is_rounded else ''}{rule.overruled} people"
+    return f"It is not possible for {people}: in this room, {meaning}."
+
+
+def _select_overruled(config: RoomConfig, counts: Mapping[str, int]) -> list[str]:
+    limit = min([config.veto_limit, *counts.values()]) if config.veto_policy == "fewest" else config.veto_limit
+    return [id for id, count in counts.items() if 0 < count <= limit]
+
+
+def _overrule(stances: Sequence[Stance], ids: Collection[str]) -> tuple[Stance, ...]:
+    """Where costs decide, missing a meeting costs a person more than any time that they could attend."""
+    costs = [each.cost for each in stances if each.cost is not None]
+    changes = {"veto": None, "score": 0.0, "unknown_constraints": (), "joint_constraints": (), "unknowns": ()}
+    changes |= {"cost": max(costs) + _MIN_COST if costs else None}
+    return tuple(each.model_copy(update=changes) if each.veto and each.option in ids else each for each in stances)
