@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Mapping, Sequence
+from pathlib import Path
 from random import Random
 from typing import Any
 
@@ -15,6 +16,7 @@ from scenarios.simulation.games import build_issues, build_utility_table, genera
 from scenarios.simulation.liars import LIES, Liar, Persuader, exaggerate
 from scenarios.simulation.poll import PollRun, RoomSetup, simulate_polls
 from scenarios.simulation.room import SimulatedParticipant, simulate_room
+from scenarios.studies import Study, batches, run_study
 
 TABLE = build_utility_table([[0, 1, 2]])
 SMALL_POOLS, COMPOSED_POOLS = [(2,), (4,), (2, 3), (4, 4)], [(17,), (3, 6), (3, 3, 3), (2, 4, 5)]
@@ -53,8 +55,8 @@ async def compare(fast: PollRun | None, room: RoomSetup, honest: Sequence[Delega
 def draw_delegate(rng: Random, person: str, issues: Mapping[str, Sequence[str]]) -> Delegate:
     """A third of them have no opinion. Few distinct points cause ties."""
     if rng.random() < 1 / 3:
-        return Delegate(person, {issue: dict.fromkeys(ids, 0.0) for issue, ids in issues.items()})
-    points = rng.choice([[0.0, 2.0], [0.0, 1.0, 2.0], [rng.uniform(0, 2) for _ in range(9)]])
+        return Delegate(person, {issue: dict.fromkeys(ids, 1.0) for issue, ids in issues.items()}, scale=2)
+    points = rng.choice([[0.0], [0.0, 2.0], [0.0, 1.0, 2.0], [rng.uniform(0, 2) for _ in range(9)]])
     table = {issue: {id: rng.choice(points) for id in ids} for issue, ids in issues.items()}
     delegate = Delegate(person, table, scale=rng.choice([2, None]))
     for pick in rng.choices([(issue, id) for issue, ids in issues.items() for id in ids], k=rng.choice([0, 0, 1, 3])):
@@ -132,3 +134,15 @@ def test_other_rooms_are_declined(first: SimulatedParticipant, fields: dict[str,
     request: dict[str, Any] = {"mode": "poll", "seed": 0, "issues": build_issues(ben)}
     assert simulate_polls([RoomSetup([Delegate("ana", TABLE), ben], request)]) != [None]
     assert simulate_polls([RoomSetup([first, ben], request | fields)]) == [None]
+
+
+def test_study_takes_the_fast_path_and_writes_the_same_files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def run(name: str, **settings: object) -> list[bytes]:
+        charter = {"mode": "poll", "liar": "polarise", "absent": 1, **settings}
+        study = {"title": "Polls", "population": {"kind": "random", "people": 20}, "rooms": 3, "charter": charter}
+        run_study(Study.model_validate(study), tmp_path / name)
+        return [(tmp_path / name / file).read_bytes() for file in ("rooms.parquet", "ballots.parquet")]
+
+    live = run("live", may_split=False)  # the default, but a setting that the fast path declines
+    monkeypatch.delattr(batches, "simulate_room")
+    assert run("fast") == live
