@@ -54,7 +54,8 @@ async def test_every_error_response_is_documented(app: FastAPI, client: httpx.As
         app.dependency_overrides[get_replica] = lambda error=error: Broken(error)
         for each in list_operations(app.openapi()):
             response = await client.request(each.method, each.format_path(task="trim"), **each.body)
-            assert response.status_code == status, (each.path, response.text)
+            expected = 200 if each.path == "/voting-rules" else status  # the only route that needs no store
+            assert response.status_code == expected, (each.path, response.text)
             each.check(response)
     for each in list_operations(app.openapi()):
         foreign = {"origin": "https://evil.example"}

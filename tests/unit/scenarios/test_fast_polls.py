@@ -120,6 +120,7 @@ async def test_every_outcome_equals_live_room(ballots: str, absent: list[str], o
     [
         (Delegate("ana", TABLE), {"mode": "deliberate"}),
         (Delegate("ana", TABLE), {"may_split": True}),
+        (Delegate("ana", TABLE), {"vetoes": "fewest"}),
         (Delegate("ana", TABLE), {"electorate": ["ben"]}),
         (Delegate("ana", TABLE), {"seed": None}),
         (Delegate("ana", TABLE, scale=1), {}),
