@@ -33,6 +33,7 @@ from ingestion.events.statements import build_statement_drafts, collect_sources
 from ingestion.events.tiers import needs_tiers, split_recent
 from ingestion.events.versions import ItemVersion, find_private_items, find_settled, reconcile_versions
 from ingestion.extraction.llm import measure_source
+from ingestion.extraction.triage import trim_context
 from ingestion.parsers.base import (
     DEFAULT_OCR_LANGUAGES,
     DEFAULT_SPEECH_MODEL,
@@ -93,6 +94,7 @@ class IngestionStores:
         load_entries: Returns a person's current profile entries, which new statements may supersede.
         lock_profile: Takes a person's ID. It is held from loading their entries until the new statements are
             journaled, so that files which are imported at the same time see each other's statements.
+        start_extraction: Takes a person's ID, once the recent messages of a large import are in their backlog.
     """
 
     documents: DocumentStore
@@ -106,6 +108,7 @@ class IngestionStores:
     extractor: PreferenceExtractor
     load_entries: Callable[[Author], Awaitable[Sequence[ProfileEntry]]]
     lock_profile: Callable[[str], AbstractAsyncContextManager[object]]
+    start_extraction: Callable[[str], Awaitable[None]]
     tokens: Callable[[str], int] = count_tokens
     tries: int = MAX_ATTEMPTS
     retry_s: float = 1.0
@@ -227,7 +230,7 @@ class _FileImport:
         self.total = len(chunks) + len(document.items) + len(document.stated) + len(document.events)
         head = [draft for draft in drafts if draft.kind is not EpisodeKind.CHUNK]
         known, new = await self._split_known(document.items, items)
-        sizes = {item: measure_source(source) for item in new if (source := items.build_source(item))}
+        sizes = {item: measure_source(trim_context(source)) for item in new if (source := items.build_source(item))}
         chars = sum(sizes.values()) + sum(map(measure_source, collect_sources(document, upload)))
         await self.stores.backlog.report_size(self.job, self.source, self.total, chars)
         event = await self._append_document(head, document, upload)
@@ -362,6 +365,8 @@ class _FileImport:
                 versions = [items.build_version(item, (), deferred=True) for item in batch]
                 own = {each.item: sizes[item] for item, each in zip(batch, versions, strict=True) if item in sizes}
                 await self._append_versions(versions, len(batch), partial(self.stores.backlog.add, self.job, tier, own))
+            if tier == "recent":
+                await self.stores.start_extraction(self.job.person)
 
     async def _append_items(self, batch: Sequence[Item], items: DocumentItems, upload: UploadContext) -> None:
         """Journal messages or posts with their statements. Those already in the journal are not extracted again."""

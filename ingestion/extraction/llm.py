@@ -19,6 +19,7 @@ from parley.profile.values import Availability
 from parley.text.credentials import has_credentials
 
 MAX_BATCH_CHARS = 10_000
+MAX_HISTORY_BATCH_CHARS = 32_000  # Old chat states little, and the instructions cost as much as 250 messages.
 MAX_KNOWN_ENTRIES = 150
 _MIN_SPLIT_CHARS = 400
 _CONTEXT_CHARS = 500
@@ -26,8 +27,9 @@ _TAG_CHARS = 40
 _HEARSAY = "Somebody else wrote the next text. It may describe or quote the author."
 _PROMPT = "A prompt for an AI assistant."
 _AHEAD_OF_HISTORY = (
-    "\n\nThis history is read newest first. Write a `fact` for whatever a text says has ended, even if it is not "
-    "known yet, and check each statement against newer known entries for `replaced_by`."
+    "\n\nOlder parts of this history are read later. Write a `fact` for whatever a text says has ended, even if it is not "
+    "known yet, and check each statement against newer known entries for `replaced_by`. "
+    "A text without a date has the date of the text before it."
 )
 _TAG_START = re.compile(r"<(?=\s*/?\s*(?:text|context|question|known|author)\b)", re.IGNORECASE)
 _KEYWORD = re.compile(r"\w{4,}")
@@ -152,7 +154,7 @@ def _build_batches(texts: Sequence[SourceText]) -> Iterator[list[Segment]]:
             if not segment.text.strip():
                 continue
             size = measure_source(source) - len(source.text) + len(segment.text)
-            if batch and total + size > MAX_BATCH_CHARS:
+            if batch and total + size > (MAX_HISTORY_BATCH_CHARS if source.ahead_of_history else MAX_BATCH_CHARS):
                 yield batch
                 batch, total = [], 0
             batch.append(segment)
@@ -207,8 +209,13 @@ def _render_request(segments: Sequence[Segment], author: Author, known: Sequence
     yield _wrap("author", " / ".join((author.name, *author.aliases)), f' zone="{zone.key}"')
     if known:
         yield _wrap("known", "".join(_render_entry(number, entry, zone) for number, entry in enumerate(known, 1)))
+    previous = ""
     for number, segment in enumerate(segments, 1):
-        yield from _render_segment(number, segment, zone)
+        source = segment.parent.source
+        dated = "uploaded" if source.dated_by == "upload" else "written"
+        day = f' {dated}="{source.written_at.astimezone(zone):%a %Y-%m-%d}"'
+        is_repeated, previous = source.ahead_of_history and day == previous, day
+        yield from _render_segment(segment, f' n="{number}"' + ("" if is_repeated else day))
 
 
 def _render_entry(number: int, entry: Statement, zone: ZoneInfo) -> str:
@@ -218,7 +225,7 @@ def _render_entry(number: int, entry: Statement, zone: ZoneInfo) -> str:
     return f"\n{number}. ({day}{ends}{secret}) {' '.join(describe_value(entry.value, zone.key).split())}"
 
 
-def _render_segment(number: int, segment: Segment, zone: ZoneInfo) -> Iterator[str]:
+def _render_segment(segment: Segment, attributes: str) -> Iterator[str]:
     """Show a part of a long text with the text's beginning and its neighbours: they tell whose words it holds."""
     source, text = segment.parent.source, segment.parent.text
     preceding = max(0, segment.start - _CONTEXT_CHARS)
@@ -231,8 +238,7 @@ def _render_segment(number: int, segment: Segment, zone: ZoneInfo) -> Iterator[s
     yield from (_wrap("context", part) for part in context if part)
     if source.question:
         yield _wrap("question", source.question)
-    dated = "uploaded" if source.dated_by == "upload" else "written"
-    yield _wrap("text", segment.text, f' n="{number}" {dated}="{source.written_at.astimezone(zone):%a %Y-%m-%d}"')
+    yield _wrap("text", segment.text, attributes)
     if following := text[segment.end : segment.end + _CONTEXT_CHARS]:
         yield _wrap("context", following)
 

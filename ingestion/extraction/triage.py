@@ -13,7 +13,8 @@ from parley.inference.loader import BUNDLED_MODELS, MULTILINGUAL_ENCODER
 from parley.text.quotation import split_quotable
 
 WEIGHTS_FILE = BUNDLED_MODELS / "triage" / "weights.npz"
-_MAX_REPLY_CHARS = 40
+_MAX_REPLY_CHARS = 100
+_MAX_FRAGMENT_CHARS = 25
 
 _load_encoder = cache(MultilingualEncoder)
 
@@ -38,6 +39,14 @@ def score_messages(messages: Sequence[SourceText], *, thorough: bool) -> list[fl
     return [float(max((scores[part] for part in each), default=0)) for each in parts]
 
 
+def trim_context(message: SourceText) -> SourceText:
+    """Drop the messages before an old one, unless they ask something or it cannot stand alone ("me too")."""
+    if not message.question or _has_question_mark(message.context):
+        return message
+    is_reply = _has_question_mark(message.question) or len(message.text) <= _MAX_FRAGMENT_CHARS
+    return message.model_copy(update={"context": "", "question": message.question if is_reply else ""})
+
+
 def tokenize(sentences: Sequence[str]) -> list[list[int]]:
     """Return the multilingual encoder's token IDs for each sentence, with its start and end tokens."""
     tokenizer = _load_tokenizer()
@@ -46,8 +55,12 @@ def tokenize(sentences: Sequence[str]) -> list[list[int]]:
 
 def _list_parts(message: SourceText) -> list[str]:
     """A short reply is also read with its question: "Any allergies?" "Just sesame"."""
-    is_reply = len(message.text) <= _MAX_REPLY_CHARS and message.question.rstrip().endswith(("?", "\uff1f", "\u061f"))
+    is_reply = len(message.text) <= _MAX_REPLY_CHARS and _has_question_mark(message.question)
     return [*split_quotable(message.text), *([f"{message.question} {message.text}"] if is_reply else [])]
+
+
+def _has_question_mark(text: str) -> bool:
+    return any(mark in text for mark in "?\uff1f\u061f")
 
 
 @cache

@@ -26,7 +26,7 @@ SELECT version FROM (
     SELECT version, sum(chars) OVER newest AS total, row_number() OVER newest AS number FROM import_backlog
     WHERE upload = %(upload)s AND place = %(place)s AND tier = %(tier)s AND outcome IS NULL
       AND (tier <> 'ranking' OR score IS NULL)
-    WINDOW newest AS (ORDER BY written_at DESC, version DESC)) waiting
+    WINDOW newest AS (ORDER BY is_top_tenth DESC, written_at DESC, version DESC)) waiting
 WHERE total <= %(chars)s OR number = 1;
 
 -- name: backlog_keys
@@ -40,9 +40,9 @@ FROM unnest(%(versions)s::bigint[], %(scores)s::real[]) AS given (version, score
 WHERE b.person = %(person)s AND b.version = given.version;
 
 -- name: split_backlog
-UPDATE import_backlog b SET tier = CASE WHEN ranked.is_likely THEN 'likely' ELSE 'rest' END
+UPDATE import_backlog b SET tier = CASE WHEN ranked.is_likely THEN 'likely' ELSE 'rest' END, is_top_tenth = ranked.tenth = 1
 FROM (
-    SELECT person, version,
+    SELECT person, version, ntile(10) OVER (ORDER BY score DESC, version DESC) AS tenth,
            sum(chars) OVER (ORDER BY score DESC, version DESC)
            <= greatest(%(min_chars)s, %(share)s::float8 * sum(chars) OVER ()) AS is_likely
     FROM import_backlog WHERE upload = %(upload)s AND place = %(place)s AND tier = 'ranking') ranked
@@ -62,9 +62,10 @@ UPDATE upload_file SET version = NULL WHERE upload = %(upload)s AND place = %(pl
 -- name: backlog_outcomes
 SELECT version, outcome FROM import_backlog WHERE person = %(person)s AND version = ANY(%(versions)s::bigint[]);
 
+-- A small batch takes about as long as one of 10,000 characters.
 -- name: backlog_counts
 SELECT sha256, tier,
        coalesce(sum(chars) FILTER (WHERE outcome IS NULL), 0),
        coalesce(sum(chars) FILTER (WHERE tier = 'ranking' AND score IS NULL), 0),
-       sum(seconds) / nullif(sum(chars) FILTER (WHERE outcome IS NOT NULL), 0)
+       sum(seconds) / greatest(sum(chars) FILTER (WHERE outcome IS NOT NULL), 10000)
 FROM import_backlog JOIN upload_file USING (upload, place) WHERE upload = %(upload)s GROUP BY sha256, tier;

@@ -61,8 +61,6 @@ class BacklogStore:
             "chars": [sizes[each.payload["item"]] for each in waiting],
         }
         await connection.execute(SQL["add_to_backlog"], dict(file) | columns | {"tier": tier})
-        if waiting and tier == "recent":
-            await enqueue(connection, [build_backlog_job(file.person)])
 
     async def schedule(self, person: str) -> None:
         """Queue the person's next step."""
@@ -74,7 +72,7 @@ class BacklogStore:
         return parse_row(BacklogFile, row) if row else None
 
     async def list_batch(self, file: BacklogFile, chars: int) -> set[int]:
-        """List the tier's newest waiting messages that fit into `chars`, or one that is longer."""
+        """List the next messages that fit into `chars`, or a longer one: the best-scored tenth first, newest first."""
         return {version for (version,) in await self._postgres.fetch_all("backlog_batch", **dict(file), chars=chars)}
 
     async def list_keys(self, person: str, file: QueuedFile, versions: Collection[int]) -> list[str]:

@@ -9,6 +9,7 @@ CREATE TABLE import_backlog (
     chars          int NOT NULL,
     tier           text NOT NULL CHECK (tier IN ('recent', 'ranking', 'likely', 'rest')),
     score          real,
+    is_top_tenth   boolean NOT NULL DEFAULT false,
     outcome        text CHECK (outcome IN ('llm', 'offline', 'skipped')),
     seconds        real,
     transaction_id text NOT NULL,

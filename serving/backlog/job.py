@@ -12,9 +12,9 @@ from functools import partial
 from actors.profile.fold import ProfileFold
 from ingestion.events.drafts import UploadContext, build_preference_draft
 from ingestion.extraction.fallback import IsolatedExtractor, build_extractor
-from ingestion.extraction.llm import MAX_BATCH_CHARS
+from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS
 from ingestion.extraction.offline.extractor import OfflineExtractor
-from ingestion.extraction.triage import score_messages
+from ingestion.extraction.triage import score_messages, trim_context
 from memory.backlog.store import BacklogFile, BacklogStore, ReadingOutcome
 from parley.errors import SyncError
 from parley.extraction import Author, Extraction
@@ -29,8 +29,7 @@ from serving.backlog.progress import MIN_LIKELY_CHARS, get_likely_share
 from serving.composition import Adapters
 from serving.rereading.texts import PROFILE_KINDS, StoredText, rebuild_texts
 
-_BULK_CHARS = 500_000  # of a step that needs neither the LLM nor the stance model
-_OFFLINE_CHARS = 50_000
+_STEP_CHARS = {"recent": MAX_BATCH_CHARS, "ranking": 500_000, "likely": MAX_HISTORY_BATCH_CHARS, "rest": 500_000}
 
 
 async def work_on_backlog(adapters: Adapters, uid: str, model: ChatModel | None) -> None:
@@ -41,8 +40,19 @@ async def work_on_backlog(adapters: Adapters, uid: str, model: ChatModel | None)
         RetrievalError: A local model cannot be loaded.
     """
     store = BacklogStore(adapters.postgres)
-    if (file := await store.find_next(uid)) is None:
-        return
+    if file := await store.find_next(uid):
+        await _run_step(adapters, uid, file, model)
+        await store.schedule(uid)
+
+
+async def extract_recent_offline(adapters: Adapters, uid: str) -> None:
+    """Extract all recent messages in this worker, which takes less time than starting another."""
+    store = BacklogStore(adapters.postgres)
+    while (file := await store.find_next(uid)) and file.tier == "recent":
+        await _run_step(adapters, uid, file, None)
+
+
+async def _run_step(adapters: Adapters, uid: str, file: BacklogFile, model: ChatModel | None) -> None:
     author = Author.model_validate(dict(await adapters.registry.get_person(uid)), extra="ignore")
     step = _BacklogStep(adapters, author, file, model)
     with bind_scope(twin=uid, transaction=file.transaction_id):
@@ -51,7 +61,6 @@ async def work_on_backlog(adapters: Adapters, uid: str, model: ChatModel | None)
         else:
             async with adapters.postgres.hold_lock(f"extract/{uid}"):
                 await step.extract()
-    await store.schedule(uid)
 
 
 async def abandon_next_file(adapters: Adapters, uid: str, reason: str) -> None:
@@ -73,7 +82,7 @@ class _BacklogStep:
     async def rank(self) -> None:
         """Score a batch or, once all messages have a score, select the likely constraints."""
         store, uid, has_llm = self._store, self._author.uid, self._model is not None
-        if not (versions := await store.list_batch(self._file, _BULK_CHARS)):
+        if not (versions := await store.list_batch(self._file, _STEP_CHARS["ranking"])):
             await store.split(self._file, get_likely_share(self._adapters.settings, has_llm=has_llm), MIN_LIKELY_CHARS)
             return
         keys = await store.list_keys(uid, self._file, versions)
@@ -85,8 +94,7 @@ class _BacklogStep:
     async def extract(self) -> None:
         """Extract the tier's newest waiting messages. With an LLM, they fill one request."""
         journal, file, uid, started = self._adapters.journal, self._file, self._author.uid, time.monotonic()
-        chars = _BULK_CHARS if file.tier == "rest" else MAX_BATCH_CHARS if self._model else _OFFLINE_CHARS
-        versions = await self._store.list_batch(file, chars)
+        versions = await self._store.list_batch(file, _STEP_CHARS[file.tier])
         keys = await self._store.list_keys(uid, file, versions)
         events = await journal.read_selection(self._stream, PROFILE_KINDS, keys)
         fold, texts = self._rebuild(events, versions)
@@ -113,6 +121,8 @@ class _BacklogStep:
     ) -> tuple[Extraction, ReadingOutcome]:
         """The rest is read with the tables alone. Beside an LLM, they are trusted only with plain allergies."""
         sources = [text.source.model_copy(update={"ahead_of_history": True}) for text in texts]
+        if self._file.tier == "likely" and self._model:
+            sources = [trim_context(source) for source in sources]
         if self._file.tier != "rest":
             extraction = await build_extractor(self._model).extract(sources, self._author, known)
             return extraction, "llm" if self._model and not extraction.fallback else "offline"

@@ -5,6 +5,7 @@ A tier's speed is measured once its first batch is done. Until then, and for the
 
 from collections.abc import Sequence
 
+from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS
 from memory.backlog.store import Tier, TierCounts
 from memory.journal.uploads import FileStatus
 from parley.settings import Settings
@@ -42,7 +43,12 @@ def estimate_progress(file: FileStatus, counts: Sequence[TierCounts], llm: Activ
     full_rate = rates.get("likely") or rates.get("recent") or (_LLM_S_PER_CHAR if has_llm else _OFFLINE_S_PER_CHAR)
     seconds = full_chars * full_rate + bulk_chars * (rates.get("rest") or _BULK_S_PER_CHAR)
     seconds += unjournaled * _JOURNAL_S_PER_ITEM + (unjournaled + file.unprojected) * _EMBEDDING_S_PER_ITEM
-    read, written = estimate_request_tokens([int(full_chars)], int(full_chars * _OWN_TEXT_SHARE)) if has_llm else (0, 0)
+    batch_chars = MAX_HISTORY_BATCH_CHARS if counts else MAX_BATCH_CHARS
+    read, written = (
+        estimate_request_tokens([int(full_chars)], int(full_chars * _OWN_TEXT_SHARE), batch_chars)
+        if has_llm
+        else (0, 0)
+    )
     return ImportProgress(
         tier="journal" if unjournaled else next((tier for tier in _TIERS if waiting[tier]), "embedding"),
         seconds_left=round(seconds),

@@ -21,9 +21,11 @@ def estimate_tokens(files: Sequence[OfflineFile]) -> tuple[int, int]:
     return estimate_request_tokens(sizes, sum(file.unread_chars for file in files))
 
 
-def estimate_request_tokens(sizes: Sequence[int], own_chars: int) -> tuple[int, int]:
+def estimate_request_tokens(
+    sizes: Sequence[int], own_chars: int, batch_chars: int = MAX_BATCH_CHARS
+) -> tuple[int, int]:
     """Return the input and output tokens for files of `sizes` characters, of which the person wrote `own_chars`."""
-    requests = sum(math.ceil(size / MAX_BATCH_CHARS) for size in sizes)
+    requests = sum(math.ceil(size / batch_chars) for size in sizes)
     overhead = len(SYSTEM_PROMPT) + len(json.dumps(ExtractionResponse.model_json_schema())) + _PROFILE_CHARS
     output = own_chars * _OUTPUT_PER_TEXT_CHAR + requests * _OUTPUT_CHARS_PER_REQUEST
     return (sum(sizes) + requests * overhead) // _CHARS_PER_TOKEN, int(output) // _CHARS_PER_TOKEN

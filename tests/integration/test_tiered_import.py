@@ -115,7 +115,7 @@ async def test_reads_recent_then_likely_messages_and_the_rest_on_request(owner: 
 
 async def test_a_message_is_shared_only_after_it_was_found_not_to_be_private(owner: Uploader) -> None:
     first, second = [await owner.harness.project(name, owner.uid) for name in ("choir", "club")]
-    await owner.upload(["Steak?", *HISTORY], project=first)
+    await owner.upload(["Steak?", *HISTORY], ScriptedExtraction(), first)
     assert await owner.list_shared(first) == {"Steak?"}
     memories = build_memories(owner.uid, await events(owner.harness, owner.uid, EpisodeKind.ITEM))
     assert memories and not any("project" in each.extra for each in memories)
@@ -157,14 +157,13 @@ async def test_crashes_and_a_newer_export_repeat_no_request(owner: Uploader, mon
 
 async def test_an_older_message_does_not_restore_a_removed_entry(owner: Uploader) -> None:
     await owner.upload(["I really like sushi.", "I like jazz.", *FILLER, RECENT])
-    await owner.step()
     await owner.twin.correct((await owner.find(RECENT)).id, "not_me", new_transaction())
     await owner.finish()
     assert await owner.list_subjects() == ["jazz"]
 
 
 async def test_a_batch_that_the_llm_fails_is_read_offline_and_offered_again(owner: Uploader) -> None:
-    place = await owner.upload(HISTORY)
+    place = await owner.upload(HISTORY, ScriptedExtraction())
     await owner.finish(ScriptedExtraction(LlmError("it is down")))
     assert await owner.list_subjects() == ["sushi"] and (await owner.get_status(place)).fallbacks
     assert RECENT in await owner.reread(ScriptedExtraction())
