@@ -395,6 +395,7 @@ class PublishedRound:
             }
             if rule := certificate.veto_rule:
                 rounded = _OVERRULED_STEP * ceil(rule.overruled / _OVERRULED_STEP)
+                rounded = min(rounded, rule.limit) if rule.overruled <= rule.limit else rounded
                 changes["veto_rule"] = rule.model_copy(update={"overruled": rounded, "is_rounded": True})
         return certificate.model_copy(update=changes)
 

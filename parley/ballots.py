@@ -748,7 +748,7 @@ class VetoRule(Value):
     Attributes:
         limit: More vetoes than this rule an option out.
         overruled: The number of people who vetoed the winner.
-        is_rounded: `overruled` is rounded up to a multiple of ten, because some ballots are secret.
+        is_rounded: `overruled` is rounded up to a multiple of ten or to `limit`, because some ballots are secret.
     """
 
     policy: VetoPolicy

@@ -41,7 +41,7 @@ from negotiation.parsing.issues import (
     number_duplicates,
 )
 from parley.attributes import OptionAttributes, Price, RoomRules
-from parley.ballots import Candidate, Issue, IssueKind
+from parley.ballots import MAX_SMALL_ROOM, Candidate, Issue, IssueKind
 from parley.errors import LlmError, LlmTruncated, RequestError
 from parley.llm.structured import request_repair
 from parley.ports import ChatMessage, ChatModel
@@ -322,7 +322,7 @@ def _write_input(request: ParseRequest) -> str:
     content: dict[str, object] = {
         "today": f"{request.today:%A %Y-%m-%d}",
         "timezone": request.timezone,
-        "participants": dict(request.participants),
+        "participants": _select_participants(request),
         "question": request.question,
     }
     if request.issues:
@@ -511,3 +511,13 @@ def _load_zone(name: str) -> ZoneInfo:
         return ZoneInfo(zones[0] if len(zones) == 1 else name)
     except (KeyError, ValueError, OSError):
         raise ValueError(f"{name!r} is not an IANA time zone") from None
+
+
+def _select_participants(request: ParseRequest) -> dict[str, str]:
+    """Of a large room, the prompt holds only the people whom the question may name."""
+    text, is_small = request.question.casefold(), len(request.participants) <= MAX_SMALL_ROOM
+    return {
+        uid: name
+        for uid, name in request.participants.items()
+        if is_small or any(part in text for part in (uid, *name.casefold().split()))
+    }

@@ -64,9 +64,9 @@ def describe_veto_rule(rule: VetoRule) -> str:
     """Say in one sentence what a veto meant, and how many people the result overrules."""
     meaning = {
         "any": "any veto rules an option out",
-        "share": f"an option is ruled out by more than {rule.limit} vetoes",
+        "share": f"an option is ruled out by more than {rule.limit} {'veto' if rule.limit == 1 else 'vetoes'}",
         "fewest": "only the options with the fewest vetoes can win",
-    }[rule.policy]
+    }[rule.policy if rule.limit else "any"]
     if not rule.overruled:
         return f"In this room, {meaning}."
     people = "1 person" if rule.overruled == 1 else f"{'up to ' if rule.is_rounded else ''}{rule.overruled} people"
