@@ -30,6 +30,8 @@ async def get_brief(id: Uid, body: BriefIn, replica: ReplicaDep) -> Brief:
 
     Members see in their disclosure log what was included.
     """
+    registry = replica.adapters.registry
+    people = await registry.list_people([*(await registry.get_project(id)).members])
     slots = asyncio.Semaphore(replica.settings.room.concurrent_twins)
 
     async def ask(person: Person) -> MemberBrief:
@@ -39,8 +41,6 @@ async def get_brief(id: Uid, body: BriefIn, replica: ReplicaDep) -> Brief:
         except RetrievalError:
             return MemberBrief(person=person.uid, name=person.name, available=False)
 
-    registry = replica.adapters.registry
-    people = await registry.list_people([*(await registry.get_project(id)).members])
     return Brief(members=await asyncio.gather(*map(ask, people)), context=await list_context(id, replica))
 
 
