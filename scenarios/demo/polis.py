@@ -56,7 +56,7 @@ def read_export(folder: Path, max_people: int | None = None) -> PolisExport:
 
 
 def replay_export(client: Client, export: PolisExport, *, open_ballots: bool) -> str:
-    """Create the people, a project and a room, cast the votes, and return the room's ID. Safe to repeat.
+    """Create the people, a project and a room, cast the votes, and return the room's ID once it ends. Safe to repeat.
 
     Args:
         client: Acts as the owner of a server without sign-in.
@@ -82,6 +82,8 @@ def replay_export(client: Client, export: PolisExport, *, open_ballots: bool) ->
     ).room_id
     client.import_votes(room, scores={uid: export.votes[number] for uid, number in people.items()})
     client.correct_understanding(room)
+    for _ in client.stream_room_events(room):  # Polling would read every ballot each time.
+        pass
     return room
 
 

@@ -16,7 +16,7 @@ const finding = (tone, title, ...lines) => h("li.finding", { class: tone }, h("b
 export function renderCertificate(state) {
   const { certificate, remedy, winner, explanation } = state.verdict;
   const changes = [remedy, ...certificate.flips].filter(Boolean);
-  const save = () => download(state.address, `room-${state.room_id}.json`);
+  const save = () => download(`${state.address}${state.address.includes("?") ? "&" : "?"}all_ballots=true`, `room-${state.room_id}.json`);
   return [
     h("p.lead", state.verdict.secret_ballots ? "Only details that reveal no secret ballot are shown." : "Anybody can check this against the ballots."),
     h("ul.rows",
