@@ -5,6 +5,7 @@ from zipfile import ZipFile
 
 import pytest
 
+from tests.e2e.exports import make_whatsapp_export
 from tests.e2e.server import ApiClient, assert_problem, wait_for
 
 NOTES = """# Notes
@@ -263,3 +264,11 @@ def test_forgetting_the_rest_of_a_command_does_not_bring_its_target_back(client:
 def export_text(client: ApiClient, uid: str) -> str:
     with ZipFile(BytesIO(client.http.get(f"/people/{uid}/export").raise_for_status().content)) as archive:
         return "".join(archive.read(name).decode() for name in archive.namelist())
+
+
+def test_memories_are_searched_through_the_twin(client: ApiClient) -> None:
+    uid = client.create_person("searcher")
+    chat = make_whatsapp_export([("Searcher", "See you later."), ("Ben", "The kayak is in the boathouse.")])
+    client.upload(uid, {"WhatsApp Chat with Ben.txt": chat})
+    (found,) = client.http.get(f"/twin/{uid}/memories", params={"about": "kayak", "limit": 1}).json()
+    assert (found["quote"], found["speaker"]) == ("The kayak is in the boathouse.", "Ben")
