@@ -54,7 +54,9 @@ ROWS = (
     ScaleRow("polls", "polls_per_s", "Simulated polls a second", "higher", 20),
     ScaleRow("polls", "polls_per_cpu_s", "  per CPU second", "higher", 20),
     ScaleRow("retrieval", "parley_p95_ms", "Retrieval at {memories:,} memories, P95 ms *", "lower", 1),
+    ScaleRow("retrieval", "parley_long_p95_ms", "  for one person who has half of them *", "lower", 1),
 )
+_PLAIN_SEARCHES = {"parley_p95_ms": "plain_p95_ms", "parley_long_p95_ms": "plain_long_p95_ms"}
 
 
 def print_comparison(sizes: Mapping[str, int], title: str, result: Result, stream: TextIO) -> None:
@@ -63,7 +65,7 @@ def print_comparison(sizes: Mapping[str, int], title: str, result: Result, strea
     numbers = (Column(header, justify="right") for header in (BASELINE, "now", "gain"))
     table = Table("", *numbers, "target", "", title=title)
     if "retrieval" in current:
-        baseline["retrieval"] = {"parley_p95_ms": current["retrieval"].get("plain_p95_ms")}
+        baseline["retrieval"] = {name: current["retrieval"].get(plain) for name, plain in _PLAIN_SEARCHES.items()}
         table.caption = "* Compared with plain Mem0 and Graphiti searches on the same stores, not with the commit."
     for row in (each for each in ROWS if each.part in current):
         before, now = baseline.get(row.part, {}), current[row.part]

@@ -15,6 +15,7 @@ from scenarios.benchmarks.scale.imports import measure_import, measure_tokens
 from scenarios.benchmarks.scale.load import print_progress
 from scenarios.benchmarks.scale.polls import measure_polls
 from scenarios.benchmarks.scale.recall import measure_recall
+from scenarios.benchmarks.scale.retrieval import measure_retrieval
 from scenarios.benchmarks.scale.rooms import BASELINE_SIZE, measure_rooms
 from scenarios.benchmarks.server import BenchServer, bench_server
 from scenarios.benchmarks.table import Bench, Figures, Progress
@@ -93,3 +94,5 @@ def _measure_part(
             yield measure_recall(checkout, bench.data, bench.limit)
         case "polls":
             yield measure_polls(checkout, seed)
+        case "retrieval" if not checkout.is_baseline:
+            yield measure_retrieval(sizes["memories"], seed)
