@@ -99,7 +99,7 @@ class LlmExtractor:
         """Yield one result per request, in text order.
 
         Requests are sequential, because each must see what the earlier ones found in order to supersede it.
-        A request whose response is cut off is repeated in two halves.
+        A request that is too long, or whose response is cut off, is repeated in two halves.
         """
         current = {each.value.key: each for each in known}
         pending = deque(_build_batches(texts))
@@ -107,8 +107,8 @@ class LlmExtractor:
             segments = pending.popleft()
             try:
                 batch = await self._request(segments, author, _select_known(list(current.values()), segments))
-            except LlmTruncated:
-                if len(segments) == 1 and len(segments[0].text) < _MIN_SPLIT_CHARS:
+            except LlmError as error:
+                if not _should_halve(segments, error):
                     raise
                 pending.extendleft(reversed(_halve_batch(segments)))
                 continue
@@ -147,13 +147,17 @@ def measure_source(source: SourceText) -> int:
     return len(source.text) + len(source.question) + len(source.context) + _TAG_CHARS
 
 
+def _measure_segment(segment: Segment) -> int:
+    return measure_source(segment.parent.source) - len(segment.parent.text) + len(segment.text)
+
+
 def _build_batches(texts: Sequence[SourceText]) -> Iterator[list[Segment]]:
     batch, total = list[Segment](), 0
     for index, source in enumerate(texts):
         for segment in _split_segment(Segment(IndexedText(index, source), 0, len(source.text)), MAX_BATCH_CHARS):
             if not segment.text.strip():
                 continue
-            size = measure_source(source) - len(source.text) + len(segment.text)
+            size = _measure_segment(segment)
             if batch and total + size > (MAX_HISTORY_BATCH_CHARS if source.ahead_of_history else MAX_BATCH_CHARS):
                 yield batch
                 batch, total = [], 0
@@ -172,6 +176,14 @@ def _split_segment(segment: Segment, limit: int) -> Iterator[Segment]:
         yield Segment(parent, start, border)
         start = border
     yield Segment(parent, start, end)
+
+
+def _should_halve(segments: Sequence[Segment], error: LlmError) -> bool:
+    """Providers have no common code for an exceeded context window, so any refusal of a long batch may mean that."""
+    if len(segments) == 1:
+        return isinstance(error, LlmTruncated) and len(segments[0].text) >= _MIN_SPLIT_CHARS
+    is_long = sum(map(_measure_segment, segments)) > MAX_BATCH_CHARS
+    return isinstance(error, LlmTruncated) or (is_long and error.context.get("status") in (400, 413))
 
 
 def _halve_batch(segments: list[Segment]) -> list[list[Segment]]:

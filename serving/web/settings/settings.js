@@ -79,7 +79,7 @@ function renderForm(llm, onSaved) {
   return form(save,
     field("Provider", select("provider", providers.map((name) => [name, name]), { chosen, onchange: ({ target }) => show(PRESETS[target.value]) })),
     field("Address", fields.base_url, "Everybody’s messages, new imports and profiles will be sent here."),
-    field("Model name", fields.name, "It needs a context of at least 16,000 tokens."),
+    field("Model name", fields.name, "It needs a context of at least 16,000 tokens, or 32,000 for large imports."),
     field("API key", fields.api_key, "Stored encrypted and never shown again. Ollama needs none."),
     h(".grid",
       field("Input price", fields.price_read, "US$ per million tokens, for estimates. Optional."),

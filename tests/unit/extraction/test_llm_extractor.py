@@ -298,6 +298,13 @@ async def test_truncated_request_is_split_and_the_llm_sees_every_character_once(
     assert "".join(shown) == "".join(texts) and len(model.prompts[1]) < len(model.prompts[0])
 
 
+@pytest.mark.parametrize(("messages", "status", "requests"), [(300, 400, 3), (300, 401, 1), (30, 400, 1)])
+async def test_only_a_long_refused_request_is_split(messages: int, status: int, requests: int) -> None:
+    model = ScriptedExtraction(LlmError("refused", status=status))
+    extraction = await build_extractor(model).extract([source("Hm.", ahead_of_history=True)] * messages, ANA)
+    assert (len(model.prompts), extraction.fallback is None) == (requests, requests > 1)
+
+
 async def test_model_that_is_always_truncated_causes_a_fallback() -> None:
     model = ScriptedExtraction(*[LlmTruncated("cut")] * 20)
     assert (await build_extractor(model).extract([source("Hm. " * 200)], ANA)).fallback is not None
