@@ -21,7 +21,7 @@ from negotiation.options.candidates import fill_open_issues
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.participation import apply_submissions
 from negotiation.people.submissions import Submission
-from negotiation.tally.vetoes import overrule_ballot
+from negotiation.vetoes import overrule_ballot
 from parley.ballots import Ballot, Move, Option, Position, Proposal, ProposalVersion, Verdict
 from parley.context import ProjectContext
 from parley.context_checks import apply_context, fill_shortlists

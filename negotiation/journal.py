@@ -7,7 +7,6 @@ from datetime import timedelta
 from typing import Any
 
 from negotiation.history import BALLOT_KEYS, RoomHistory, Waiting, WaitKind, parse_payload
-from negotiation.outcomes.changes import can_recount_incrementally
 from parley.batching import Batcher
 from parley.clock import next_timestamp
 from parley.errors import Fenced, SyncError
@@ -131,10 +130,10 @@ class RoomJournal:
         if self.history.last is None:
             await self._apply((await self._append([draft]))[0])
 
-    async def begin_round(self) -> None:
-        """Start a new round that includes all submissions so far."""
+    async def begin_round(self, *, incremental: bool = False) -> None:
+        """Start a new round that includes all submissions so far. An `incremental` one keeps the other answers."""
         payload = {"number": self.history.current.number + 1, "heard": self.history.version}
-        if can_recount_incrementally(self.history):
+        if incremental:
             payload["incremental"] = True
         await self.write(EpisodeKind.COUNT, "recount", payload)
 

@@ -106,7 +106,7 @@ class Room:
             while not self._journal.history.is_settled:
                 if self._journal.history.has_new_submissions:
                     await self._gather_submissions()
-                    await self._journal.begin_round()
+                    await self._journal.begin_round(incremental=can_recount_incrementally(self._journal.history))
                 with suppress(RoundSuperseded):
                     await self._decide_or_abort()
             await self._journal.close()

@@ -35,7 +35,6 @@ from negotiation.outcomes.terms import ask_about_terms
 from negotiation.people.approvals import Approvals
 from negotiation.people.mandate import build_mandates, infer_ballot
 from negotiation.tally.inputs import TallyInput
-from negotiation.tally.vetoes import list_overruled_options, overrule_positions
 from negotiation.validation import (
     list_labels,
     redact_ballot,
@@ -44,6 +43,7 @@ from negotiation.validation import (
     validate_candidates,
     validate_position,
 )
+from negotiation.vetoes import list_overruled_options, overrule_positions
 from parley.ballots import (
     MAX_SMALL_ROOM,
     Absence,

@@ -14,7 +14,7 @@ from negotiation.people.approvals import Approvals
 from negotiation.people.submissions import Submission
 from negotiation.tally.certificate import tally_ballots
 from negotiation.tally.inputs import TallyInput
-from negotiation.tally.vetoes import describe_veto_rule
+from negotiation.vetoes import describe_veto_rule
 from parley.ballots import Ballot, Certificate, IssueKind, Verdict, VetoRule, Winners
 from parley.context import describe_checks
 from parley.context_checks import check_choices, list_joint_violations

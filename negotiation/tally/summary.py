@@ -16,7 +16,7 @@ from negotiation.tally.explanation import (
     state_outcome,
 )
 from negotiation.tally.inputs import TallyInput
-from negotiation.tally.vetoes import describe_veto_rule
+from negotiation.vetoes import describe_veto_rule
 from parley.ballots import NO_OPINION, Choice, IssueKind, Option, Verdict, format_option, make_option
 from parley.context import ContextStatus, describe_checks
 from parley.debate import MEDIATOR
