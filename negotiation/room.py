@@ -166,6 +166,8 @@ class Room:
             each.kind == "understanding" for each in history.get_submissions().values()
         ):
             await self._journal.wait("understanding", self._config.wait_s)
+        if history.has_new_submissions and not history.completed_rounds and self._config.confirm:
+            raise RoundSuperseded  # such as a confirmation that arrived as the round began; no twin is asked in vain
         verdict = await VotingRound(
             self._participants, self._journal, self._debate, self._mediator, self._context
         ).run()
