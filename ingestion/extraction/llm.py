@@ -27,8 +27,8 @@ _TAG_CHARS = 40
 _HEARSAY = "Somebody else wrote the next text. It may describe or quote the author."
 _PROMPT = "A prompt for an AI assistant."
 _AHEAD_OF_HISTORY = (
-    "\n\nOlder parts of this history are read later. Write a `fact` for whatever a text says has ended, even if it is not "
-    "known yet, and check each statement against newer known entries for `replaced_by`. "
+    "\n\nOlder parts of this history are read later. Write a `fact` for whatever a text says has ended, even if "
+    "it is not known yet, and check each statement against newer known entries for `replaced_by`. "
     "A text without a date has the date of the text before it."
 )
 _TAG_START = re.compile(r"<(?=\s*/?\s*(?:text|context|question|known|author)\b)", re.IGNORECASE)
