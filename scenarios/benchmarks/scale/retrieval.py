@@ -17,12 +17,11 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack, ExitStack
 from datetime import UTC, datetime
 from functools import partial
+from itertools import batched
 from pathlib import Path
 from typing import Any, override
 
 import numpy as np
-import psycopg
-from psycopg_pool import ConnectionPool
 from pydantic_core import to_json
 
 from actors.chat.fallback import build_answerer
@@ -41,7 +40,7 @@ from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.registry import Registry
 from memory.journal.snapshots import PostgresSnapshots
-from memory.postgres import Postgres
+from memory.postgres import Connection, Postgres
 from memory.retrieval.mem0_recall import Mem0Recall, build_metadata
 from parley.clock import SystemClock
 from parley.identity import person_group
@@ -52,6 +51,7 @@ from scenarios.benchmarks.ingestion.prose import ProseGenerator
 _TYPICAL_MEMORIES, _TYPICAL_ASKERS, _SENTENCES = 100, 20, 1000
 _MEMORIES_PER_FACT, _MAX_FACTS = 10, 500  # each comes with one named entity
 _QUESTIONS, _LONG_QUESTIONS = 200, 60
+_ROWS_PER_COMMIT = 1000
 _LONG = "long"
 _WRITTEN_AT = datetime(2025, 1, 1, tzinfo=UTC)
 
@@ -91,12 +91,13 @@ async def _measure(conninfo: str, socket: str, memories: int, seed: int) -> dict
         graph, plain_graph = (GraphitiGraph.falkordb(socket, each, clock) for each in (embedder, LocalEmbedder()))
         stack.push_async_callback(graph.close)
         stack.push_async_callback(plain_graph.close)
-        _copy_memories(conninfo, sizes, prose, random.Random(seed))
+        await _copy_memories(postgres, sizes, prose, random.Random(seed))
         dependencies = _build_dependencies(postgres, recall, graph, embedder)
         twins = {uid: Retrieval(Principal(uid, "Sam", (), "UTC"), dependencies) for uid in (*askers, _LONG)}
         for uid in twins:
             await graph.put_facts(_make_facts(uid, min(sizes[uid] // _MEMORIES_PER_FACT, _MAX_FACTS), prose))
-        mem0 = _open_plain_mem0(stack.enter_context(ConnectionPool(conninfo, min_size=1)))
+        mem0 = _open_plain_mem0(conninfo)
+        stack.callback(mem0.vector_store.connection_pool.close)
         stack.callback(mem0.close)
         graphs = {uid: await plain_graph.open_graphiti(person_group(uid)) for uid in twins}
         searches = {"parley": partial(_search_parley, twins), "plain": partial(_search_plain, mem0, graphs)}
@@ -134,7 +135,7 @@ async def _search_plain(mem0: Any, graphs: Mapping[str, Any], person: str, quest
     await graphs[person].search(question)  # without `group_ids`, which is faster on a graph of one group
 
 
-def _open_plain_mem0(pool: ConnectionPool[Any]) -> Any:
+def _open_plain_mem0(conninfo: str) -> Any:
     import mem0  # after `Mem0Recall` has switched off its telemetry and downloads
     from langchain.embeddings import Embeddings
 
@@ -149,7 +150,7 @@ def _open_plain_mem0(pool: ConnectionPool[Any]) -> Any:
         def embed_documents(self, texts: list[str]) -> list[list[float]]:
             return model.embed_english(texts).tolist()
 
-    store = {"connection_pool": pool, "collection_name": "memory", "embedding_model_dims": model.dimension}
+    store = {"connection_string": conninfo, "collection_name": "memory", "embedding_model_dims": model.dimension}
     return mem0.Memory.from_config(
         {
             "vector_store": {"provider": "pgvector", "config": store | {"hnsw": False}},
@@ -179,17 +180,23 @@ def _build_dependencies(
     )
 
 
-def _copy_memories(conninfo: str, sizes: Mapping[str, int], prose: ProseGenerator, rng: random.Random) -> None:
+async def _copy_memories(
+    postgres: Postgres, sizes: Mapping[str, int], prose: ProseGenerator, rng: random.Random
+) -> None:
     sentences = [prose.make_sentence() for _ in range(_SENTENCES)]
     vectors = LocalEmbedder().embed_english(sentences)
-    with psycopg.connect(conninfo, autocommit=True) as connection:
-        with connection.cursor().copy("COPY memory (id, vector, payload) FROM STDIN") as copy:
-            for person in (person for person, size in sizes.items() for _ in range(size)):
+
+    async def copy_rows(owners: Sequence[str], connection: Connection) -> None:
+        async with connection.cursor().copy("COPY memory (id, vector, payload) FROM STDIN") as copy:
+            for person in owners:
                 id, pair = str(uuid.UUID(int=rng.getrandbits(128))), rng.sample(range(_SENTENCES), 2)
                 [vector] = normalise_rows(vectors[pair].sum(axis=0, keepdims=True)).astype(float).round(5).tolist()
                 payload = _build_payload(person, id, " ".join(sentences[index] for index in pair))
-                copy.write_row((id, to_json(vector).decode(), to_json(payload).decode()))
-        connection.execute("VACUUM ANALYZE memory")
+                await copy.write_row((id, to_json(vector).decode(), to_json(payload).decode()))
+
+    for owners in batched((person for person, size in sizes.items() for _ in range(size)), _ROWS_PER_COMMIT):
+        await postgres.run(partial(copy_rows, owners))
+    await postgres.run_autocommit(lambda connection: connection.execute("VACUUM ANALYZE memory"))
 
 
 def _build_payload(person: str, id: str, text: str) -> dict[str, Any]:
