@@ -16,7 +16,7 @@ from negotiation.parsing.budget import apply_budget
 from negotiation.parsing.given import check_issues, find_duplicate
 from negotiation.parsing.interface import IssueRequest, OptionRequest, ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.offline.parser import parse_question
-from negotiation.tally.registry import get_rule
+from negotiation.voting.registry import get_rule
 from parley.attributes import RoomRules
 from parley.ballots import MAX_SMALL_ROOM, DisclosureTier, Issue, IssueKind, Proposal, Rule, VetoPolicy
 from parley.errors import RequestError

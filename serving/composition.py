@@ -37,7 +37,7 @@ from memory.model_abilities import ModelAbilities
 from memory.model_ledger import ModelLedger
 from memory.postgres import Postgres
 from memory.streams import RedisStreams
-from negotiation.tally.registry import load_server_rules
+from negotiation.voting.registry import load_server_rules
 from parley.errors import Fenced
 from parley.fallback import LanguageJob
 from parley.liveness import AsyncLazy

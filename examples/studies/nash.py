@@ -3,7 +3,7 @@
 import numpy as np
 from numpy.typing import ArrayLike
 
-from negotiation.tally.voting_rules import BallotMatrix
+from negotiation.voting.rules import BallotMatrix
 
 
 def nash_product(ballots: BallotMatrix) -> ArrayLike:

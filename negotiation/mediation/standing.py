@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 from statistics import fmean
 
 from negotiation.config import RoomConfig
-from negotiation.tally.registry import select_winner
-from negotiation.tally.voting_rules import APPROVAL_THRESHOLD, TieBreaker, build_matrix
+from negotiation.voting.registry import select_winner
+from negotiation.voting.rules import APPROVAL_THRESHOLD, TieBreaker, build_matrix
 from parley.ballots import NO_OPINION, Ballot, Option
 from parley.debate import DISLIKED_BELOW
 

@@ -9,8 +9,8 @@ from negotiation.options.opinions import Opinions
 from negotiation.people.mandate import ACCEPTED_SCORE, infer_ballot
 from negotiation.people.submissions import MAX_SCORE, NO, YES
 from negotiation.tally.inputs import TallyInput
-from negotiation.tally.registry import select_winner
-from negotiation.tally.voting_rules import TieBreaker, build_matrix
+from negotiation.voting.registry import select_winner
+from negotiation.voting.rules import TieBreaker, build_matrix
 from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Option, Proposal, Stance, Verdict, format_option
 from parley.identity import derive_id
 from parley.outcomes import Question

@@ -1,1 +1,1 @@
-"""Voting rules, the veto audit, and the certificate and explanation of a result."""
+"""The veto audit, and the certificate and explanation of a result."""

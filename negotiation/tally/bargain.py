@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from random import Random
 
 from negotiation.options.composition import find_pareto_frontier
-from negotiation.tally.voting_rules import BallotMatrix, TieBreaker, build_matrix
+from negotiation.voting.rules import BallotMatrix, TieBreaker, build_matrix
 from parley.ballots import Ballot, Move, Option
 
 

@@ -10,9 +10,9 @@ from negotiation.options.opinions import Opinions
 from negotiation.tally.bargain import build_table
 from negotiation.tally.explanation import explain_verdict
 from negotiation.tally.inputs import TallyInput
-from negotiation.tally.registry import select_winner
 from negotiation.tally.turn_taking import take_turns_on_tie
-from negotiation.tally.voting_rules import (
+from negotiation.voting.registry import select_winner
+from negotiation.voting.rules import (
     BallotMatrix,
     FloatArray,
     RuleResult,

@@ -8,8 +8,8 @@ from negotiation.options.assignment import list_tasks, sum_hours
 from negotiation.options.candidates import list_over_budget
 from negotiation.options.opinions import Opinions
 from negotiation.tally.inputs import TallyInput
-from negotiation.tally.registry import describe_win
 from negotiation.vetoes import describe_veto_rule
+from negotiation.voting.registry import describe_win
 from parley.ballots import NO_OPINION, Ballot, IssueKind, Option, Verdict, VetoRecord, format_option
 from parley.context import describe_checks
 from parley.outcomes import Outcome, PendingReason

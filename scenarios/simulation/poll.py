@@ -18,8 +18,8 @@ from pydantic_core import from_json, to_json
 from negotiation.config import RoomConfig
 from negotiation.options.composition import MAX_COMBINATIONS, MAX_COMPOSED
 from negotiation.outcomes.conclusion import count_needed_opinions
-from negotiation.tally.registry import select_winner
-from negotiation.tally.voting_rules import BallotMatrix, FloatArray, RuleResult, TieBreaker
+from negotiation.voting.registry import select_winner
+from negotiation.voting.rules import BallotMatrix, FloatArray, RuleResult, TieBreaker
 from parley.ballots import NO_OPINION, Issue, IssueKind, Option
 from parley.outcomes import Outcome
 from scenarios.simulation.delegate import Delegate

@@ -23,7 +23,7 @@ from negotiation.journal import RoomJournal
 from negotiation.mediation.interface import Mediator
 from negotiation.room import Room
 from negotiation.tally.audit import AuditedParticipant, AuditSource
-from negotiation.tally.registry import load_rule
+from negotiation.voting.registry import load_rule
 from parley.ballots import Ballot, IssueKind, Move, Proposal, Verdict
 from parley.clock import FixedClock
 from parley.identity import room_address, twin_address

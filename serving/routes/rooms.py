@@ -18,8 +18,8 @@ from negotiation.config import (
 from negotiation.history import RoomHistory
 from negotiation.publication import Reader
 from negotiation.tally.audit import EventLookup, find_own_event
-from negotiation.tally.registry import list_rules
 from negotiation.understanding import Understanding, describe_understanding
+from negotiation.voting.registry import list_rules
 from parley.ballots import Certificate
 from parley.errors import RequestError
 from parley.identity import PersonId, derive_id, new_transaction, room_address

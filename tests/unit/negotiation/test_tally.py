@@ -8,8 +8,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from negotiation.tally.registry import select_winner
-from negotiation.tally.voting_rules import (
+from negotiation.voting.registry import select_winner
+from negotiation.voting.rules import (
     BallotMatrix,
     TieBreaker,
     build_matrix,

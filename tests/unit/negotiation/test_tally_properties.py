@@ -10,8 +10,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from negotiation.tally.registry import list_rules, select_winner
-from negotiation.tally.voting_rules import BallotMatrix, RuleResult, TieBreaker, find_condorcet_winner
+from negotiation.voting.registry import list_rules, select_winner
+from negotiation.voting.rules import BallotMatrix, RuleResult, TieBreaker, find_condorcet_winner
 from parley.ballots import Rule
 
 type Rows = Sequence[Sequence[int]]

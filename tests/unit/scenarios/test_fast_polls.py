@@ -10,7 +10,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from negotiation.tally.registry import list_rules
+from negotiation.voting.registry import list_rules
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import build_issues, build_utility_table, generate_game
 from scenarios.simulation.liars import LIES, Liar, Persuader, exaggerate

@@ -13,7 +13,7 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import ArrayLike
 
-from negotiation.tally.voting_rules import (
+from negotiation.voting.rules import (
     BallotMatrix,
     RuleResult,
     TieBreaker,

@@ -1,0 +1,1 @@
+"""Voting rules: the built-in ones, and the registry that also loads plugins."""
