@@ -15,7 +15,6 @@ from scenarios.benchmarks.scale.imports import measure_import, measure_tokens
 from scenarios.benchmarks.scale.load import print_progress
 from scenarios.benchmarks.scale.polls import measure_polls
 from scenarios.benchmarks.scale.recall import measure_recall
-from scenarios.benchmarks.scale.retrieval import measure_retrieval
 from scenarios.benchmarks.scale.rooms import BASELINE_SIZE, measure_rooms
 from scenarios.benchmarks.server import BenchServer, bench_server
 from scenarios.benchmarks.table import Bench, Figures, Progress
@@ -95,4 +94,6 @@ def _measure_part(
         case "polls":
             yield measure_polls(checkout, seed)
         case "retrieval" if not checkout.is_baseline:
+            from scenarios.benchmarks.scale.retrieval import measure_retrieval  # slow to import
+
             yield measure_retrieval(sizes["memories"], seed)
