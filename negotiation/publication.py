@@ -113,6 +113,10 @@ class PublishedRound:
         """Return whether the reader may see this participant's scores. False if `person` is None."""
         return person is not None and (person == self._reader.person or self._is_open(person))
 
+    def hides_answer(self, person: str | None) -> bool:
+        """Return whether it is secret that this person's twin answered: it would show who caused a recount."""
+        return self._record.is_incremental and not self.is_visible(person)
+
     def disclose[T: Position | Ballot](self, item: T) -> T:
         """Return a stored position or ballot without the words that its person no longer allows."""
         return disclose(item, self._permissions.get(item.person, Permissions()))

@@ -169,7 +169,7 @@ class VotingRound:
         await self._wait_for_people(Opinions(proposal, twins), pool)
         if pool.options:
             await self._collect_ballots(proposal, pool, positions)
-            await self._unseal(Opinions(proposal, counted), pool)
+            await self._unseal(Opinions(proposal, positions), pool)
         sealed = dict(sorted(self._record.ballots.items()))
         await self._form_groups(proposal, positions, sealed)
         overruled = {x.id: self._record.list_vetoers(x) for x in pool.options if x.id in self._record.overruled_options}

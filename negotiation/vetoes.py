@@ -3,7 +3,7 @@
 The journal keeps every veto as it was cast, so that an overruled person can be informed and is not booked.
 """
 
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from negotiation.config import RoomConfig
@@ -19,11 +19,7 @@ def overrule_positions(
     """Return the positions, by person, without the vetoes that do not block their candidate."""
     if config.veto_policy == "any":
         return positions
-    opinions = Opinions(proposal, positions)
-    allowed = {
-        issue.name: _select_overruled(config, {x.id: len(opinions.list_vetoers(issue, x.id)) for x in issue.candidates})
-        for issue in proposal.issues
-    }
+    allowed = _list_overruled_candidates(config, Opinions(proposal, positions))
 
     def overrule(position: Position) -> Position:
         issues = (
@@ -40,17 +36,27 @@ def list_overruled_options(
 ) -> list[str]:
     """Return the IDs of the options that have vetoes, but too few to block them.
 
-    A set is decided item by item, and so are its vetoes. `opinions` must come from `overrule_positions`.
+    A set is decided item by item, and so are its vetoes. Those against the set as a whole, such as a menu with nothing
+    for vegans, count like those against one more item. `opinions` must have every veto as it was cast.
     """
     if config.veto_policy == "any":
         return []
-    counts = Counter(stance.option for ballot in ballots for stance in ballot.stances if stance.veto)
+    vetoers = defaultdict[str, set[str]](set)
+    for ballot in ballots:
+        for stance in (each for each in ballot.stances if each.veto):
+            vetoers[stance.option].add(ballot.person)
     issues = opinions.proposal.issues
     if all(issue.kind is not IssueKind.SUBSET for issue in issues):
-        return _select_overruled(config, {option.id: counts[option.id] for option in options})
-    blocked = {(issue.name, x.id) for issue in issues for x in issue.candidates if opinions.list_vetoers(issue, x.id)}
-    half = len(config.proposal.participants) // 2
-    return [option.id for option in options if 0 < counts[option.id] <= half and not option.parts & blocked]
+        return _select_overruled(config, {option.id: len(vetoers[option.id]) for option in options})
+    by_part = {(issue.name, x.id): opinions.list_vetoers(issue, x.id) for issue in issues for x in issue.candidates}
+    allowed, half = _list_overruled_candidates(config, opinions), len(config.proposal.participants) // 2
+
+    def is_overruled(option: Option) -> bool:
+        vetoed = [part for part in option.parts if by_part.get(part)]
+        against_whole = vetoers[option.id].difference(*(by_part[part] for part in vetoed))
+        return len(against_whole) <= config.veto_limit and all(id in allowed[issue] for issue, id in vetoed)
+
+    return [option.id for option in options if 0 < len(vetoers[option.id]) <= half and is_overruled(option)]
 
 
 def overrule_ballot(ballot: Ballot, options: Collection[str]) -> Ballot:
@@ -71,6 +77,13 @@ def describe_veto_rule(rule: VetoRule) -> str:
         return f"In this room, {meaning}."
     people = "1 person" if rule.overruled == 1 else f"{'up to ' if rule.is_rounded else ''}{rule.overruled} people"
     return f"It is not possible for {people}: in this room, {meaning}."
+
+
+def _list_overruled_candidates(config: RoomConfig, opinions: Opinions) -> dict[str, list[str]]:
+    return {
+        issue.name: _select_overruled(config, {x.id: len(opinions.list_vetoers(issue, x.id)) for x in issue.candidates})
+        for issue in opinions.proposal.issues
+    }
 
 
 def _select_overruled(config: RoomConfig, counts: Mapping[str, int]) -> list[str]:

@@ -38,10 +38,15 @@ def project_votes(votes: Floats) -> Floats:
 
 
 def cluster_points(points: Floats) -> Labels:
-    """Return a group number from 0 for each of the points, shape (people, 2). Equal input gives equal groups.
+    """Return a group number from 0 for each of the points, shape (people, 2). Their order does not matter.
 
     There is one group if no split leaves `MIN_GROUP_SIZE` people in each.
     """
+    order = np.lexsort(points.T)
+    return _find_best_split(points[order])[order.argsort()]
+
+
+def _find_best_split(points: Floats) -> Labels:
     rng, splits = np.random.default_rng(0), list[Labels]()
     for count in range(2, min(MAX_GROUPS, len(np.unique(points, axis=0))) + 1):
         labels, _ = min((_run_k_means(points, count, rng) for _ in range(_RESTARTS)), key=lambda run: run[1])

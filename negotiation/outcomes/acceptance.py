@@ -6,7 +6,7 @@ from itertools import takewhile
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.people.submissions import NO, YES
 from negotiation.tally.explanation import describe_alternative, describe_pending, format_result, state_outcome
-from parley.ballots import Verdict
+from parley.ballots import Certificate, Verdict
 from parley.identity import derive_id
 from parley.outcomes import PendingCheck, Question
 
@@ -36,6 +36,7 @@ def keep_accepted(history: RoomHistory, counted: Verdict, members: Collection[st
     kept = counted.model_copy(
         update={
             **{name: getattr(accepted, name) for name in _KEPT_FIELDS},
+            "certificate": _count_overruled(history, accepted, counted.certificate),
             "alternative": format_result(config, counted),
             "provisional": bool(pending),
             "pending": pending,
@@ -98,6 +99,14 @@ def _ask_to_change(
         )
         for person in [each for each in people if each not in config.optional] or people
     ]
+
+
+def _count_overruled(history: RoomHistory, accepted: Verdict, certificate: Certificate) -> Certificate:
+    """Report the vetoes against the decision that stands, not those against its alternative."""
+    if (rule := certificate.veto_rule) is None:
+        return certificate
+    overruled = len(history.list_overruled(history.current, accepted))
+    return certificate.model_copy(update={"veto_rule": rule.model_copy(update={"overruled": overruled})})
 
 
 def _list_obstacles(accepted: Verdict, counted: Verdict, record: RoundRecord) -> tuple[PendingCheck, ...]:

@@ -234,6 +234,8 @@ class RoomView:
         payload, person = episode.payload, episode.payload.get("person")
         context = {name: payload[name] for name in ("proposal", "project", "question") if name in payload}
         match episode.kind:
+            case EpisodeKind.POSITION | EpisodeKind.BALLOT if published_round.hides_answer(person):
+                return None
             case EpisodeKind.BALLOT if payload["round"] == "revision" and published_round.is_visible(person):
                 return published_round.publish_ballot(parse_payload(Ballot, payload)).model_dump(mode="json") | context
             case EpisodeKind.BALLOT:  # `unsealed` brings the sealed ones

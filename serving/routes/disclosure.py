@@ -11,7 +11,7 @@ from negotiation.config import read_config
 from negotiation.history import RoomHistory, RoundRecord
 from parley.ballots import Ballot, Option, Position, Proposal, Stance, format_option
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, collect_evidence
-from parley.identity import new_transaction, room_address, twin_address
+from parley.identity import new_transaction, room_address, sanitize_title, twin_address
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile
 from parley.records import Episode
@@ -186,7 +186,8 @@ def _report_overruled(
     entry = stance.veto.evidence_id if stance and stance.veto else ""
     cause = f", which rests on “{descriptions[entry]}”" if entry in descriptions else ""
     text = (
-        f"The room chose “{format_option(winner, proposal.issues)}” against your veto{cause}. "
+        f"On “{sanitize_title(proposal.question, 'a question')}”, "
+        f"the room chose “{format_option(winner, proposal.issues)}” against your veto{cause}. "
         "Nothing is booked for you. If it is possible after all, vote for it."
     )
     return Notice(kind="overruled", room_id=proposal.room, project=proposal.project, entry=entry, text=text)

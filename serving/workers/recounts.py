@@ -223,7 +223,7 @@ class RecountScheduler:
             has_news = config.negotiates and config.has_debate and now.has_news and not previous.has_news
             if has_news or needs_recount(previous, now, was_asked=was_asked):
                 return True
-            if preferences is None and await self._is_winner_affected(history.build_proposal(record), record, previous):
+            if preferences is None and await self._is_ballot_affected(history.build_proposal(record), record, previous):
                 return True
         if proposed is None or not was_asked:
             return False
@@ -243,18 +243,25 @@ class RecountScheduler:
         can_help = any(isinstance(each, Offer) and each.kind in needed for each in offers)
         return can_help or not cited <= {each.id for each in entries}
 
-    async def _is_winner_affected(self, proposal: Proposal, record: RoundRecord, previous: Position) -> bool:
-        """A position shows each candidate alone. Only a ballot shows what rules out the winner's parts together."""
+    async def _is_ballot_affected(self, proposal: Proposal, record: RoundRecord, previous: Position) -> bool:
+        """A position shows each candidate alone. Only a ballot shows what rules out the winner's parts together.
+
+        In a large room every option is checked, because it could win a later round that does not ask this twin again.
+        """
         if len(proposal.issues) == 1 and proposal.issues[0].kind in (IssueKind.CHOICE, IssueKind.DAY):
             return False
-        winner = record.verdict.winner if record.verdict else None
+        winners = [record.verdict.winner] if record.verdict and record.verdict.winner else []
+        options = record.options if proposal.is_large else winners
         cast = record.read(Ballot, "ballot:sealed:").get(previous.person)
-        if winner is None or cast is None or (before := cast.find_stance(winner.id)) is None:
+        before = {each.option: each for each in cast.stances} if cast else {}
+        if not (options := [each for each in options if each.id in before]):
             return False
-        (now,) = (await self.twin(previous.person).vote(proposal, [winner])).stances
         cited = {id for issue in previous.stances for stance in issue.stances for id in stance.evidence}
-        has_new_veto = now.veto is not None and now.veto.evidence_id not in cited
-        return has_new_veto or now.joint_constraints != before.joint_constraints
+        return any(
+            (now.veto and not before[now.option].veto and now.veto.evidence_id not in cited)
+            or now.joint_constraints != before[now.option].joint_constraints
+            for now in (await self.twin(previous.person).vote(proposal, options)).stances
+        )
 
 
 def _may_affect_rooms(learned: Episode) -> bool:

@@ -11,7 +11,8 @@ import { createIssueEditor } from "../room/issues.js";
 const listSettings = (votingRules) => ({
   mode: ["Mode", [["", "Automatic"], ["deliberate", "Vote, debate, vote again"], ["poll", "A quick poll"], ["schedule", "Find a time"], ["assign", "Assign tasks"], ["bargain", "Bargain, between two"]]],
   rule: ["Voting rule", [["", "Automatic"], ...Object.entries(votingRules)]],
-  vetoes: ["A veto", [["", "Always blocks, up to 24 people"], ["any", "Always blocks, at any size"], ["share", "Blocks if over 10 % veto"], ["fewest", "Exclude as few as possible"]]],
+  vetoes: ["A veto", [["", "Automatic"], ["any", "Always blocks"], ["share", "Blocks if over 10 % veto"], ["fewest", "Exclude as few as possible"]],
+    "Automatic: it always blocks up to 24 people. A larger room can overrule it, even for an allergy, and tells that person."],
   autonomy: ["Twins may", [["", "Decide for us"], ["ask_first", "Vote once we have agreed"], ["advise", "Only advise: we vote ourselves"]]],
   on_unknown: ["When a twin does not know", [["", "It guesses, and says so"], ["wait", "The room waits for its person"]]],
   disclosure: ["Others learn", [["", "What each person allows"], ["scores", "At most scores, no reasons"], ["totals", "Totals only: all ballots secret"]]],
@@ -52,7 +53,7 @@ export function renderRoomForm(project, participantFields, votingRules) {
 function renderSettings(settings, participantFields) {
   return h(".stack.inset",
     participantFields,
-    h(".grid", Object.entries(settings).map(([name, [label, choices]]) => field(label, select(name, choices)))),
+    h(".grid", Object.entries(settings).map(([name, [label, choices, hint]]) => field(label, select(name, choices), hint))),
     h("div",
       checkbox("Show how it was understood before anybody votes", { name: "confirm" }),
       checkbox("We may split into groups", { name: "may_split" })));

@@ -83,7 +83,7 @@ function renderNextSteps({ me, room_id }) {
   const [limits, email] = [h(".card.notice.stack"), h(".card.stack")];
   get(path`twin/${me.uid}/profile`).then((profile) => hasOnlyVotes(profile) && fill(limits,
     h("h2", "Next time, let your twin answer"),
-    h("p", "Your twin remembers this vote and fills in your next one. Tell it what never works for you, and it rules that out without saying why."),
+    h("p", "Your twin learns from the votes that you cast on this page. Tell it what never works for you, and it rules that out without saying why."),
     actions(h("a.button.primary", { href: path`#/limits/${room_id}` }, "Add allergies, times and budget"))));
   renderEmailForm(me).then((fields) => fields && fill(email, h("h2", "Get the result by e-mail"), fields));
   return [limits, email];

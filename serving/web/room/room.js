@@ -135,7 +135,7 @@ function draw(parts, state) {
   redraw(parts.phases, phase, () => renderPhases(phase));
   redraw(parts.verdict, [state.verdict, state.action], () => state.verdict && renderVerdict(state));
   redraw(parts.waiting, [phase, state.waiting, state.understanding], () => phase !== "done" && (state.waiting || !isCollecting(state)) && renderProgress(state));
-  redraw(parts.notices, state.history.length, () => state.isParticipant && hasVerdict && renderNotices(me, state.room_id));
+  redraw(parts.notices, state.history.at(-1)?.count ?? 0, () => state.isParticipant && hasVerdict && renderNotices(me, state.room_id));
   redraw(parts.standings, [options, ballots, totals, absences, state.winner, totals.length || state.times], () => options.length > 0 && renderStandings(state));
   redraw(parts.reasons, [state.count, totals.length, findLatestBallot(state, me.uid)], () => state.isParticipant && totals.length > 0 && renderOwnReasons(state));
   redraw(parts.sets, [state.verdict?.members, state.verdict?.ruled_out], () => state.verdict?.members.length > 0 && renderSubsets(state));

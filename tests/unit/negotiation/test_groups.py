@@ -62,6 +62,11 @@ def test_planted_groups_are_found_in_noisy_votes_with_gaps(sizes: tuple[int, ...
     assert len(set(labels)) == len(set(zip(labels, planted, strict=True))) == len(sizes)
 
 
+def test_groups_do_not_depend_on_the_order_of_people() -> None:
+    votes = np.random.default_rng(1).choice([-1.0, 1.0], (100, 20))
+    assert cluster_points(project_votes(votes)).tolist() == cluster_points(project_votes(votes[::-1]))[::-1].tolist()
+
+
 async def test_groups_need_opinions_that_differ() -> None:
     silent = [ScriptedTwin(f"silent-{at}") for at in range(9)]
     fans = [ScriptedTwin(f"{liked}-{at}", {liked: 5}) for liked in ("road", "lane") for at in range(6)]

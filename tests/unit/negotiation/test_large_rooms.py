@@ -6,16 +6,19 @@ from datetime import timedelta
 
 import pytest
 
+from negotiation.context.round_context import RoundContext
 from negotiation.people.submissions import Submission
 from negotiation.publication import Reader
-from parley.ballots import Position, Proposal
+from parley.ballots import Ballot, Option, Position, Proposal
 from parley.errors import RequestError
+from parley.records import Draft, EpisodeKind
 from serving.api.room_view import RoomView
 from serving.integrations.calendar_events import build_calendar_events
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, decide, issue, make_config, view_openly
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, decide, issue, make_config, veto, view_openly
 
 PEOPLE = [f"p{number:02}" for number in range(30)]
 POLL = {"issues": [issue("film", "a", "b", "c").model_dump()], "mode": "poll"}
+MENU = POLL | {"issues": [{"name": "menu", "kind": "subset", "options": [{"id": id} for id in "abc"]}]}
 TIMES = [
     {"id": id, "start": (start := OPENED_AT + timedelta(days=day)), "end": start + timedelta(hours=1)}
     for day, id in enumerate("abc", 1)
@@ -57,11 +60,23 @@ async def test_one_veto_blocks_in_a_room_of_24() -> None:
 
 
 async def test_vetoes_on_a_set_count_per_item() -> None:
-    menu = {"issues": [{"name": "menu", "kind": "subset", "options": [{"id": id} for id in "abc"]}]}
     crowd = [*make_crowd(PEOPLE[:15], a=3, c=4), *make_crowd(PEOPLE[15:], b=3)]
-    verdict = await decide(make_config(PEOPLE, POLL | menu), *crowd)
+    verdict = await decide(make_config(PEOPLE, MENU), *crowd)
     assert verdict.winner and verdict.certificate.veto_rule
     assert (verdict.winner.label, verdict.certificate.veto_rule.overruled) == ("a, b", 6)
+
+
+@pytest.mark.parametrize(("share", "vegans", "is_decided"), [(0.1, 3, True), (0.1, 4, False), (0, 1, False)])
+async def test_vetoes_against_a_whole_set_have_the_same_limit(share: float, vegans: int, is_decided: bool) -> None:
+    class Vegan(ScriptedTwin):
+        async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+            ballot = await super().vote(proposal, options)
+            stances = tuple(each.model_copy(update={"veto": veto("vegan")}) for each in ballot.stances)
+            return ballot.model_copy(update={"stances": stances})
+
+    config = make_config(PEOPLE, MENU | {"veto_share": share})
+    verdict = await decide(config, *map(Vegan, PEOPLE[:vegans]), *make_crowd(PEOPLE[vegans:]))
+    assert verdict.outcome == ("decided" if is_decided else "all_vetoed")
 
 
 async def test_overruled_person_is_neither_booked_nor_revealed() -> None:
@@ -138,3 +153,42 @@ async def test_recount_asks_only_the_twins_of_those_who_submitted() -> None:
     await harness.submit(Submission(kind="recount"))
     await harness.room(*(crowd := make_crowd(a=3))).run()
     assert all(each.asked for each in crowd)
+
+
+async def test_events_do_not_show_whose_profile_caused_a_recount() -> None:
+    harness = RoomHarness(make_config(PEOPLE, POLL | {"vetoes": "any"}))
+    await harness.room(*make_crowd()).run()
+    seen = len(await harness.events())
+    await harness.submit(Submission(kind="memory", person="p00"))
+    verdict = await harness.room(*make_crowd(a=1)).run()
+    assert verdict.winner and verdict.winner.label == "b"
+    for reader in ("p00", "p01"):
+        view = RoomView(await harness.events(), Reader(reader, insider=True))
+        shown = [*map(view.publish_event, view.episodes[seen:]), view.build_state().times]
+        assert ("p00" in str(shown).lower()) == (reader == "p00")
+
+
+async def test_accepted_decision_reports_its_own_overruled_people() -> None:
+    harness = RoomHarness(make_config(PEOPLE, POLL))
+    await harness.room(*make_crowd(a=2)).run()
+    payload = {"status": "accepted", "count": 1}
+    accept = Draft(stream="room/r1", kind=EpisodeKind.ACTION, key="action:1", occurred_at=OPENED_AT, payload=payload)
+    await harness.journal.append([accept], "t")
+    await harness.submit(Submission(kind="recount"))
+    converted = (ScriptedTwin(person, {"a": 3, "b": 5}) for person in PEOPLE[2:])
+    verdict = await harness.room(*make_crowd(PEOPLE[:2], a=2), *converted).run()
+    assert verdict.winner and verdict.certificate.veto_rule
+    assert (verdict.winner.label, verdict.alternative, verdict.certificate.veto_rule.overruled) == ("a", "b", 2)
+
+
+async def test_confirmation_as_a_round_begins_asks_no_twin_twice(monkeypatch: pytest.MonkeyPatch) -> None:
+    harness = RoomHarness(make_config(PEOPLE, POLL | {"confirm": True}))
+
+    async def confirm_meanwhile(context: RoundContext) -> None:
+        if not context.journal.history.submissions:
+            await harness.submit(Submission(kind="understanding"))
+            await context.journal.catch_up()
+
+    monkeypatch.setattr(RoundContext, "load", confirm_meanwhile)
+    await harness.room(*(crowd := make_crowd())).run()
+    assert all(each.asked == ["position", "sealed"] for each in crowd)

@@ -12,12 +12,12 @@ from negotiation.people.submissions import Submission
 from negotiation.tally.audit import AuditedParticipant
 from parley.attributes import OptionAttributes, Price
 from parley.ballots import Ballot, Candidate, Issue, IssueKind, Position, Proposal, Verdict
-from parley.profile.entries import Profile
+from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import Availability
 from parley.schedule import Recurrence
 from scenarios.simulation.room import build_episode, build_profile_draft
 from serving.workers.recounts import RecountScheduler
-from tests.fakes.room_people import RoomHarness, make_config
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.voting.fixtures import PEANUT, evaluate, like, make_context, make_evaluator, pick
 from tests.unit.voting.test_stances import ALLERGY, LIMIT, STEW, list_stances, make_twin, price
@@ -29,9 +29,10 @@ def make_absence(start: int, end: int) -> Availability:
     return Availability(recurrences=(Recurrence(rrule=TUESDAYS, start_time=time(start), end_time=time(end)),))
 
 
-def make_harness(**issues: list[str]) -> RoomHarness:
+def make_harness(more_people: int = 0, **issues: list[str]) -> RoomHarness:
     given = [{"name": name, "options": [{"id": each} for each in labels]} for name, labels in issues.items()]
-    return RoomHarness(make_config(["ana", "ben", "cem"], {"issues": given, "rules": {"options_closed": True}}))
+    people = ["ana", "ben", "cem", *(f"p{number}" for number in range(more_people))]
+    return RoomHarness(make_config(people, {"issues": given, "rules": {"options_closed": True}}))
 
 
 async def run_round(harness: RoomHarness, ana: Any) -> Verdict:
@@ -71,6 +72,22 @@ async def test_a_new_constraint_on_day_and_hour_together_reopens_the_room(start:
     for question in (await harness.history()).list_open_questions("ana"):
         await harness.submit(harness.paper.parse_answer(question, question.answers[0]))
     await run_round(harness, make_twin("ana"))
+    assert await is_reopened(harness, entry) is reopens
+
+
+@pytest.mark.parametrize(("start", "reopens"), [(10, True), (14, False)])
+async def test_a_large_room_keeps_no_outdated_ballot_on_an_option_that_has_not_won(start: int, reopens: bool) -> None:
+    harness, busy = make_harness(22, day=["Tuesday"], hour=["10:00", "19:00"]), make_absence(start, start + 2)
+    others = [ScriptedTwin(each, {"Tuesday": 5, "19:00": 5}) for each in harness.config.proposal.participants[1:]]
+    await harness.room(cast(Any, make_twin("ana")), *others).run()
+    for question in (await harness.history()).list_open_questions("ana"):
+        await harness.submit(harness.paper.parse_answer(question, question.answers[0]))
+    verdict = await harness.room(cast(Any, make_twin("ana")), *others).run()
+    assert verdict.winner and ("hour", "19:00") in verdict.winner.parts
+    assert await is_reopened(harness, make_entry(busy)) is reopens
+
+
+async def is_reopened(harness: RoomHarness, entry: ProfileEntry) -> bool:
     event, voter = build_episode(build_profile_draft("ana", "1", entry), NOW), Voter(make_evaluator())
     context = make_context(entry)
 
@@ -93,7 +110,7 @@ async def test_a_new_constraint_on_day_and_hour_together_reopens_the_room(start:
     await RecountScheduler(
         cast(Any, Journal()), harness.clock, lambda _: cast(Any, Twin()), cast(Any, None)
     ).handle_events([event])
-    assert (await harness.history()).has_new_submissions is reopens
+    return (await harness.history()).has_new_submissions
 
 
 async def test_an_own_vote_does_not_lift_an_allergy_that_was_entered_after_it() -> None:
