@@ -30,7 +30,7 @@ from ingestion.events.normalise import build_document_drafts, mark_private
 from ingestion.events.removals import build_calendar_retractions, list_cancelled_series
 from ingestion.events.shared_context import build_shared_drafts
 from ingestion.events.statements import build_statement_drafts, collect_sources
-from ingestion.events.tiers import needs_tiers, split_recent
+from ingestion.events.tiers import is_queued, needs_tiers, split_recent
 from ingestion.events.versions import ItemVersion, find_private_items, find_settled, reconcile_versions
 from ingestion.extraction.llm import measure_source
 from ingestion.extraction.triage import trim_context
@@ -287,6 +287,8 @@ class _FileImport:
     async def _extract(self, sources: Sequence[SourceText], author: Author) -> Sequence[ExtractedStatement]:
         if not sources:
             return ()
+        if await self.stores.backlog.has_waiting(author.uid):
+            sources = [source.model_copy(update={"ahead_of_history": True}) for source in sources]
         extraction = await self.stores.extractor.extract(sources, author, await self.stores.load_entries(author))
         if extraction.rejected or extraction.fallback:
             await self.stores.documents.report_extraction(self.job, extraction.rejected, extraction.fallback)
@@ -417,17 +419,18 @@ class _FileImport:
         await self._report_progress(count)
 
     async def _share_versions(self, versions: Sequence[ItemVersion], earlier: Sequence[Episode]) -> None:
-        """Hold back what is private, and the person's messages that extraction may still find private."""
+        """Hold back what is private or erased, and the person's messages that extraction may still find private."""
         outcomes = await self.stores.backlog.load_outcomes(self.job.person, earlier)
         if extracted := {version for version, outcome in outcomes.items() if outcome in ("llm", "offline")}:
             stream = twin_address(self.job.person)  # Their statements may have arrived since `earlier` was read.
             earlier = [*earlier, *await self.stores.journal.read_items(stream, list_item_ids(versions))]
         private = find_private_items(earlier, extracted)
+        stored = {each.key: each.payload["text"] for each in earlier if each.kind is EpisodeKind.ITEM}
 
         def is_shareable(draft: Draft) -> bool:
-            payload = draft.payload
-            is_waiting = payload.get("deferred") and payload["own"] and payload["kind"] != "repost"
-            return not is_waiting and (payload["item"], payload.get("text")) not in private
+            text = draft.payload.get("text")
+            is_erased = stored.get(draft.key, text) != text
+            return not (is_queued(draft) or is_erased or (draft.payload["item"], text) in private)
 
         await self._share([each.drafts[0] for each in versions if is_shareable(each.drafts[0])])
 

@@ -48,6 +48,7 @@ class Recorder:
     def __init__(self, person: Principal, dependencies: TwinDependencies, fold: ProfileFold) -> None:
         self._person, self._fold, self._stream = person, fold, twin_address(person.uid)
         self._journal, self._extractor = dependencies.journal, dependencies.extractor
+        self._is_importing = dependencies.is_importing
         self._last_report: Episode | None = None
 
     async def record(self, event_id: str, fence: Fence) -> list[Episode]:
@@ -101,6 +102,7 @@ class Recorder:
             question=event.payload.get("question") or _find_open_question(turns),
             context="\n".join(line[:_CONTEXT_CHARS] for line in lines if not has_credentials(line)),
             to_twin=True,
+            ahead_of_history=self._fold.state.has_deferred_items and await self._is_importing(self._person.uid),
         )
 
     async def _find_earlier_turns(self, message: Episode) -> list[Episode]:

@@ -4,6 +4,21 @@ SELECT %(person)s, version, %(upload)s, %(place)s, written_at, chars, %(tier)s, 
 FROM unnest(%(versions)s::bigint[], %(times)s::timestamptz[], %(chars)s::int[]) AS given (version, written_at, chars)
 ON CONFLICT DO NOTHING;
 
+-- The file's own job may have queued a message first.
+-- name: restore_backlog
+INSERT INTO import_backlog (person, version, upload, place, written_at, chars, tier, outcome, transaction_id)
+SELECT DISTINCT ON (e.version) u.person, e.version, f.upload, f.place, e.occurred_at,
+       length(e.payload ->> 'text') + %(markup_chars)s, given.tier, given.outcome, f.transaction_id
+FROM unnest(%(keys)s::text[], %(tiers)s::text[], %(outcomes)s::text[]) AS given (key, tier, outcome)
+JOIN event e ON e.stream = 'twin/' || %(person)s AND e.key = given.key AND e.kind = 'item' AND e.payload ? 'deferred'
+JOIN upload_file f ON f.sha256 = e.payload ->> 'sha256'
+JOIN upload u ON u.id = f.upload AND u.person = %(person)s
+ORDER BY e.version, f.number
+ON CONFLICT (person, version) DO UPDATE SET outcome = coalesce(import_backlog.outcome, excluded.outcome);
+
+-- name: has_backlog
+SELECT FROM import_backlog WHERE person = %(person)s AND outcome IS NULL LIMIT 1;
+
 -- name: file_size
 UPDATE upload_file SET source = %(source)s, items = %(items)s, new_chars = %(chars)s
 WHERE upload = %(upload)s AND place = %(place)s;

@@ -1,7 +1,7 @@
 """Stores each waiting message's tier, score and outcome. The text itself stays in the journal."""
 
 from collections.abc import Collection, Mapping, Sequence
-from typing import Literal
+from typing import Literal, get_args
 
 from memory.jobs import NewJob, enqueue
 from memory.journal.uploads import FileJob, FileKey
@@ -11,6 +11,7 @@ from parley.identity import twin_address
 from parley.records import Episode, Value
 
 BACKLOG_TASK = "extract_backlog"
+_MARKUP_CHARS = 60  # roughly, around a message in a request
 
 type Tier = Literal["recent", "ranking", "likely", "rest"]
 """In the order of work. Messages in `ranking` are scored, and then move to `likely` or `rest`."""
@@ -61,6 +62,19 @@ class BacklogStore:
             "chars": [sizes[each.payload["item"]] for each in waiting],
         }
         await connection.execute(SQL["add_to_backlog"], dict(file) | columns | {"tier": tier})
+
+    async def restore(
+        self, person: str, states: Mapping[str, Tier | ReadingOutcome], connection: Connection, _: Sequence[Episode]
+    ) -> None:
+        """Record exported messages' outcomes, or the tiers in which they wait, by event key, as they are journaled."""
+        outcomes = [each if each in get_args(ReadingOutcome.__value__) else None for each in states.values()]
+        tiers = ["rest" if outcome else state for state, outcome in zip(states.values(), outcomes, strict=True)]
+        columns = {"keys": [*states], "tiers": tiers, "outcomes": outcomes}
+        await connection.execute(SQL["restore_backlog"], columns | {"person": person, "markup_chars": _MARKUP_CHARS})
+
+    async def has_waiting(self, person: str) -> bool:
+        """Return whether any of the person's messages has yet to be extracted."""
+        return await self._postgres.fetch_one("has_backlog", person=person) is not None
 
     async def schedule(self, person: str) -> None:
         """Queue the person's next step."""

@@ -25,6 +25,7 @@ from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Allergy
 from parley.records import Draft, Episode, EpisodeKind
+from serving.backlog.privacy import apply_private_marks, hide_successors
 from serving.backlog.progress import MIN_LIKELY_CHARS, get_likely_share
 from serving.composition import Adapters
 from serving.rereading.texts import PROFILE_KINDS, StoredText, rebuild_texts
@@ -103,9 +104,10 @@ class _BacklogStep:
             await self._adapters.documents.report_extraction(file, extraction.rejected, extraction.fallback)
 
         def plan(current: Sequence[Episode]) -> list[Draft]:
-            if current != events and self._rebuild(current, versions)[1] != texts:
+            latest, remaining = (fold, texts) if current == events else self._rebuild(current, versions)
+            if remaining != texts:
                 raise SyncError("part of the text was forgotten or erased while it was being read", retryable=True)
-            return list(self._build_drafts(texts, extraction, outcome, self._list_forgotten_keys(current)))
+            return list(self._build_drafts(texts, extraction, outcome, latest, self._list_forgotten_keys(current)))
 
         finish = partial(self._store.finish, uid, file, versions, outcome, time.monotonic() - started)
         await journal.revise(self._stream, PROFILE_KINDS, keys, plan, file.transaction_id, finish)
@@ -142,14 +144,20 @@ class _BacklogStep:
         return {read_statement(each.payload, self._author.timezone).value.key for each in forgotten}
 
     def _build_drafts(
-        self, texts: Sequence[StoredText], extraction: Extraction, outcome: ReadingOutcome, forgotten: Set[str]
+        self,
+        texts: Sequence[StoredText],
+        extraction: Extraction,
+        outcome: ReadingOutcome,
+        fold: ProfileFold,
+        forgotten: Set[str],
     ) -> Iterator[Draft]:
         """Nothing of a skipped message is shared, because the LLM might have found it private."""
         upload = self._upload.model_copy(update={"project": None}) if outcome == "skipped" else self._upload
         withheld: set[int] = set()
-        for each in extraction.statements:
+        found = [apply_private_marks(texts[each.source].locate(each), fold) for each in extraction.statements]
+        yield from hide_successors(found, fold, self._adapters.clock.now())
+        for each, statement in zip(extraction.statements, found, strict=True):
             text = texts[each.source]
-            statement = text.locate(each)
             assert statement.span is not None
             if statement.private or statement.value.key in forgotten:
                 withheld.add(each.source)

@@ -23,6 +23,8 @@ from actors.profile.memories import build_memories
 from actors.profile.recording import ExtractionReport
 from actors.voting.recommendation import RecommendationRecord
 from graph.projection import build_personal_facts
+from ingestion.events.tiers import is_queued
+from memory.backlog.store import BacklogStore, ReadingOutcome, Tier
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.events import PROJECTED_KINDS
 from memory.journal.uploads import NewFile, NewUpload
@@ -55,6 +57,7 @@ class ExportImporter:
             RequestError: The archive is invalid (422) or too large (413).
         """
         self._uid, self._adapters, self._transaction = uid, adapters, new_transaction()
+        self._backlog = BacklogStore(adapters.postgres)
         self._new_ids: dict[str, str] = {}
         try:
             self._archive = ZipFile(file)
@@ -89,8 +92,21 @@ class ExportImporter:
         batches = batched(self._convert_events(), _BATCH_SIZE)
         while episodes := await asyncio.to_thread(lambda: next(batches, ())):
             for transaction, group in groupby(episodes, lambda each: each.transaction_id):
-                await adapters.journal.append(list(group), self._derive_transaction(transaction))
+                await self._append_events(list(group), self._derive_transaction(transaction))
+        if await self._backlog.has_waiting(self._uid):
+            await self._backlog.schedule(self._uid)
         return files
+
+    async def _append_events(self, events: Sequence[Episode], transaction: str) -> None:
+        """The manifest lacks the messages that were journaled while the export was written."""
+        states: dict[str, Tier | ReadingOutcome] = {
+            each.key: self.manifest.backlog.get(each.version, "ranking") for each in events if is_queued(each)
+        }
+        if states:
+            restore = partial(self._backlog.restore, self._uid, states)
+            await self._adapters.journal.revise(twin_address(self._uid), (), (), lambda _: events, transaction, restore)
+        else:
+            await self._adapters.journal.append(events, transaction)
 
     async def _import_upload(self, upload: ExportedUpload) -> None:
         documents, stored = self._adapters.documents, list[NewFile]()

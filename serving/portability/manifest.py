@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
+from memory.backlog.store import ReadingOutcome, Tier
 from memory.journal.registry import Person
 from memory.journal.uploads import FileState
 
@@ -42,9 +43,14 @@ class ExportedUpload(BaseModel):
 
 
 class Manifest(BaseModel):
-    """Whose export this is, when it was made and which files it contains."""
+    """Whose export this is, when it was made and which files it contains.
+
+    Attributes:
+        backlog: By event version, how each message of a tiered import was read, or the tier in which it waits.
+    """
 
     format: Literal[1] = 1
     at: datetime
     person: Person
     uploads: list[ExportedUpload]
+    backlog: dict[int, Tier | ReadingOutcome] = {}

@@ -2,14 +2,17 @@
 
 from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass
+from io import BytesIO
 from typing import Any
 
 import pytest
 import pytest_asyncio
 
+from actors.profile.corrections import fingerprint_sentence
 from actors.profile.memories import build_memories
 from ingestion.pipeline import IngestionPipeline
 from memory.backlog.store import BacklogStore
+from memory.erasure.rewrite import JournalRewrite
 from memory.journal.documents import DocumentStore
 from memory.journal.uploads import FileKey, FileStatus, NewFile
 from memory.llm.rereading import RereadingStore
@@ -19,8 +22,12 @@ from parley.identity import new_transaction, project_address
 from parley.records import EpisodeKind
 from serving.backlog.job import abandon_next_file, work_on_backlog
 from serving.backlog.progress import estimate_progress
+from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
+from serving.portability.export import write_export
+from serving.portability.importer import ExportImporter
 from tests.fakes.extraction import ScriptedExtraction, claim
+from tests.integration.test_eraser import make_eraser
 from tests.integration.test_items import events, message, telegram
 from tests.integration.test_llm_import import receive
 from tests.integration.test_rereading import Owner
@@ -85,7 +92,8 @@ async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Upload
     monkeypatch.setattr("serving.backlog.job.MIN_LIKELY_CHARS", 60)
     monkeypatch.setattr("serving.backlog.job.get_likely_share", lambda *_, **__: 0.2)
     uid, postgres = await harness.person(f"p{new_transaction()[-12:]}"), harness.adapters.postgres
-    return Uploader(harness, uid, await harness.wake(uid), RereadingStore(postgres), BacklogStore(postgres))
+    twin = await harness.wake(uid, is_importing=harness.adapters.documents.has_unfinished_import)
+    return Uploader(harness, uid, twin, RereadingStore(postgres), BacklogStore(postgres))
 
 
 def list_sent(model: ScriptedExtraction) -> list[list[str]]:
@@ -174,3 +182,58 @@ async def test_a_step_that_keeps_failing_dead_letters_its_file(owner: Uploader) 
     await abandon_next_file(owner.harness.adapters, owner.uid, "no model")
     assert (await owner.get_status(place)).reason == "no model"
     assert not await owner.harness.adapters.documents.has_unfinished_import(owner.uid)
+
+
+@pytest.mark.parametrize("in_chat", [False, True])
+async def test_a_constraint_can_be_ended_before_it_is_extracted(owner: Uploader, in_chat: bool) -> None:
+    await owner.upload(HISTORY)
+    if in_chat:
+        await owner.harness.say(owner.uid, "I am not vegan.", "session", "message")
+        await owner.twin.profile()
+    else:
+        await owner.upload([*HISTORY, "I am not vegan."])
+    await owner.finish()
+    assert (await owner.find(LIKELY)).superseded_at
+
+
+async def test_an_ending_becomes_private_when_its_secret_is_extracted(owner: Uploader) -> None:
+    project, ending = await owner.harness.project("band", owner.uid), "I am not vegan."
+    await owner.upload([LIKELY, *FILLER, ending], project=project)
+    await owner.finish(ScriptedExtraction([claim("diet", LIKELY, "vegan", private=True)]))
+    assert (await owner.find(ending)).private
+    [notice] = await owner.harness.adapters.journal.read_kinds(project_address(project), [EpisodeKind.CORRECTION])
+    assert notice.payload["withheld"] == [fingerprint_sentence(ending)]
+
+
+async def test_an_older_message_does_not_publish_an_entry_that_was_made_private(owner: Uploader) -> None:
+    project, older = await owner.harness.project("team", owner.uid), "I really like sushi."
+    await owner.upload([older, *FILLER, RECENT], project=project)
+    await owner.twin.correct((await owner.find(RECENT)).id, "private", new_transaction())
+    await owner.finish()
+    assert (await owner.find(older)).private and older not in await owner.list_shared(project)
+
+
+async def test_an_exported_twin_continues_its_backlog(owner: Uploader) -> None:
+    adapters, model, moved = owner.harness.adapters, ScriptedExtraction(), f"{owner.uid}-moved"
+    await owner.upload(HISTORY, model)
+    await owner.step(model)
+    twins: dict[str, Any] = {owner.uid: owner.twin}
+    await write_export(adapters, twins.__getitem__, owner.uid, archive := BytesIO())
+    for _ in range(2):
+        await ExportImporter(archive, moved, adapters).run()
+    [upload] = await adapters.postgres.run(lambda each: JournalRewrite(each).fetch_ids("uploads_of", person=moved))
+    await IngestionPipeline(build_ingestion_stores(adapters, model)).import_file(FileKey(upload=upload, place=0))
+    while await owner.backlog.find_next(moved):
+        await work_on_backlog(adapters, moved, model)
+    assert list_sent(model) == [[RECENT], [LIKELY]]
+
+
+async def test_a_repeated_import_does_not_share_an_erased_message(owner: Uploader) -> None:
+    project = await owner.harness.project("flat", owner.uid)
+    await owner.upload(HISTORY, project=project)
+    [item] = [x for x in await events(owner.harness, owner.uid, EpisodeKind.ITEM) if x.payload["text"] == FILLER[0]]
+    target = ErasureTarget(what="memory", of=owner.uid, name=str(item.id))
+    await make_eraser(owner.harness, rewrite_after_s=3600).erase(target)
+    await owner.upload([*HISTORY, "Hello again."], project=project)
+    await owner.finish()
+    assert await owner.list_shared(project) & {*FILLER} == {*FILLER[1:]}

@@ -1,0 +1,36 @@
+"""Carry privacy between statements that are extracted in the reverse order of their writing."""
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+
+from actors.profile.corrections import build_correction
+from actors.profile.fold import ProfileFold
+from actors.profile.validity import contradicts, is_repetition
+from parley.profile.entries import Statement
+from parley.records import Draft
+
+
+def apply_private_marks(statement: Statement, fold: ProfileFold) -> Statement:
+    """Make a statement private if it repeats an entry that the person has made private."""
+    corrected = (fold.statements[id] for id in fold.state.corrected if id in fold.statements)
+    if any(each.private and each.confided and is_repetition(each, statement) for each in corrected):
+        return statement.model_copy(update={"private": True, "confided": True})
+    return statement
+
+
+def hide_successors(found: Sequence[Statement], fold: ProfileFold, now: datetime) -> Iterator[Draft]:
+    """Make known entries private that give away an older secret in `found`, unless the person has reviewed them."""
+    secrets = [each for each in found if each.private]
+    for id, known in fold.statements.items():
+        is_settled = known.private or known.origin == "form" or id in fold.state.corrected
+        if not is_settled and any(_reveals(known, secret) for secret in secrets):
+            yield from build_correction(fold, [id], "private", f"inherited:{id}", now)
+
+
+def _reveals(later: Statement, secret: Statement) -> bool:
+    """An LLM links a statement to its successor only by ending it then, which is too vague to hide a constraint."""
+    if later.stated_at < secret.stated_at or not (secret.confided or later.is_ending):
+        return False
+    if secret.value.key in (later.value.key, *later.supersedes):
+        return later.is_ending or contradicts(later, secret)
+    return secret.valid_until == max(later.stated_at, later.valid_from) and not later.value.is_hard
