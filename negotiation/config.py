@@ -43,6 +43,7 @@ _NOT_HASHED = (
     "has_fixed_quorum",
     "debate_tokens",
     "concurrent_twins",
+    "paired_draws",
 )
 _ISSUE_KIND_BY_MODE = {"schedule": IssueKind.DAY, "assign": IssueKind.ASSIGNMENT}
 MAX_PARTICIPANTS = MAX_MEMBERS
@@ -188,6 +189,7 @@ class RoomConfig(RoomTerms):
         names: Display names by person ID, also of those who have left the room.
         open_to_members: It was opened for all members of its project, so later members may take a seat.
         has_fixed_quorum: The opener gave the quorum, so it does not grow with the room.
+        paired_draws: Random draws do not depend on the rule, so that simulations can compare rules.
         typed_options: False for rooms that were stored before options had attributes.
         unused: Parts of the question that the room does not apply. They make the verdict provisional.
         fallbacks: Set if an LLM is configured but the question was parsed offline.
@@ -210,6 +212,7 @@ class RoomConfig(RoomTerms):
     negotiates: bool = False
     open_to_members: bool = False
     has_fixed_quorum: bool = False
+    paired_draws: bool = Field(default=False, exclude_if=lambda paired: not paired)
     debate_tokens: int = Field(default=DEBATE_TOKENS, ge=1)
     concurrent_twins: int = Field(default=CONCURRENT_TWINS, ge=1, exclude_if=lambda count: count == CONCURRENT_TWINS)
     unused: tuple[str, ...] = ()
@@ -291,7 +294,8 @@ class RoomConfig(RoomTerms):
 
     def make_rng(self, purpose: str) -> Random:
         """Return a random generator seeded by the hash and `purpose`, so that anybody can repeat its draws."""
-        return Random(f"{self.hash}/{purpose}")
+        config = self.model_copy(update={"rule": "star"}) if self.paired_draws else self
+        return Random(f"{config.hash}/{purpose}")
 
     def to_event(self) -> Draft:
         """Build the room's first event. Its key is fixed, so both the API and the room may append it."""

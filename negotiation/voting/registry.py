@@ -85,7 +85,7 @@ def select_winner(matrix: BallotMatrix, rule: Rule, tie_breaker: TieBreaker) -> 
 
     Raises:
         RequestError: The rule is unknown (422).
-        ValueError: A plugin did not return one finite number per option.
+        ValueError: A plugin failed, or did not return one finite number per option.
     """
     return get_rule(rule).tally(matrix, tie_breaker) if matrix.options and matrix.people else None
 
@@ -132,7 +132,10 @@ def _import_rule(path: str) -> RegisteredRule:
 
 def _tally_plugin(path: str, function: VotingRule, matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
     """The plugin gets a copy, so that changing the arrays in place cannot alter the certificate."""
-    values = np.asarray(function(replace(matrix, scores=matrix.scores.copy(), costs=matrix.costs.copy())))
+    try:
+        values = np.asarray(function(replace(matrix, scores=matrix.scores.copy(), costs=matrix.costs.copy())))
+    except Exception as cause:
+        raise ValueError(f"The voting rule {path} failed. {type(cause).__name__}: {cause}") from cause
     if values.shape != (len(matrix.options),) or values.dtype.kind not in "biuf" or not np.isfinite(values).all():
         raise ValueError(f"The voting rule {path} must return one finite number for each option.")
     return select_highest(matrix, values.astype(np.float64), tie_breaker)

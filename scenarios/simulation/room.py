@@ -111,9 +111,10 @@ def configure_simulation(people: Sequence[str], now: datetime, request_fields: M
         "participants": tuple(names),
         **request_fields,
     }
-    return build_room_config(
+    config = build_room_config(
         RoomRequest.model_validate(request), RoomEnvironment(room="room", names=names, asked_at=now)
     )
+    return config.model_copy(update={"paired_draws": "seed" in request_fields})
 
 
 async def simulate_room(

@@ -31,6 +31,7 @@ from scenarios.simulation.room import NOW, RoomRun, SimulatedParticipant, build_
 
 type PopulationKind = Literal["random", "invented", "tasks", "polis", "files", "profiles", "cards"]
 
+_GENERATED_KINDS = ("random", "invented", "tasks")
 _POLIS_STATEMENTS = 8
 
 
@@ -60,8 +61,7 @@ class PopulationSource:
 
     def list_files(self) -> list[Path]:
         """Return the files that the population is read from, if any."""
-        is_generated = self.kind in ("random", "invented", "tasks")
-        return [] if is_generated else sorted(filter(Path.is_file, self.path.rglob("*")))
+        return [] if self.kind in _GENERATED_KINDS else sorted(filter(Path.is_file, self.path.rglob("*")))
 
 
 class SampledGroup(NamedTuple):
@@ -120,7 +120,8 @@ def load_population(source: PopulationSource, seed: int, now: datetime) -> Popul
         ValueError: The population's files are invalid.
         OSError: They cannot be read.
     """
-    path = source.path
+    if not (path := source.path).is_dir() and source.kind not in _GENERATED_KINDS:
+        raise ValueError(f"{path} is not a folder: check the population's `path`")
     match source.kind:
         case "random":
             return _RandomPeople(generate_game(source.people, seed, 0))
@@ -209,6 +210,8 @@ class _PolisPeople:
     """A group adopts one of the eight statements that most of it voted on: agree is 5, disagree 0, else no opinion."""
 
     def __init__(self, folder: Path) -> None:
+        if len(found := sorted(folder.rglob("participants-votes.csv"))) > 1:
+            raise ValueError(f"{folder} has {len(found)} Polis exports: choose one, such as {found[0].parent}")
         [conversation] = read_conversations(folder, seed=0, limit=1)
         self._person_ids, self._names = conversation.person_ids, [*map(str, conversation.statement_ids)]
         self._votes = np.zeros((conversation.people, len(conversation.texts)))

@@ -182,6 +182,7 @@ def test_module_with_a_taken_name_is_refused() -> None:
         ({"charter": {"policy": "lab:Forgetful"}}, "p0 gave no valid answer"),
         ({"charter": {"mediator": "lab:Empty"}}, "must return a Speech, not NoneType"),
         ({"metrics": {"x": "lab:divide"}}, r"division by zero \(lab.py, line 30\)"),
+        ({"charter": {"rule": "lab:divide", "mode": "poll"}}, "rule lab:divide failed. ZeroDivisionError"),
         ({"metrics": {"x": "lab:name"}}, "must return a number"),
     ],
 )
@@ -200,3 +201,17 @@ def test_interval_matches_students_sleep_data() -> None:
 @pytest.mark.parametrize("file", sorted(EXAMPLES.glob("*.yaml")), ids=lambda file: file.stem)
 def test_example_is_valid(file: Path) -> None:
     assert len(read_study(file).list_arms()) > 1
+
+
+def test_rules_break_a_tie_in_the_same_way() -> None:
+    for folder in (Path("polis/first"), Path("polis/second")):
+        folder.mkdir(parents=True)
+        (folder / "comments.csv").write_text("comment-id,comment-body\n" + "".join(f"{n},Yes\n" for n in range(20)))
+        rows = [",".join(map(str, range(20))), *[",".join("1" * 20)] * 5]
+        (folder / "participants-votes.csv").write_text("\n".join(rows))
+    fields = {"rooms": 5, "charter": {"mode": "poll"}, "what_if": {"borda": {"rule": "borda"}}}
+    borda = run_study(make_study(population={"kind": "polis", "path": "polis/first"}, **fields), "out").summary["borda"]
+    assert (borda["tied"], borda["another_result"]) == (1, 0)
+    for path, message in (("polis", "has 2 Polis exports"), ("missing", "is not a folder")):
+        with pytest.raises(ValueError, match=message):
+            run_study(make_study(population={"kind": "polis", "path": path}), "out")
