@@ -60,7 +60,7 @@ class FileImport:
         with Progress(console=Console(stderr=True), transient=True) as progress:
             batches = progress.track(list(_split_batches(files)), description="Uploading")
             uploads = [upload for batch in batches for upload in self._upload(batch)]
-            task = progress.add_task("Processing", total=len(uploads))
+            task = progress.add_task("Processing", total=len(uploads) if len(files) > 1 else None)  # it counts files
             for index, upload in enumerate(uploads):
                 while not (status := self.client.get_upload(upload)).done:
                     finished = sum(file.state in ("ingested", "set_aside") for file in status.files)
