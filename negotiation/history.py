@@ -7,7 +7,7 @@ An incremental round starts with the events of the round before, except those of
 
 import re
 from bisect import bisect_right
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import Any, Literal
@@ -136,12 +136,17 @@ class RoundRecord:
         self.earlier.append(replace(self, earlier=[*self.earlier]))
         self.events = {key: event for key, event in self.events.items() if not key.startswith(BALLOT_KEYS)}
 
-    def read[Read: BaseModel](self, kind: type[Read], prefix: str) -> dict[str, Read]:
-        """Parse the events whose key starts with `prefix` as `kind`: by the rest of the key, oldest first."""
+    def read[Read: BaseModel](
+        self, kind: type[Read], prefix: str, only: Callable[[str], bool] | None = None
+    ) -> dict[str, Read]:
+        """Parse the events whose key starts with `prefix` as `kind`: by the rest of the key, oldest first.
+
+        `only` selects by the rest of the key, before anything is parsed.
+        """
         return {
             key.removeprefix(prefix): self.parse(kind, event)
             for key, event in self.events.items()
-            if key.startswith(prefix)
+            if key.startswith(prefix) and (only is None or only(key.removeprefix(prefix)))
         }
 
     @property
@@ -160,11 +165,8 @@ class RoundRecord:
         stances = {who: each.find_stance(option.id) for who, each in self.read(Ballot, "ballot:sealed:").items()}
         return {who for who, stance in stances.items() if stance and stance.veto} | {
             who
-            for who, position in self.read(Position, "position:").items()
-            if not stances.get(who)
-            and any(
-                x.veto and (each.issue, x.option) in option.parts for each in position.stances for x in each.stances
-            )
+            for who, position in self.read(Position, "position:", lambda who: not stances.get(who)).items()
+            if any(x.veto and (each.issue, x.option) in option.parts for each in position.stances for x in each.stances)
         }
 
     @property

@@ -46,6 +46,7 @@ type RoomPermissions = Mapping[int, Mapping[str, Permissions]]
 UNDISCLOSED = "undisclosed"
 """Stands in for an evidence ID that may not be named."""
 
+_ANSWER_KEYS = ("candidates:", "position:", "ballot:sealed:")
 _OVERRULED_STEP = 10
 _TOTAL_STEPS = ((10, 0.1), (3, 1.0))
 """From this many secret ballots, mean scores are published in these steps. With fewer, they are not published."""
@@ -105,17 +106,14 @@ class PublishedRound:
         self._history, self._record, self._reader, self._all_permissions = history, record, reader, permissions
         self._permissions = permissions.get(record.number, {})
         self._config = history.get_config(record)
-        self._positions = record.read(Position, "position:")
-        self._sealed = record.read(Ballot, "ballot:sealed:")
-        self._final = self._sealed | record.read(Ballot, "ballot:revision:")
 
     def is_visible(self, person: str | None) -> bool:
         """Return whether the reader may see this participant's scores. False if `person` is None."""
         return person is not None and (person == self._reader.person or self._is_open(person))
 
     def hides_answer(self, person: str | None) -> bool:
-        """Return whether it is secret that this person's twin answered: it would show who caused a recount."""
-        return self._record.is_incremental and not self.is_visible(person)
+        """Return whether to hide that this person's twin answered. A large room's recount asks only who caused it."""
+        return self._config.is_large and not self.is_visible(person)
 
     def disclose[T: Position | Ballot](self, item: T) -> T:
         """Return a stored position or ballot without the words that its person no longer allows."""
@@ -298,6 +296,19 @@ class PublishedRound:
         visible = filter(before.is_visible, filter(self.is_visible, self._config.proposal.participants))
         return describe_recount(self._history, last, self._record, verdict, set(visible))
 
+    @cached_property
+    def _positions(self) -> dict[str, Position]:
+        """Only the visible ones."""
+        return self._record.read(Position, "position:", self.is_visible)
+
+    @cached_property
+    def _sealed(self) -> dict[str, Ballot]:
+        return self._record.read(Ballot, "ballot:sealed:")
+
+    @cached_property
+    def _final(self) -> dict[str, Ballot]:
+        return self._sealed | self._record.read(Ballot, "ballot:revision:")
+
     def _is_open(self, person: str) -> bool:
         if not (self._reader.insider and person in self._permissions and self._permissions[person].open_ballot):
             return False
@@ -307,7 +318,7 @@ class PublishedRound:
     @cached_property
     def _hidden(self) -> frozenset[str]:
         """The participants whose part the reader may not see. One whose twin never answered has none."""
-        involved = {*self._positions, *self._sealed, *self._record.read(Position, "candidates:")}
+        involved = (x.payload["person"] for key, x in self._record.events.items() if key.startswith(_ANSWER_KEYS))
         return frozenset(person for person in involved if not self.is_visible(person))
 
     @cached_property
@@ -412,7 +423,7 @@ class PublishedRound:
         return TallyInput(
             self._config,
             self._history.build_proposal(self._record),
-            {person: self.disclose(each) for person, each in self._positions.items() if self.is_visible(person)},
+            {person: self.disclose(each) for person, each in self._positions.items()},
             self._record.options,
             [self.publish_ballot(each) for each in self._final.values() if self.is_visible(each.person)],
             [each for each in published.certificate.absences if each.person not in self._sealed],

@@ -174,7 +174,8 @@ class Issue(Value):
         """Whether the candidates accept or decline one plan."""
         if self.kind is IssueKind.ASSIGNMENT:
             return False
-        return self.subject is not None or {"yes", "no"} <= {each.label.casefold() for each in self.candidates}
+        short_labels = {each.label.casefold() for each in self.candidates if len(each.label) <= len("yes")}
+        return self.subject is not None or {"yes", "no"} <= short_labels
 
     @property
     def decides_time(self) -> bool:

@@ -46,8 +46,8 @@ def summarise_verdict(inputs: TallyInput, verdict: Verdict) -> VerdictSummary:
     sentences = filter(
         None,
         (
-            *describe_pending(inputs.config, verdict),
             describe_veto_rule(vetoes) if vetoes and (vetoes.overruled or verdict.outcome == "all_vetoed") else "",
+            *describe_pending(inputs.config, verdict),
             _cite_context(verdict, "unknown"),
             _cite_context(verdict, "violated"),
             *reasons,
