@@ -729,9 +729,10 @@ WHERE e.stream = %(stream)s AND e.kind = ANY(%(kinds)s::text[])
 ORDER BY e.version;
 
 -- name: events_of_kinds_or_keys
+-- The subquery is hashed. With `= ANY`, a prepared plan compares every event with every key.
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e
-WHERE e.stream = %(stream)s AND (e.kind = ANY(%(kinds)s::text[]) OR e.key = ANY(%(keys)s::text[]))
+WHERE e.stream = %(stream)s AND (e.kind = ANY(%(kinds)s::text[]) OR e.key IN (SELECT unnest(%(keys)s::text[])))
 ORDER BY e.version;
 
 -- name: busy_of_calendar
