@@ -42,7 +42,7 @@ def measure_rooms(server: BenchServer, largest: int, seed: int) -> Iterator[dict
         costs[size] = 1000 * median(room.cpu for room in rooms) / size
         yield {f"room_of_{size}_cpu_ms": costs[size], f"room_of_{size}_s": median(room.wall for room in rooms)}
     yield {"room_cpu_ms": costs[largest]}
-    if small < largest:
+    if small == largest // 10:
         yield {"room_growth": costs[largest] / costs[small]}
 
 
