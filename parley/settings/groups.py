@@ -174,7 +174,7 @@ class IngestionSettings(SettingsGroup):
     retry_s: float = Field(1.0, gt=0, description="Seconds before the first retry; doubles with each retry")
     watch: Path = Field(Path("data"), description="Watched folder: files in <watch>/<uid>/ are imported for <uid>")
     nightly: str = Field("30 3 * * *", description="Cron schedule (UTC) for memory expiry and summaries")
-    llm_share: float = Field(0.8, ge=0, le=1, description="Share of a large import's older messages that the LLM reads")
+    llm_share: float = Field(0.5, ge=0, le=1, description="Share of a large import's older messages that the LLM reads")
     entities: bool = Field(True, description="Extract named entities from imported text")
     ocr_languages: str = Field("eng", pattern=r"^\w+(\+\w+)*$", description="Tesseract's languages for scans: eng+deu")
     speech_model: str = Field("openai/whisper-small", description="Whisper model on Hugging Face, for voice notes")
