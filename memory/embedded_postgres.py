@@ -18,7 +18,7 @@ from psycopg.conninfo import make_conninfo
 from parley import processes
 from parley.downloads import install_conda_packages
 from parley.errors import DownloadError
-from parley.processes import LaunchSpec, ServerFailed, SharedServer, create_socket_folder
+from parley.processes import LaunchSpec, ServerFailed, SharedServer, copy_environment, create_socket_folder
 
 PACKAGES = ("postgresql==18.6", "pgvector==0.8.1")
 USER = "parley"
@@ -202,6 +202,7 @@ def _run(command: list[str], uid: int | None = None) -> subprocess.CompletedProc
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
         cwd="/",
+        env=copy_environment(),
         check=False,
         user=uid,
         group=uid,

@@ -17,6 +17,7 @@ from filelock import FileLock
 from platformdirs import user_cache_path
 
 from parley.errors import DownloadError
+from parley.processes import copy_environment
 
 INSTALL_ROOTS = (Path(sys.prefix, "parley"), user_cache_path("parley"))
 
@@ -66,7 +67,13 @@ def install_conda_packages(*specs: str, data_only: bool = False) -> Path:
         # A child process has its own umask, and frees the channel's index when it exits.
         command = [sys.executable, "-m", __name__, "unpack" if data_only else "install", folder, *specs]
         result = subprocess.run(
-            command, cwd=Path(__file__).parents[1], stdout=subprocess.PIPE, text=True, umask=0o022, check=False
+            command,
+            cwd=Path(__file__).parents[1],
+            env=copy_environment(),
+            stdout=subprocess.PIPE,
+            text=True,
+            umask=0o022,
+            check=False,
         )
         if result.stdout.strip() != _COMPLETE:
             reason = result.stdout.strip() or f"exit status {result.returncode}"

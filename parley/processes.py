@@ -321,6 +321,15 @@ def create_short_folder(folder: Path, owner: int | None = None, *, reserve: int 
     return path
 
 
+def copy_environment() -> dict[str, str]:
+    """Return the `env` for a child process that starts while other threads run.
+
+    Without one, CPython 3.12 on Linux passes the live environment after `vfork`. The start then fails with
+    "Bad address" if another thread sets a variable at that moment, as importing NumPy or Ray does.
+    """
+    return os.environ.copy()  # noqa: TID251
+
+
 def find_free_port() -> int:
     """Return a TCP port that is currently free on 127.0.0.1."""
     with socket.socket() as probe:
@@ -359,6 +368,7 @@ def _start(server: SharedServer, launch: LaunchSpec, lock: IO[str], deadline: fl
             stdout=log,
             stderr=log,
             cwd="/",
+            env=copy_environment(),
             pass_fds=[lock.fileno()],
             check=True,
         )

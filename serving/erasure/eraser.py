@@ -21,6 +21,7 @@ from memory.erasure.rewrite import JournalRewrite
 from parley.errors import RequestError, SyncError, TwinError, translate_errors
 from parley.identity import parse_owner, person_group, twin_address
 from parley.ports import FactGraph, Recall
+from parley.processes import copy_environment
 from parley.records import EpisodeKind
 from parley.settings import BASE_FOLDER, REPOSITORY
 from parley.text.caches import clear_caches
@@ -207,7 +208,9 @@ class Eraser:
             await self.adapters.leases.rewind("twin/")
             await self.adapters.outbox.refill()
             with translate_errors(SyncError, "PARLEY_ERASURE__EMPTY_GRAPH cannot be run", OSError, retryable=True):
-                process = await asyncio.create_subprocess_exec(*shlex.split(command), cwd=REPOSITORY, stdout=DEVNULL)
+                process = await asyncio.create_subprocess_exec(
+                    *shlex.split(command), cwd=REPOSITORY, env=copy_environment(), stdout=DEVNULL
+                )
             if await process.wait():
                 raise SyncError(f"PARLEY_ERASURE__EMPTY_GRAPH ended with {process.returncode}", retryable=True)
             await self.graph.compact()

@@ -152,3 +152,9 @@ def test_log_is_compacted_and_partial_snapshots_removed(folder: Path) -> None:
     assert command(socket, "GRAPH.QUERY", "people", "MATCH (p:Person) RETURN count(p)")[1] == [[60]]
     assert broken.isdisjoint(data.rglob("temp-*"))  # the new server may be rewriting by now, into a file of its own
     wait_until(lambda: not list(data.rglob("temp-*")), "no unfinished snapshot is left", 0.05, within_s=30)
+
+
+def test_start_does_not_read_the_environment_that_other_threads_change(folder: Path) -> None:
+    """`os.putenv` changes only the C library's environment. This value would stop the launcher from starting."""
+    script = f"import os; os.putenv('PYTHONHASHSEED', 'invalid'){START_SCRIPT}"
+    subprocess.run([sys.executable, "-c", script, folder], cwd=REPOSITORY, check=True)
