@@ -34,7 +34,7 @@ BALLOT_KEYS = ("position:", "pool", "ballot:", "unsealed", "groups", "absence:po
 """The beginnings of the keys that occur once per version of the proposal."""
 
 _NOT_CARRIED_KEYS = ("pool", "unsealed", "groups", "tally", "verdict", "absence:", "failure:", "wait", "action")
-_KEY_PREFIX = re.compile(r"^(\d+/)?(v\d+/)?")
+_KEY_PREFIX = re.compile(r"^(\d+/)?(v\d+/)?")  # the round and the version, as in "2/v1/pool"
 
 WaitKind = Literal["understanding", "votes", "answers"]
 

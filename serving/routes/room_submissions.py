@@ -54,13 +54,11 @@ async def correct_understanding(
     """Confirm or correct a room's issues. Only its opener and the project's planners may do so."""
     history = RoomHistory(await load_room_events(id, replica))
     require_manager(config := history.get_config(), access)
-    members = (await replica.adapters.registry.get_project(config.proposal.project)).members
-    for person in (
-        sorted({*config.proposal.participants} - {*members}) if body.issues else ()
-    ):  # they get no new question
-        await require_member(replica, person, config.proposal.project)
     issues = ()
     if body.issues:
+        members = (await replica.adapters.registry.get_project(config.proposal.project)).members
+        for person in sorted({*config.proposal.participants} - {*members}):  # Former members get no new question.
+            await require_member(replica, person, config.proposal.project)
         parsed = await parse_correction(config, build_issue_requests(body.issues), replica.parser)
         issues, fallbacks = parsed.issues, (parsed.fallback,) if parsed.fallback else ()
         config = config.model_copy(update={"fallbacks": fallbacks, "rejected": parsed.rejected})
