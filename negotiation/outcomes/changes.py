@@ -25,15 +25,18 @@ _MAX_LISTED_CHANGES = 4
 _MAX_INCREMENTAL_SHARE = 0.5  # More changes than this share of the room deserve a new debate.
 
 
-def needs_recount(before: Position, now: Position, *, was_asked: bool) -> bool:
+def needs_recount(before: Position, now: Position, *, was_asked: bool, has_result: bool = False) -> bool:
     """Return whether a twin's position has changed enough to reopen a room.
 
     Corrected evidence and any change to a veto, an unknown constraint or a limit on work are enough. An additional
-    preference is enough only if the person `was_asked` a question by the room.
+    preference is enough only if the person `was_asked` a question by the room. A room that `has_result` is not
+    reopened for a time that another room had booked.
     """
     earlier = _index_stances(before)
     for key, new in _index_stances(now).items():
         old = earlier.get(key)
+        if has_result and old and old.veto and old.veto.booked:
+            continue
         if old and not old.struck and old.unknown_constraints != new.unknown_constraints:
             return True
         if old is None or not (old.is_opinion or new.is_opinion) or _format_score(old) == _format_score(new):

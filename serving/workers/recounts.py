@@ -136,7 +136,8 @@ class RecountScheduler:
         ]
         if all(each.kind is EpisodeKind.BOOKING for each in relevant):
             causes = {room_address(each.payload["room"]) for each in relevant}
-            rooms = [room for room in rooms if causes != {room} and await self._is_looking_for_time(room)]
+            is_release = any(not each.payload["slots"] for each in relevant)
+            rooms = [room for room in rooms if causes != {room} and await self._is_looking_for_time(room, is_release)]
         preferences = await self._load_soft_preferences(person, relevant) if rooms else None
         await self._request_recounts(rooms, person, last.id.hex, preferences)
 
@@ -163,13 +164,17 @@ class RecountScheduler:
                 )
                 await self.journal.append([draft], new_transaction())
 
-    async def _is_looking_for_time(self, room: str) -> bool:
-        """One room's booking never moves another's decision, so recounts cannot chase each other."""
+    async def _is_looking_for_time(self, room: str, is_release: bool) -> bool:
+        """One room's booking never moves another's decision, so recounts cannot chase each other.
+
+        A running round notices a new booking when it commits, but not a released one.
+        """
         history = await self._load_room(room)
         if history.last is None or not any(each.decides_time for each in history.get_config().proposal.issues):
             return False
-        verdict = history.current.verdict
-        return not (verdict.winner or verdict.subgroups) if verdict else history.current.waiting is not None
+        if history.current.verdict:
+            return not _has_result(history)
+        return history.current.waiting is not None or (is_release and not _has_result(history))
 
     async def _request_recounts(
         self, rooms: Sequence[str], person: str, change_id: str, preferences: _SoftPreferences | None
@@ -221,7 +226,7 @@ class RecountScheduler:
             )
             config = history.get_config(record)
             has_news = config.negotiates and config.has_debate and now.has_news and not previous.has_news
-            if has_news or needs_recount(previous, now, was_asked=was_asked):
+            if has_news or needs_recount(previous, now, was_asked=was_asked, has_result=_has_result(history)):
                 return True
             if preferences is None and await self._is_ballot_affected(history.build_proposal(record), record, previous):
                 return True
@@ -268,6 +273,11 @@ def _may_affect_rooms(learned: Episode) -> bool:
     """Check whether an event can trigger recounts. A vote in one room never reopens others."""
     voted = learned.kind is EpisodeKind.CHOICE and learned.payload.get("subject", "").startswith("room/")
     return not (voted or learned.kind in _UNRELATED_KINDS or learned.key.startswith(("retracted:verdict:", "erased:")))
+
+
+def _has_result(history: RoomHistory) -> bool:
+    verdicts = (record.verdict for record in history.completed_rounds[-1:])
+    return any(verdict and (verdict.winner or verdict.subgroups) for verdict in verdicts)
 
 
 def has_ended(history: RoomHistory, now: datetime) -> bool:

@@ -6,8 +6,7 @@ from uuid import uuid4
 
 import pytest
 
-from scenarios.benchmarks.server import wait_until
-from tests.e2e.server import ApiClient, assert_problem
+from tests.e2e.server import ApiClient, assert_problem, wait_for
 
 EARLY, LATE, NEXT_DAY = "16 June 2026 10:00-11:00", "16 June 2026 15:00-16:00", "17 June 2026 10:00-11:00"
 type State = dict[str, Any]
@@ -33,7 +32,7 @@ class Team:
             state = self.client.room(room["room_id"])
             return state if state["phase"] == "done" and len(state["history"]) >= verdicts else None
 
-        return wait_until(check, "the room is done", 0.05)
+        return wait_for(check, "the room is done")
 
     def decide(self, *times: str, **body: Any) -> State:
         return self.wait(self.open(*times, **body))
@@ -77,7 +76,7 @@ def test_concurrent_rooms_share_out_the_times_and_a_cancellation_frees_one(team:
     rooms = {x["winner"]: x for x in map(team.wait, [team.open(what=what) for what in ("demo", "retro", "review")])}
     assert rooms.keys() == {EARLY, LATE, None}
     team.send(rooms[EARLY], "POST", "cancel")
-    wait_until(lambda: team.wait(rooms[None])["winner"] == EARLY, "the third room gets the time", 0.05)
+    wait_for(lambda: team.wait(rooms[None])["winner"] == EARLY, "the third room gets the time")
     assert team.wait(rooms[LATE])["winner"] == LATE
 
 
@@ -200,4 +199,4 @@ def test_overruled_person_is_informed_privately_and_is_not_booked(team: Team) ->
         answer = team.client.ask(person, f"Am I free on {room['winner']}?")["answer"]
         assert ("budget meeting" in answer.lower()) == (person != overruled)
     inbox = f"/people/{overruled}/notifications"
-    wait_until(lambda: "veto was overruled" in team.client.http.get(inbox).text, "they are notified", 0.1, 60)
+    wait_for(lambda: "veto was overruled" in team.client.http.get(inbox).text, "they are notified", 60)

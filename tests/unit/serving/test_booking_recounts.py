@@ -1,0 +1,79 @@
+"""A released time goes to rooms without a result, whenever the projector gets to see the release."""
+
+from typing import Any, cast, override
+
+import pytest
+
+from parley.ballots import Position, Proposal, Stance
+from parley.profile.entries import Profile
+from parley.records import Draft, EpisodeKind
+from scenarios.simulation.room import build_episode
+from serving.workers.recounts import RecountScheduler
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
+from tests.profiles import make_profile
+
+
+class BookedTwin(ScriptedTwin):
+    """Rules out the times that other rooms have booked."""
+
+    async def profile(self) -> Profile:
+        return make_profile()
+
+    async def preview_position(self, proposal: Proposal, previous: Position | None = None) -> Position:
+        return await self.take_position(proposal)
+
+    @override
+    def _stance(self, *args: Any) -> Stance:
+        stance = super()._stance(*args)
+        return stance.model_copy(update={"veto": stance.veto and stance.veto.model_copy(update={"booked": True})})
+
+
+@pytest.fixture
+def harness() -> RoomHarness:
+    times = [{"id": at, "start": f"2026-06-12T{at}:00:00Z", "end": f"2026-06-12T{at}:30:00Z"} for at in ("10", "15")]
+    return RoomHarness(make_config(["ana"], {"mode": "poll", "issues": [{"name": "when", "options": times}]}))
+
+
+def make_twin(*booked: str, kind: type[ScriptedTwin] = BookedTwin) -> ScriptedTwin:
+    return kind("ana", {"10": 5, "15": 4}, frozenset(booked))
+
+
+async def project(harness: RoomHarness, kind: EpisodeKind, **payload: Any) -> bool:
+    """Project an event now that Ana is free at all times. Return whether it requests a recount."""
+
+    class Journal:
+        read, append = harness.journal.read, harness.journal.append
+
+        async def list_person_rooms(self, *_: object) -> list[str]:
+            return ["room/r1"]
+
+    event = Draft(stream="twin/ana", kind=kind, key="1", occurred_at=OPENED_AT, payload=payload)
+    scheduler = RecountScheduler(cast(Any, Journal()), harness.clock, lambda _: cast(Any, make_twin()), cast(Any, None))
+    await scheduler.handle_events([build_episode(event, OPENED_AT)])
+    return (await harness.history()).has_new_submissions
+
+
+@pytest.mark.parametrize(
+    ("twin", "recounts"),
+    [(make_twin("10"), False), (make_twin("10", "15"), True), (make_twin("10", kind=ScriptedTwin), True)],
+    ids=["decided", "without a result", "not a booking"],
+)
+async def test_unrelated_event_does_not_move_a_decision_to_a_released_time(
+    harness: RoomHarness, twin: ScriptedTwin, recounts: bool
+) -> None:
+    await harness.room(twin).run()
+    assert await project(harness, EpisodeKind.PREFERENCE) is recounts
+
+
+async def test_room_gets_a_time_that_is_released_while_it_votes(harness: RoomHarness) -> None:
+    class ReleasedTwin(BookedTwin):
+        @override
+        async def vote(self, *args: Any) -> Any:
+            ballot = await super().vote(*args)
+            if self.rules_out:
+                self.rules_out = frozenset()
+                await project(harness, EpisodeKind.BOOKING, room="other", slots=[])
+            return ballot
+
+    verdict = await harness.room(make_twin("10", "15", kind=ReleasedTwin)).run()
+    assert verdict.winner and verdict.winner.parts == {("when", "10")}
