@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from graph import embedded_falkordb
 from memory import quotas
 from memory.quotas import Quotas
 from memory.streams import RedisStreams
@@ -16,9 +17,11 @@ LIMITS = LimitSettings(rooms=2, streams=1)
 
 
 @pytest.fixture
-async def shared(falkordb_socket: str) -> AsyncIterator[Quotas]:
-    yield Quotas(redis := RedisStreams(falkordb_socket))
+async def shared(tmp_path: Path) -> AsyncIterator[Quotas]:
+    """Quotas on a new server in `tmp_path`. A shared one would log the expiry of other tests' keys at any time."""
+    yield Quotas(redis := RedisStreams(embedded_falkordb.start_or_join(tmp_path)))
     await redis.close()
+    embedded_falkordb.stop(tmp_path)
 
 
 async def assert_one_stream_per_caller(one: RateLimiter, other: RateLimiter) -> None:
@@ -28,7 +31,7 @@ async def assert_one_stream_per_caller(one: RateLimiter, other: RateLimiter) -> 
                 await other.hold_stream("ana").__aenter__()
 
 
-async def test_replicas_share_limits_without_writing_to_disk(shared: Quotas, falkordb_folder: Path) -> None:
+async def test_replicas_share_limits_without_writing_to_disk(shared: Quotas, tmp_path: Path) -> None:
     one, other = RateLimiter(LIMITS, shared), RateLimiter(LIMITS, shared)
     for limiter, caller in ((one, "ana"), (other, "ana"), (one, "ben")):
         await limiter.spend(caller, "rooms")
@@ -37,7 +40,7 @@ async def test_replicas_share_limits_without_writing_to_disk(shared: Quotas, fal
             await limiter.spend("ana", "rooms")
         assert 900 < int(raised.value.headers["Retry-After"]) <= 1800
     await assert_one_stream_per_caller(one, other)
-    assert not search_files(falkordb_folder, "quota:")
+    assert not search_files(tmp_path, "quota:")
 
 
 async def test_stream_slot_of_a_dead_replica_expires(shared: Quotas, monkeypatch: pytest.MonkeyPatch) -> None:
