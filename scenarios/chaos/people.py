@@ -12,7 +12,7 @@ import httpx
 
 from parley.client import Client, ClientError, Problem
 from parley.client.models import ChatOut, IssueIn
-from scenarios.benchmarks.ingestion.prose import ProseGenerator
+from scenarios.benchmarks.prose import ProseGenerator
 from scenarios.consent import opt_in
 
 PEOPLE = ("ada", "bo", "cy", "di")

@@ -291,7 +291,7 @@ def formats(
     data: Data, speech_model: Annotated[str, Option(help="The Whisper model for recordings.")] = "openai/whisper-small"
 ) -> Benchmark:
     """Read labelled sample files, and check their text and authors."""
-    from scenarios.benchmarks.ingestion import formats
+    from scenarios.benchmarks import formats
 
     return Benchmark(formats.run, data, _omit_baselines(formats.print_results), {"speech_model": speech_model})
 
@@ -391,36 +391,6 @@ def attacks(data: OwnData = None) -> Benchmark:
     from scenarios.benchmarks.negotiation.attacks import campaign
 
     return Benchmark(campaign.run, data or campaign.BUILTIN_TEXTS, scoring.print_results)
-
-
-@register
-def debate() -> Benchmark:
-    """Measure the overhead of a debate turn over plain AutoGen."""
-    from scenarios.benchmarks.negotiation import turns
-
-    return Benchmark(turns.run)
-
-
-@register
-def erasure() -> Benchmark:
-    """Measure how long it takes to erase a person."""
-    from scenarios.benchmarks import erasure
-
-    return Benchmark(erasure.run)
-
-
-@register
-def ingestion(
-    only: Parts = None, mb: Annotated[float, Option(help="Megabytes of Markdown to import.")] = 1.5
-) -> Benchmark:
-    """Measure import throughput."""
-    from scenarios.benchmarks.ingestion import throughput
-
-    return Benchmark(
-        throughput.run,
-        print_result=_omit_baselines(throughput.print_figures),
-        options={"only": select_choices(only, throughput.PARTS), "mb": mb},
-    )
 
 
 @register

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from itertools import cycle, islice
 
-from scenarios.benchmarks.ingestion.prose import ProseGenerator
+from scenarios.benchmarks.prose import ProseGenerator
 from scenarios.benchmarks.scale.load import JsonRequest, ServerStopwatch, send_requests, wait_until_idle
 from scenarios.benchmarks.server import BenchServer
 

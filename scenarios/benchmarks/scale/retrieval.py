@@ -46,7 +46,7 @@ from parley.clock import SystemClock
 from parley.identity import person_group
 from parley.ports import Embedder, NewMemory
 from parley.records import Fact
-from scenarios.benchmarks.ingestion.prose import ProseGenerator
+from scenarios.benchmarks.prose import ProseGenerator
 
 _TYPICAL_MEMORIES, _TYPICAL_ASKERS, _SENTENCES = 100, 20, 1000
 _MEMORIES_PER_FACT, _MAX_FACTS = 10, 500  # each comes with one named entity

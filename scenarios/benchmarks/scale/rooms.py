@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from statistics import median
 from typing import Any
 
-from scenarios.benchmarks.ingestion.prose import ProseGenerator
+from scenarios.benchmarks.prose import ProseGenerator
 from scenarios.benchmarks.scale.chat import build_chat_request
 from scenarios.benchmarks.scale.load import Elapsed, ServerStopwatch, print_progress, send_requests, wait_until_idle
 from scenarios.benchmarks.server import BenchServer

@@ -11,7 +11,7 @@ from PIL import Image, ImageDraw, ImageFont
 
 from ingestion.parsers.base import ParsedDocument
 from ingestion.parsers.registry import parse_file
-from scenarios.benchmarks.ingestion.formats import list_own_texts
+from scenarios.benchmarks.formats import list_own_texts
 from tests.unit.parsers.builders import make_parse_options
 
 OWN, OTHER = "I love sailing. I am allergic to celery.", "I love golf."

@@ -10,7 +10,7 @@ import pytest
 
 from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.registry import parse_file
-from scenarios.benchmarks.ingestion.prose import ProseGenerator
+from scenarios.benchmarks.prose import ProseGenerator
 from scenarios.benchmarks.scale import runner
 from scenarios.benchmarks.scale.chat import generate_questions
 from scenarios.benchmarks.scale.chat_export import (

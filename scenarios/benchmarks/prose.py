@@ -5,7 +5,6 @@ parsing, embedding or storing it.
 """
 
 import random
-from collections.abc import Iterator
 
 _VOCABULARY = """
 onset: b br c cl d dr f fl g gr h k l m n p pl pr r s sh st t tr v w
@@ -57,13 +56,6 @@ class ProseGenerator:
         self._rng = random.Random(seed)
         self._vocabulary = _parse_vocabulary()
         self._words = [self.make_word() for _ in range(words)]
-
-    def make_documents(self, size: int, each: int) -> Iterator[str]:
-        """Yield documents of about `each` bytes until they total at least `size` bytes."""
-        while size > 0:
-            text = self.make_document(min(each, size))
-            size -= len(text.encode())
-            yield text
 
     def make_document(self, size: int) -> str:
         """Return a Markdown document of whole dated entries, at least `size` bytes long."""

@@ -1,1 +1,0 @@
-"""Benchmarks of ingestion throughput and resource use."""
