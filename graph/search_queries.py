@@ -15,7 +15,6 @@ import numpy as np
 from graphiti_core.driver.driver import GraphDriver, GraphProvider
 from graphiti_core.driver.search_interface.search_interface import SearchInterface
 from graphiti_core.edges import EntityEdge
-from graphiti_core.graph_queries import get_vector_cosine_func_query
 from graphiti_core.nodes import EntityNode
 from graphiti_core.search.search_filters import (
     SearchFilters,
@@ -34,6 +33,10 @@ _EDGE_INDEX = {
 _NODE_INDEX = {
     GraphProvider.FALKORDB: "db.idx.fulltext.queryNodes('Entity', word)",
     GraphProvider.NEO4J: "db.index.fulltext.queryNodes('node_name_and_summary', word)",
+}
+_COSINE = {  # both scaled from 0 to 1
+    GraphProvider.FALKORDB: "1 - vec.cosineDistance({embedding}, vecf32($vector)) / 2",
+    GraphProvider.NEO4J: "vector.similarity.cosine({embedding}, $vector)",
 }
 
 # Weights are integers, so that their sum does not depend on the order of addition.
@@ -88,7 +91,7 @@ class SearchQueries(SearchInterface):
         min_score: float = 0.7,
     ) -> list[EntityEdge]:
         where, params = _filter_edges(driver, search_filter, group_ids)
-        cosine = get_vector_cosine_func_query("e.fact_embedding", "$vector", driver.provider)
+        cosine = _COSINE[driver.provider].format(embedding="e.fact_embedding")
         return await self._fetch_edges(
             f"MATCH (n:Entity)-[e:RELATES_TO]->(m:Entity) WHERE {where}"
             + _RANK_BY_COSINE.format(item="e", cosine=cosine),
@@ -117,7 +120,7 @@ class SearchQueries(SearchInterface):
         min_score: float = 0.7,
     ) -> list[EntityNode]:
         where, params = _filter_nodes(driver, search_filter, group_ids)
-        cosine = get_vector_cosine_func_query("n.name_embedding", "$vector", driver.provider)
+        cosine = _COSINE[driver.provider].format(embedding="n.name_embedding")
         return await self._fetch_nodes(
             f"MATCH (n:Entity) WHERE {where}{_RANK_BY_COSINE.format(item='n', cosine=cosine)}",
             params | {"vector": _scale_to_integers(search_vector), "limit": limit, "min_score": min_score},
