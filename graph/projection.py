@@ -341,7 +341,7 @@ def _build_vote_facts(
     if count := episode.key.rpartition("/")[0]:  # each later round and version gets its own node
         node = node.model_copy(update={"key": f"{node.key}:{count}"})
     choice = labels.get(ballot.choice, ballot.choice) or "none of the options"
-    when: dict[BallotRound, str] = {"sealed": "in the sealed ballot", "revision": "after the talk"}
+    when: dict[BallotRound, str] = {"sealed": "in the sealed ballot", "revision": "after the debate"}
     voter = _build_twin_node(ballot.person, names)
     group, evidence = project_group(project), str(episode.id)
     voted = Fact(

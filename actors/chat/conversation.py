@@ -120,8 +120,8 @@ class Conversation:
         is_answer = reply.kind in ("generated", "profile") and bool(reply.evidence)
         return GoldenFactResult(
             fact=fact,
-            recalled=any(map(fact.occurs_in, passages)),
-            told=is_answer and any(map(fact.occurs_in, [reply.text, *(each.quote for each in reply.evidence)])),
+            recalled=any(map(fact.matches, passages)),
+            told=is_answer and any(map(fact.matches, [reply.text, *(each.quote for each in reply.evidence)])),
             answer=reply.text,
             abstained=not (is_answer and any(each.whose == "own" for each in reply.evidence)),
         )

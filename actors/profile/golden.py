@@ -15,7 +15,7 @@ class GoldenFact(Value):
     said: str = Field(pattern=r"\w", max_length=8_000)
     ended: bool = Field(default=False, description="The fact no longer holds, so the twin must not state it.")
 
-    def occurs_in(self, text: str) -> bool:
+    def matches(self, text: str) -> bool:
         """Return whether the text contains the fact's words, ignoring case and punctuation."""
         return f" {' '.join(split_words(self.said))} " in f" {' '.join(split_words(text))} "
 

@@ -128,7 +128,7 @@ def link_legacy_endings(statements: Mapping[str, Statement]) -> dict[str, Statem
         if slot.startswith(_QUIT_SLOTS):
             ended += [earlier for group in by_slot.values() for earlier in group.values() if _was_quit(later, earlier)]
         if freed := _list_freed_times(later):
-            ended += [earlier for group in by_slot.values() for earlier in group.values() if _falls_in(earlier, freed)]
+            ended += [earlier for group in by_slot.values() for earlier in group.values() if _is_within(earlier, freed)]
         if keys := sorted({earlier.value.key for earlier in ended if earlier.stated_at < later.stated_at}):
             linked[entry_id] = later.model_copy(update={"supersedes": tuple(keys)})
         by_slot[slot][later.value.key] = later
@@ -177,7 +177,7 @@ def _list_freed_times(statement: Statement) -> tuple[Recurrence, ...]:
     return value.recurrences if statement.is_ending or is_free_again else ()
 
 
-def _falls_in(statement: Statement, freed: tuple[Recurrence, ...]) -> bool:
+def _is_within(statement: Statement, freed: tuple[Recurrence, ...]) -> bool:
     """Whether it is a repeating absence, and all of it is on whole days that were freed."""
     if not isinstance(value := statement.value, Availability) or value.state != "unavailable" or value.intervals:
         return False

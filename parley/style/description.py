@@ -85,7 +85,7 @@ def compute_style_metrics(tally: StyleTally) -> dict[str, Number | list[str] | d
     def rate(count: int, total: int, scale: int = 1) -> Number:
         return round(count * scale / total, 3) if total else None
 
-    def rounded(value: float | None) -> Number:
+    def round_measure(value: float | None) -> Number:
         return None if value is None else round(value, 3)
 
     identified_words = sum(tally.languages.values())
@@ -95,7 +95,7 @@ def compute_style_metrics(tally: StyleTally) -> dict[str, Number | list[str] | d
         "words": tally.words,
         "words_a_sentence_mean": rate(tally.words, tally.sentences),
         "words_a_sentence_median": measure_median_length(tally) or None,
-        "vocabulary_diversity": rounded(measure_diversity(tally)),
+        "vocabulary_diversity": round_measure(measure_diversity(tally)),
         "marks_per_100_words": {
             mark: round(tally.marks.get(mark, 0) * 100 / tally.words, 3) for mark in "!?…,–" if tally.words
         },
@@ -108,7 +108,7 @@ def compute_style_metrics(tally: StyleTally) -> dict[str, Number | list[str] | d
         "greetings": _list_favourites(tally.greetings),
         "sign_off_share": rate(sum(tally.sign_offs.values()), tally.texts),
         "sign_offs": _list_favourites(tally.sign_offs),
-        "formality": rounded(measure_formality(tally)),
+        "formality": round_measure(measure_formality(tally)),
         "languages": {name: round(count / identified_words, 3) for name, count in sorted(tally.languages.items())},
     }
 

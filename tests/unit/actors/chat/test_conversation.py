@@ -184,7 +184,7 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
             source=twin(uid, name),
             relation=Relation.VOTED,
             target=Entity(label=Label.VOTE, key=f"vote-{uid}", name="Exa"),
-            text=f"{name} voted for Exa after the talk",
+            text=f"{name} voted for Exa after the debate",
             slot="p1",
             valid_at=NOW,
             evidence_id=f"ballot-{uid}",
@@ -192,6 +192,6 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
         await world.graph.put_facts([voted])
     answer, streamed = (await world.ask("ana", "Who voted for Exa?", "m1", "ben")).splitlines()
     assert answer == streamed == "Ana Sousa has not shared that."
-    assert "after the talk" not in model.prompts[-1]
+    assert "after the debate" not in model.prompts[-1]
     await world.ask("ana", "Who voted for Exa?", "m2", "ana")
-    assert "Ana voted for Exa after the talk" in model.prompts[-1]
+    assert "Ana voted for Exa after the debate" in model.prompts[-1]
