@@ -1,7 +1,7 @@
 title: When does a debate beat a poll?
 population: {kind: tasks}
 rooms: 40
-charter: {mode: poll}
+baseline: {mode: poll}
 what_if:
   debate: {mode: deliberate}
 sweep:

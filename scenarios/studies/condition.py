@@ -90,7 +90,7 @@ class StudyCondition(Value):
             choices = ", ".join(sorted(known | StudyCondition.model_fields.keys() - {"metrics"}))
             raise ValueError(f"{min(unknown)} is not a room setting; use {choices}")
         if has_profiles and "question" not in fields:
-            raise ValueError("people from files or profiles need a question: charter: {question: ...}")
+            raise ValueError("people from files or profiles need a question: baseline: {question: ...}")
         RoomRequest.model_validate({"project": "", "question": "", "participants": (), **fields, "rule": None})
         if self.liar not in (None, *LIES):
             raise ValueError(f"liar must be one of {', '.join(LIES)}")

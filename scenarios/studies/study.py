@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Annotated, Any, NamedTuple, Self
 
 import yaml
-from pydantic import AwareDatetime, Field, JsonValue, ValidationError, model_validator
+from pydantic import AliasChoices, AwareDatetime, Field, JsonValue, ValidationError, model_validator
 
 from parley.records import Value
 from scenarios.simulation.room import NOW
@@ -39,7 +39,7 @@ class Study(Value):
     Attributes:
         rooms: The number of rooms per variant, sweep point and seed.
         size: The number of participants per room. None means 5, unless the population sets it.
-        charter: The baseline: fields of `StudyCondition` or `RoomRequest`, which all variants inherit.
+        baseline: Fields of `StudyCondition` or `RoomRequest`, which all variants inherit. Formerly `charter`.
         what_if: The variants by name, each with the fields that differ from the baseline.
         sweep: Values by field, such as `seed`, `size` or `policy.strength`. Every combination is run.
         metrics: By column name, functions from a `Trial` to a number or None.
@@ -52,7 +52,7 @@ class Study(Value):
     size: int | None = None
     seed: int = 0
     now: AwareDatetime = NOW
-    charter: dict[str, Any] = Field(default_factory=dict)
+    baseline: dict[str, Any] = Field(default_factory=dict, validation_alias=AliasChoices("baseline", "charter"))
     what_if: dict[str, dict[str, Any]] = Field(default_factory=dict)
     sweep: dict[str, Annotated[list[JsonValue], Field(min_length=1)]] = Field(default_factory=dict)
     metrics: dict[str, Plugin] = Field(default_factory=dict)
@@ -63,7 +63,9 @@ class Study(Value):
         """The fields of each variant before the sweep is applied, with the baseline first."""
         shared = {"population": asdict(self.population), "now": self.now}
         size = {} if self.size is None else {"size": self.size}
-        return {name: {**shared, **size, **self.charter, **own} for name, own in {BASELINE: {}, **self.what_if}.items()}
+        return {
+            name: {**shared, **size, **self.baseline, **own} for name, own in {BASELINE: {}, **self.what_if}.items()
+        }
 
     @property
     def seeds(self) -> list[JsonValue]:

@@ -13,7 +13,7 @@ from scenarios.studies import Study, run_study
 from scenarios.studies.responses import ReplayingModel, ResponseFolder, SavedResponse
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Request
 
-STUDY = Study(title="LLM", population={"kind": "tasks"}, rooms=1, charter={"llm": "scripted"})
+STUDY = Study(title="LLM", population={"kind": "tasks"}, rooms=1, baseline={"llm": "scripted"})
 
 
 def answer(request: Request) -> ChatReply:

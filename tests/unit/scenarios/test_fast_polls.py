@@ -139,8 +139,8 @@ def test_other_rooms_are_declined(first: SimulatedParticipant, fields: dict[str,
 
 def test_study_takes_the_fast_path_and_writes_the_same_files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def run(name: str, **settings: object) -> list[bytes]:
-        charter = {"mode": "poll", "liar": "polarise", "absent": 1, **settings}
-        study = {"title": "Polls", "population": {"kind": "random", "people": 20}, "rooms": 3, "charter": charter}
+        baseline = {"mode": "poll", "liar": "polarise", "absent": 1, **settings}
+        study = {"title": "Polls", "population": {"kind": "random", "people": 20}, "rooms": 3, "baseline": baseline}
         run_study(Study.model_validate(study), tmp_path / name)
         return [(tmp_path / name / file).read_bytes() for file in ("rooms.parquet", "ballots.parquet")]
 

@@ -63,7 +63,7 @@ def test_one_corrected_memory_changes_the_winner(tmp_path: Path, kind: str) -> N
             ).model_dump_json()
         )
     what_if = {"allergy": {"says": {"ana": "I am allergic to peanuts."}}}
-    assert simulate(tmp_path, population={"kind": kind, "path": "people"}, charter=DINNER, what_if=what_if) == 0
+    assert simulate(tmp_path, population={"kind": kind, "path": "people"}, baseline=DINNER, what_if=what_if) == 0
     assert read_column(tmp_path, "winner") == ["Satay with peanuts", "Pizza"]
 
 
@@ -73,7 +73,7 @@ def test_unparsable_file_is_skipped_with_a_warning(tmp_path: Path, capsys: pytes
         (tmp_path / "people" / person / "notes.md").write_text("I love satay.")
     (tmp_path / "people/ana/empty.md").touch()
     (tmp_path / "people/ben/a-photo.png").write_bytes(b"\x89PNG\r\n\x1a\n" + bytes(64))
-    assert simulate(tmp_path, population={"kind": "files", "path": "people"}, charter=DINNER) == 0
+    assert simulate(tmp_path, population={"kind": "files", "path": "people"}, baseline=DINNER) == 0
     assert read_column(tmp_path, "winner") == ["Satay with peanuts"]
     warned = capsys.readouterr().err
     assert "Skipped ana/empty.md" in warned and "Skipped ben/a-photo.png" in warned
@@ -111,7 +111,7 @@ def test_invalid_study_is_explained(
 
 def test_generated_twins_vote_by_their_preferences(tmp_path: Path) -> None:
     assert (
-        simulate(tmp_path, population={"kind": "invented", "people": 9, "things": ["pizza"]}, charter=DINNER, rooms=6)
+        simulate(tmp_path, population={"kind": "invented", "people": 9, "things": ["pizza"]}, baseline=DINNER, rooms=6)
         == 0
     )
     assert set(read_column(tmp_path, "winner")) == {"Satay with peanuts", "Pizza"}

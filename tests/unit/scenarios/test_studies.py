@@ -100,7 +100,7 @@ async def test_sweep_pairs_each_point_and_pools_seeds_even_inside_an_event_loop(
     sys.path.append(str(tmp_path))
     study = make_study(
         rooms=3,
-        charter={"mode": "poll"},
+        baseline={"mode": "poll"},
         what_if={"plurality": {"rule": "plurality"}},
         sweep={"size": [3, 4], "seed": [1, 2]},
         metrics={"people": import_module("lab").count_people},
@@ -114,8 +114,8 @@ async def test_sweep_pairs_each_point_and_pools_seeds_even_inside_an_event_loop(
 
 
 def test_plugin_parameter_is_swept_with_the_same_random_numbers() -> None:
-    charter = {"mode": "poll", "policy": {"use": "lab:Noisy", "score": 0}}
-    found = run_study(make_study(size=2, charter=charter, sweep={"policy.score": [1, 2.5]}), "out")
+    baseline = {"mode": "poll", "policy": {"use": "lab:Noisy", "score": 0}}
+    found = run_study(make_study(size=2, baseline=baseline, sweep={"policy.score": [1, 2.5]}), "out")
     scores = {(x["policy.score"], x["person"]): x["score"] for x in found.ballots.to_pylist() if not x["veto"]}
     assert scores[2.5, "p0"] == pytest.approx(2.5 * scores[1, "p0"]) and scores[1, "p0"] != scores[1, "p1"]
     assert set(found.differences["policy.score"].to_pylist()) == {2.5}
@@ -123,7 +123,7 @@ def test_plugin_parameter_is_swept_with_the_same_random_numbers() -> None:
 
 def test_honest_policy_in_a_live_room_gives_the_tables_of_the_fast_path() -> None:
     fast, live = (
-        run_study(make_study(charter={"mode": "poll", "policy": policy}), out)
+        run_study(make_study(baseline={"mode": "poll", "policy": policy}), out)
         for out, policy in (("fast", None), ("live", "scenarios.studies:TwinPolicy"))
     )
     assert len(fast.ballots) and (fast.rooms, fast.ballots) == (live.rooms, live.ballots)
@@ -132,7 +132,7 @@ def test_honest_policy_in_a_live_room_gives_the_tables_of_the_fast_path() -> Non
 def test_interrupted_study_resumes_until_its_code_changes(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    study = make_study(charter={"mode": "poll"}, sweep={"seed": [0, 1, 2]}, metrics={"nothing": "lab:interrupt"})
+    study = make_study(baseline={"mode": "poll"}, sweep={"seed": [0, 1, 2]}, metrics={"nothing": "lab:interrupt"})
     with pytest.raises(ValueError, match="again to resume"):
         run_study(study, "out")
     resumed = run_study(study, "out").rooms
@@ -149,12 +149,12 @@ def test_interrupted_study_resumes_until_its_code_changes(
 @pytest.mark.parametrize(
     ("fields", "message"),
     [
-        ({"charter": {"policy": "lab.Flat"}}, "Write module:name"),
-        ({"charter": {"policy": "lap:Flat"}}, "beside the study file"),
-        ({"charter": {"policy": "lab:Flit"}}, "has no attribute 'Flit'"),
-        ({"charter": {"policy": "lab:Flat"}}, "missing a required argument: 'score'"),
-        ({"charter": {"mediator": "lab:Blocking"}}, "no `async def draft`"),
-        ({"charter": {"rule": "lab:Empty"}}, "takes a BallotMatrix"),
+        ({"baseline": {"policy": "lab.Flat"}}, "Write module:name"),
+        ({"baseline": {"policy": "lap:Flat"}}, "beside the study file"),
+        ({"baseline": {"policy": "lab:Flit"}}, "has no attribute 'Flit'"),
+        ({"baseline": {"policy": "lab:Flat"}}, "missing a required argument: 'score'"),
+        ({"baseline": {"mediator": "lab:Blocking"}}, "no `async def draft`"),
+        ({"baseline": {"rule": "lab:Empty"}}, "takes a BallotMatrix"),
         ({"metrics": {"x": "lab:SEEN"}}, "must be a class or a function"),
         ({"metrics": {"x": lambda trial: 0}}, "top level of a module"),
         ({"metrics": {"mean": "lab:name"}}, "already a column"),
@@ -178,11 +178,11 @@ def test_module_with_a_taken_name_is_refused() -> None:
 @pytest.mark.parametrize(
     ("fields", "message"),
     [
-        ({"charter": {"policy": {"use": "lab:Flat", "score": 6}}}, "lab:Flat failed in take_position.*equal to 5"),
-        ({"charter": {"policy": "lab:Forgetful"}}, "p0 gave no valid answer"),
-        ({"charter": {"mediator": "lab:Empty"}}, "must return a Speech, not NoneType"),
+        ({"baseline": {"policy": {"use": "lab:Flat", "score": 6}}}, "lab:Flat failed in take_position.*equal to 5"),
+        ({"baseline": {"policy": "lab:Forgetful"}}, "p0 gave no valid answer"),
+        ({"baseline": {"mediator": "lab:Empty"}}, "must return a Speech, not NoneType"),
         ({"metrics": {"x": "lab:divide"}}, r"division by zero \(lab.py, line 30\)"),
-        ({"charter": {"rule": "lab:divide", "mode": "poll"}}, "rule lab:divide failed. ZeroDivisionError"),
+        ({"baseline": {"rule": "lab:divide", "mode": "poll"}}, "rule lab:divide failed. ZeroDivisionError"),
         ({"metrics": {"x": "lab:name"}}, "must return a number"),
     ],
 )
@@ -209,7 +209,7 @@ def test_rules_break_a_tie_in_the_same_way() -> None:
         (folder / "comments.csv").write_text("comment-id,comment-body\n" + "".join(f"{n},Yes\n" for n in range(20)))
         rows = [",".join(map(str, range(20))), *[",".join("1" * 20)] * 5]
         (folder / "participants-votes.csv").write_text("\n".join(rows))
-    fields = {"rooms": 5, "charter": {"mode": "poll"}, "what_if": {"borda": {"rule": "borda"}}}
+    fields = {"rooms": 5, "baseline": {"mode": "poll"}, "what_if": {"borda": {"rule": "borda"}}}
     borda = run_study(make_study(population={"kind": "polis", "path": "polis/first"}, **fields), "out").summary["borda"]
     assert (borda["tied"], borda["another_result"]) == (1, 0)
     for path, message in (("polis", "has 2 Polis exports"), ("missing", "is not a folder")):
