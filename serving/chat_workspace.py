@@ -8,8 +8,11 @@ from actors.chat.tool_schemas import CastVote, OpenRoom, Recommend
 from actors.chat.workspace import OwnBallotReport, PageLink, ToolResult
 from memory.journal.registry import Project
 from negotiation.config import RoomRequest
+from negotiation.history import RoomHistory
+from negotiation.people.mandate import Mandate
 from negotiation.people.submissions import Submission
 from negotiation.publication import Reader
+from parley.ballots import Position, Stance
 from parley.errors import RequestError
 from parley.identity import derive_id, new_transaction, parse_owner, room_address
 from parley.log import bind_scope
@@ -59,9 +62,10 @@ class ChatWorkspace:
         if state.phase == "recount":
             outcome += " It is being counted again."
         ballots = [each for each in state.ballots if each.person == person][-1:]
+        options = {state.labels[each.option]: each for ballot in ballots for each in ballot.stances}
         return OwnBallotReport(
             _cite_room(f"“{state.question}”\n{outcome}", view),
-            {state.labels[each.option]: each for ballot in ballots for each in ballot.stances},
+            _split_by_issue(options, view.history, person),
             voted_in_person=any(each.own for each in ballots),
         )
 
@@ -161,6 +165,27 @@ class ChatWorkspace:
         view = RoomView(await read_stream(self._journal, room_address(notification.room_id)))
         questions = (each.text for each in view.history.list_open_questions(person))
         return _cite_room(" ".join([text, *questions, notification.text]), view)
+
+
+def _split_by_issue(options: Mapping[str, Stance], history: RoomHistory, person: str) -> Mapping[str, Stance]:
+    """Replace the stances on combinations with those on their parts, which is what people mark.
+
+    Combinations stay if the person scored them, or if they are ruled out for a reason that no part has.
+    """
+    if not (options and history.completed_rounds):
+        return options
+    record = history.completed_rounds[-1]
+    proposal, submissions = history.build_proposal(record), history.get_submissions(record)
+    position = record.read(Position, "position:").get(person)
+    has_scores = any(each.scores for each in submissions.values() if each.person == person)
+    if position is None or has_scores or len(proposal.issues) < 2:
+        return options
+    position = Mandate(person, history.get_config(record), submissions).apply_to_position(position, proposal)
+    labels = {(issue.name, x.id): f"{issue.name}: {x.label}" for issue in proposal.issues for x in issue.candidates}
+    stances = {(each.issue, stance.option): stance for each in position.stances for stance in each.stances}
+    parts = {label: stances[key] for key, label in labels.items() if key in stances}
+    explained = {each.veto.evidence_id for each in parts.values() if each.veto}
+    return parts | {label: x for label, x in options.items() if x.veto and x.veto.evidence_id not in explained}
 
 
 def _needs_reply(notification: NotificationOut) -> bool:

@@ -29,7 +29,7 @@ class ToolResult:
 
 @dataclass(frozen=True)
 class OwnBallotReport:
-    """A room's result and one person's stances, by option label. `voted_in_person`: not only their twin voted."""
+    """A room's result and one person's stances, by label. `voted_in_person`: not only their twin voted."""
 
     result: ToolResult
     stances: Mapping[str, Stance]

@@ -47,6 +47,21 @@ def test_a_room_is_opened_explained_voted_in_and_erased(client: ApiClient) -> No
     assert "satay" not in client.http.get(f"/twin/{jonas}/sessions/tools").text
 
 
+def test_a_vote_on_several_issues_is_explained_as_it_was_marked(client: ApiClient) -> None:
+    people = client.create_group("chat-marks", {"mira": {"notes.md": "I'm allergic to peanuts."}, "noel": {}})
+    labels = {"food": ["Peanut satay", "Pizza", "Sushi"], "film": ["Alien", "Heat", "Up"]}
+    issues = [{"name": name, "options": [{"id": x[:2].lower(), "label": x} for x in labels[name]]} for name in labels]
+    room = client.open_room("chat-marks", "Which food and film?", people, issues=issues)["room_id"]
+    client.wait_for_verdict(room)
+    answers = {"food": {"pi": "yes", "su": "if_need_be"}, "film": {"al": "no", "up": "yes"}}
+    client.http.put(f"/rooms/{room}/ballots/{people[0]}", json={"answers": answers}).raise_for_status()
+    wait_for(lambda: "Up" in (client.room(room)["winner"] or "") and client.room(room)["count"] > 1, "it is counted")
+    ballot = use(client, people[0], "explain_decision", room=room)["answer"].partition("your own input:")[2]
+    for line in ('Pizza": 5 of 5', 'Sushi": 3 of 5', 'Alien": 0 of 5', 'satay": ruled out (Allergic to peanut'):
+        assert line in ballot
+    assert len(ballot.strip().splitlines()) == 6
+
+
 def test_an_invalid_tool_call_is_refused(client: ApiClient) -> None:
     person, period = client.create_person("lio-tools"), {"first_day": "2026-01-01", "last_day": "2027-01-01"}
     for tool in ({"name": "erase"}, {"name": "check_calendar", "arguments": period}):
