@@ -5,6 +5,7 @@ person is never quoted, because it can name their constraints. The one exception
 if their own veto was overruled.
 """
 
+import re
 from collections.abc import Sequence
 from datetime import datetime
 from functools import cached_property
@@ -22,6 +23,8 @@ from parley.schedule import Interval
 from serving.api.room_view import RoomView
 from serving.integrations.calendar_events import FeedEvent, RoomCalendar
 from serving.workers.recounts import read_stream
+
+_WORD = re.compile(r"[\w:]+")
 
 
 class NotificationContent(Value):
@@ -88,7 +91,8 @@ class ContentBuilder:
                 heading, text = "Deadline near", _describe_wait(history, timezone)
             case _:
                 heading, text = _describe_result(history, is_change=notification.kind == "changed")
-                text += _describe_times(room.calendar.list_events(notification.person), timezone)
+                stated = text if timezone == config.proposal.timezone else ""
+                text += _describe_times(room.calendar.list_events(notification.person), timezone, stated)
                 if notification.person in room.overruled:
                     text += " Your veto was overruled, and nothing is booked for you."
         title = sanitize_title(config.proposal.question, "A decision")
@@ -107,15 +111,16 @@ def _describe_wait(history: RoomHistory, timezone: str) -> str:
     return f"The room waits for your {what} until {until:%A} {until.day} {until:%B, %H:%M} ({timezone})."
 
 
-def _describe_times(events: Sequence[FeedEvent], timezone: str) -> str:
-    """Return a sentence with the decided hours on the reader's clock, or nothing if there are none."""
+def _describe_times(events: Sequence[FeedEvent], timezone: str, stated: str) -> str:
+    """Return a sentence with the decided hours on the reader's clock, or nothing if `stated` has all their words."""
     times = dict.fromkeys(
         ("first on " if each.rrule else "")
         + describe_interval(Interval(start=each.start, end=each.end), ZoneInfo(timezone))
         for each in events
         if each.status != "CANCELLED" and isinstance(each.start, datetime) and isinstance(each.end, datetime)
     )
-    return f" Your time ({timezone}): {'; '.join(times)}." if times else ""
+    listed = "; ".join(times)
+    return f" Your time ({timezone}): {listed}." if set(_WORD.findall(listed)) - set(_WORD.findall(stated)) else ""
 
 
 def _describe_result(history: RoomHistory, *, is_change: bool) -> tuple[str, str]:

@@ -8,7 +8,7 @@ from datetime import UTC, date, datetime
 
 from memory.journal.registry import Registry
 from memory.notifications.addresses import AddressStore, EmailSettings
-from memory.notifications.inbox import Notification
+from memory.notifications.inbox import InboxStore, Notification
 from memory.notifications.outbox import EventCancellation, NotificationOutbox, OrphanedEvent
 from memory.postgres import Postgres
 from parley.ports import Journal
@@ -25,6 +25,7 @@ from serving.workers.recounts import read_stream
 log = logging.getLogger(__name__)
 
 _MAX_ROOMS_PER_STEP = 25
+_RECENT_NOTIFICATIONS = 50
 _BATCH_S = 5.0
 _MAX_BACKOFF_S = 7200.0
 _ORPHANED = NotificationContent(
@@ -41,7 +42,7 @@ class NotificationWorker:
     def __init__(self, settings: Settings, postgres: Postgres, journal: Journal) -> None:
         self._settings, self._journal, self._mailer = settings, journal, Mailer(settings)
         self._outbox, self._addresses = NotificationOutbox(postgres), AddressStore(postgres)
-        self._registry = Registry(postgres)
+        self._registry, self._inbox = Registry(postgres), InboxStore(postgres)
         self.sending: asyncio.Task[None] | None = None
 
     async def notify_due(self) -> None:
@@ -80,7 +81,14 @@ class NotificationWorker:
             return None
         if notification.read and notification.kind in ("invited", "question"):
             return None
+        if notification.kind == "invited" and "question" not in recipient.muted and await self._is_asked(notification):
+            return None
         return await self._track(self._send(notification, recipient, builder), notification)
+
+    async def _is_asked(self, invitation: Notification) -> bool:
+        """Return whether the room has a question for the invited person, whose message has the same link."""
+        latest = await self._inbox.list_latest(invitation.person, _RECENT_NOTIFICATIONS)
+        return any((each.stream, each.kind) == (invitation.stream, "question") for each in latest)
 
     async def _cancel(self, orphan: OrphanedEvent) -> float | None:
         """Send a CANCEL for an event that is not over. Return like `_attempt`."""

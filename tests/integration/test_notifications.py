@@ -184,6 +184,24 @@ async def test_question_reaches_only_its_person_once_and_is_not_quoted(group: Gr
     assert await group.list_kinds(group.ana) == ["changed"]
 
 
+@pytest.mark.parametrize(("muted", "expected"), [([], "Question for you"), (["question"], "Invited")])
+async def test_invitation_with_a_question_is_one_message(group: Group, muted: list[Any], expected: str) -> None:
+    await group.confirm(group.ben)
+    await group.addresses.set_muted(group.ben, muted)
+    await group.count()
+    assert summarise([each for each in await group.deliver() if group.ben in each["To"]]) == [(expected,)]
+
+
+@pytest.mark.parametrize(("zone", "is_added"), [("UTC", False), ("Asia/Tokyo", True)])
+async def test_own_time_is_added_unless_the_result_states_it(group: Group, zone: str, is_added: bool) -> None:
+    await Registry(group.postgres).put_person(Person(uid=group.ana, name="Ana", timezone=zone), "t")
+    options = [FRIDAY | {"label": "Friday 12 June 2026, 18:00 to 20:00"}, SUNDAY]
+    group.configure(issues=[{"name": "when", "options": options}])
+    await group.count("fri")
+    [message] = await group.deliver()
+    assert ("Your time" in read_text(message)) == is_added
+
+
 @pytest.mark.parametrize("awaited", ["vote", "confirmation"])
 async def test_awaited_person_is_reminded_once(group: Group, awaited: str) -> None:
     group.configure(**{"autonomy": {group.ana: "advise"}} if awaited == "vote" else {"confirm": True})
