@@ -4,6 +4,7 @@ import asyncio
 import time
 from collections.abc import Sequence
 from itertools import batched
+from typing import Literal
 
 import numpy as np
 import openai
@@ -16,7 +17,13 @@ BASE_TIMEOUT_S = 10.0  # short, because an answer waits for its question's vecto
 TIMEOUT_PER_TEXT_S = 0.25
 COOLDOWN_S = 10.0  # after a failure, so that one answer does not time out several times
 RETRIES = 2
+MIN_SPLIT_LENGTH = 200  # characters; a shorter text is not refused for its length
 TRANSIENT_ERRORS = (openai.APIConnectionError, openai.RateLimitError, openai.InternalServerError)
+
+
+def _is_refusal(error: openai.APIStatusError) -> bool:
+    """Return whether another request may succeed. llama.cpp answers 500 to an input that is too large."""
+    return error.status_code in (400, 413, 422) or (error.status_code == 500 and "too large" in str(error.body))
 
 
 class OpenAIEmbedder:
@@ -26,6 +33,7 @@ class OpenAIEmbedder:
         self._model = model
         self._dimension = dimension
         self._batch_size = BATCH_SIZE
+        self._encoding: Literal["float"] | openai.Omit = "float"
         # The client requires a key even if the endpoint does not.
         self._client = openai.AsyncOpenAI(
             base_url=base_url, api_key=api_key or "none", timeout=None, max_retries=RETRIES
@@ -73,15 +81,22 @@ class OpenAIEmbedder:
         await self._client.close()
 
     async def _request(self, texts: Sequence[str]) -> list[list[float]]:
+        encoding = self._encoding
         try:
             response = await self._client.embeddings.create(
                 model=self._model,
                 input=[text or " " for text in texts],  # an empty text is refused
-                encoding_format="float",
+                encoding_format=encoding,
             )
         except openai.OpenAIError as cause:
-            if isinstance(cause, openai.APIStatusError) and cause.status_code in (400, 413, 422) and len(texts) > 1:
-                return await self._request_in_halves(texts)
+            if isinstance(cause, openai.APIStatusError) and _is_refusal(cause):
+                if encoding == "float" and "encoding_format" in str(cause.body):  # Voyage takes only base64.
+                    self._encoding = openai.omit
+                    return await self._request(texts)
+                if len(texts) > 1:
+                    return await self._request_in_halves(texts)
+                if len(texts[0]) > MIN_SPLIT_LENGTH:
+                    return await self._request_long_text(texts[0])
             raise RetrievalError(
                 f"The embeddings endpoint did not answer for {self._model}: {cause}",
                 retryable=isinstance(cause, TRANSIENT_ERRORS),
@@ -95,6 +110,12 @@ class OpenAIEmbedder:
         vectors = await self._request(texts[:half]) + await self._request(texts[half:])
         self._batch_size = min(self._batch_size, half)
         return vectors
+
+    async def _request_long_text(self, text: str) -> list[list[float]]:
+        """Average the halves of a text that may exceed the model's context."""
+        middle = len(text) // 2
+        halves = await self._request([text[:middle]]) + await self._request([text[middle:]])
+        return self._normalise([np.mean(halves, axis=0).tolist()], 1)
 
     def _normalise(self, rows: list[list[float]], expected: int) -> list[list[float]]:
         lengths = {len(row) for row in rows}

@@ -64,15 +64,23 @@ class Dialect:
         )
         return {name: value for name, value in request.items() if name not in self.refused}
 
-    def adapt(self, request: dict[str, Any], refusal: str) -> Self | None:
-        """Return a dialect without the part of `request` that the error message names, or None."""
+    def adapt(self, request: dict[str, Any], refusal: str, *, exact: bool = False) -> Self | None:
+        """Return a dialect without the part of `request` that the error message names, or None.
+
+        With `exact`, only a parameter's own name counts, because the error may not be about the request at all.
+        """
         refusal = refusal.lower()
         for name, terms in _OPTIONAL_PARAMETERS.items():
-            if name in request and any(term in refusal for term in terms):
+            if name in request and any(term in refusal for term in ((name,) if exact else terms)):
                 return replace(self, refused=self.refused | {name})
         if request["messages"][0]["role"] == "system" and any(term in refusal for term in _SYSTEM_ROLE_TERMS):
             return replace(self, system_role=False)
         return None
+
+    def simplify(self, request: dict[str, Any]) -> Self | None:
+        """Return a dialect without any of the request's extras, for a refusal that names none. None if it has none."""
+        extras = request.keys() & {"stream_options", "temperature", "response_format"}
+        return replace(self, refused=self.refused | extras) if extras else None
 
     def _normalise_roles(self, messages: Sequence[ChatMessage]) -> list[dict[str, Any]]:
         """Give strict chat templates what they need: one system message, then user and assistant in turn."""

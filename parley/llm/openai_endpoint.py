@@ -22,6 +22,8 @@ from parley.settings import Settings
 log = logging.getLogger(__name__)
 
 _RETRYABLE_STATUSES = frozenset({408, 409, 425, 429, 500, 502, 503, 504, 529})
+_REFUSAL_STATUSES = frozenset({400, 422, 500, 501})  # llama.cpp and proxies report a template's error as their own
+_ECHOED_FIELDS = ("input", "body", "failed_generation")  # of an error; they repeat the request or the output
 _STRUCTURED_OUTPUT_FACTOR = 10  # JSON that is cut short is useless, so it may be longer than an answer
 _CHARACTERS_PER_TOKEN = 4
 _NO_KEY = "no-key"  # the client requires a key; local servers do not
@@ -53,10 +55,17 @@ def list_endpoints(settings: Settings) -> list[EndpointConfig]:
     ]
 
 
+@dataclass
+class _Trial:
+    """A guess at the dialect, which one request tries. It is kept only if the endpoint then answers."""
+
+    dialect: Dialect | None = None
+
+
 class OpenAIEndpoint:
     """One model at one address.
 
-    A request is repeated only after it revealed something about the `Dialect`.
+    A request is repeated only after it revealed something about the `Dialect`, or once without its extras.
 
     Every failure is an LlmError, with the server's `status` and `retry_after` in its context.
     """
@@ -83,12 +92,14 @@ class OpenAIEndpoint:
     async def complete(self, messages: Sequence[ChatMessage], schema: type[Value] | None) -> str:
         """Return the whole answer without reasoning. Raises LlmTruncated if structured output was cut short."""
         limit = self._config.tokens_per_answer * (_STRUCTURED_OUTPUT_FACTOR if schema else 1)
+        trial = _Trial()
         while True:
-            dialect = self._dialect
+            dialect = trial.dialect or self._dialect
             request = dialect.build_request(messages, limit, schema)
-            with self._adapt_to_refusal(request), _translate_errors(self.model), _Output(self.model, request) as output:
+            with self._adapt(request, trial), _translate_errors(self.model), _Output(self.model, request) as output:
                 async with asyncio.timeout(self._config.timeout_s):
                     output.add(await self._client.chat.completions.create(model=self.model, **request))
+                self._keep(trial)
                 if self._learn_reasoning(output, dialect):
                     continue
                 if schema and output.finish_reason == "length":
@@ -104,13 +115,15 @@ class OpenAIEndpoint:
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         """Yield the answer's pieces without reasoning. LlmError may be raised after some were yielded."""
+        trial = _Trial()
         while True:
-            dialect, sent = self._dialect, ""
+            dialect, sent = trial.dialect or self._dialect, ""
             request = dialect.build_request(messages, self._config.tokens_per_answer, stream=True)
-            with self._adapt_to_refusal(request), _translate_errors(self.model), _Output(self.model, request) as output:
+            with self._adapt(request, trial), _translate_errors(self.model), _Output(self.model, request) as output:
                 async with await self._client.chat.completions.create(
                     model=self.model, stream=True, **request
                 ) as chunks:
+                    self._keep(trial)
                     async for chunk in chunks:
                         output.add(chunk)
                         answer = "" if dialect.unopened_reasoning else strip_reasoning(output.content, partial=True)
@@ -130,16 +143,26 @@ class OpenAIEndpoint:
         await self._client.close()
 
     @contextmanager
-    def _adapt_to_refusal(self, request: dict[str, Any]) -> Generator[None]:
-        """Suppress a refusal that the next request can avoid."""
+    def _adapt(self, request: dict[str, Any], trial: _Trial) -> Generator[None]:
+        """Suppress a refusal that the next request may avoid."""
         try:
             yield
         except LlmError as error:
-            if error.context.get("status") not in (400, 422) or not (
-                adapted := self._dialect.adapt(request, str(error))
-            ):
+            status = error.context.get("status")
+            if trial.dialect or status not in _REFUSAL_STATUSES:
                 raise
-            self._dialect = adapted
+            refusal = _flatten_refusal(getattr(error.__cause__, "body", None))
+            if adapted := self._dialect.adapt(request, refusal, exact=status not in (400, 422)):
+                self._dialect = adapted
+            elif status in (400, 422) and (simplified := self._dialect.simplify(request)):
+                trial.dialect = simplified
+            else:
+                raise
+
+    def _keep(self, trial: _Trial) -> None:
+        if trial.dialect:
+            self._dialect = replace(self._dialect, refused=self._dialect.refused | trial.dialect.refused)
+            trial.dialect = None
 
     def _learn_reasoning(self, output: "_Output", used: Dialect) -> bool:
         """Note how the model reasons. Return whether the request should be repeated with a higher limit."""
@@ -218,6 +241,13 @@ class _Output:
         )
         report_cost(Cost(**{name: count - getattr(self._charged, name) for name, count in cost}))
         self._charged = cost
+
+
+def _flatten_refusal(body: Any) -> str:
+    """Join the texts of an error's body. The client's own message has them only if the body is in OpenAI's form."""
+    if isinstance(body, dict):
+        body = [value for key, value in body.items() if key not in _ECHOED_FIELDS]
+    return " ".join(map(_flatten_refusal, body)) if isinstance(body, list) else str(body)
 
 
 def _is_free(failure: BaseException | None) -> bool:

@@ -1,21 +1,29 @@
 """Separate a reasoning model's answer from the reasoning that some servers put in front of it."""
 
-_TAGS = {"<think>": "</think>", "<thinking>": "</thinking>", "<thought>": "</thought>", "[THINK]": "[/THINK]"}
+_TAGS = {
+    **{f"<{name}>": f"</{name}>" for name in ("think", "thinking", "thought", "reasoning", "seed:think")},
+    "[THINK]": "[/THINK]",  # Mistral
+    "\u25c1think\u25b7": "\u25c1/think\u25b7",  # Kimi
+    "<|START_THINKING|>": "<|END_THINKING|>",  # Cohere
+    "<|channel>thought": "<channel|>",  # Gemma
+    "<|channel|>analysis": "<|channel|>final<|message|>",  # gpt-oss
+}
 _UNOPENED_END = "</think>"
 
 
 def strip_reasoning(text: str, *, partial: bool = False) -> str:
-    """Return the text after a leading reasoning block, or "" if that block is not closed.
+    """Return the text after the leading reasoning blocks, or "" if one is not closed.
 
     Args:
         text: The model's output.
         partial: More output may follow, so text that could become an opening tag is held back.
     """
     text = text.lstrip()
-    for opening, closing in _TAGS.items():
-        if text.startswith(opening) or (partial and opening.startswith(text)):
-            return text.partition(closing)[2].lstrip()
-    return text.partition(_UNOPENED_END)[2].lstrip() if has_unopened_reasoning(text) else text
+    if has_unopened_reasoning(text):
+        text = text.partition(_UNOPENED_END)[2].lstrip()
+    while opening := next(filter(text.startswith, _TAGS), None):
+        text = text.partition(_TAGS[opening])[2].lstrip()
+    return "" if partial and any(opening.startswith(text) for opening in _TAGS) else text
 
 
 def has_unopened_reasoning(text: str) -> bool:

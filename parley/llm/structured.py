@@ -1,7 +1,8 @@
 """Structured output: request JSON that follows a schema, validate it, and ask for a repair."""
 
 import json
-from collections.abc import Sequence
+import re
+from collections.abc import Iterator, Sequence
 from functools import cache
 from typing import Any, override
 
@@ -12,6 +13,7 @@ from parley.ports import ChatMessage
 from parley.records import Value
 
 _UNSUPPORTED_IN_STRICT_MODE = ("default", "title", "discriminator")
+_OBJECT_START = re.compile(r'\{\s*"')
 
 
 class _WithoutFieldTitles(GenerateJsonSchema):
@@ -65,7 +67,7 @@ def describe_schema(schema: type[Value]) -> ChatMessage:
 
 
 def validate_output(answer: str, schema: type[Value]) -> str:
-    """Return the JSON object inside an answer, validated and normalised.
+    """Return the JSON object inside an answer, validated and normalised. Of several, the last is the answer.
 
     Raises:
         ValueError: There is none, or it is invalid. The message never repeats the answer's content.
@@ -73,10 +75,22 @@ def validate_output(answer: str, schema: type[Value]) -> str:
     start, end = answer.find("{"), answer.rfind("}")
     if start < 0 or end < start:
         raise ValueError("there is no JSON object in the answer")
+    objects = [text for text, keys in _iter_objects(answer) if not keys.isdisjoint(schema.model_fields)]
     try:
-        return schema.model_validate_json(answer[start : end + 1]).model_dump_json()
+        return schema.model_validate_json(objects[-1] if objects else answer[start : end + 1]).model_dump_json()
     except ValidationError as cause:
         raise ValueError(describe_problems(cause)) from None
+
+
+def _iter_objects(answer: str) -> Iterator[tuple[str, set[str]]]:
+    """Yield each outermost JSON object in prose, with its keys. Raises ValueError for a broken one."""
+    end = 0
+    while opening := _OBJECT_START.search(answer, end):
+        try:
+            value, end = json.JSONDecoder().raw_decode(answer, opening.start())
+        except (ValueError, RecursionError):  # Neither its parts nor an earlier draft may pass for the answer.
+            raise ValueError("the JSON object is malformed") from None
+        yield answer[opening.start() : end], set(value)
 
 
 def describe_problems(error: ValidationError) -> str:

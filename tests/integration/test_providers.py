@@ -52,7 +52,7 @@ async def connect(provider: Provider) -> AsyncIterator[tuple[OpenAIModel, list[J
         message = provider(body)
         finish_reason = message.pop("finish_reason", "stop")
         if "error" in message:
-            return web.json_response(message, status=400)
+            return web.json_response(message, status=message.get("status", 400))
         if body.get("stream"):
             return web.Response(text=stream_message(message, finish_reason), content_type="text/event-stream")
         return web.json_response({"choices": [{"message": message, "finish_reason": finish_reason}]})
@@ -79,6 +79,24 @@ PROVIDERS: dict[str, Provider] = {
     "reasoning field": lambda _: {"reasoning_content": THOUGHT, "content": ANSWER},
     "think tags": lambda _: {"content": f"\n<think>{THOUGHT}</think>\n\n{ANSWER}"},
     "reasoning without opening tag": lambda _: {"content": f"{THOUGHT}</think>\n{ANSWER}"},
+    "two reasoning blocks": lambda _: {"content": f"<think></think>\n<reasoning>{THOUGHT}</reasoning>{ANSWER}"},
+    "Kimi's tags": lambda _: {"content": f"\u25c1think\u25b7{THOUGHT}\u25c1/think\u25b7{ANSWER}"},
+    "Gemma's channel": lambda _: {"content": f"<|channel>thought\n{THOUGHT}<channel|>{ANSWER}"},
+    "harmony channels": lambda _: {
+        "content": f"<|channel|>analysis<|message|>{THOUGHT}<|end|><|channel|>final<|message|>{ANSWER}"
+    },
+    "draft before the JSON": lambda body: {"content": ANSWER if "stream" in body else f"{THOUGHT} {ANSWER} {{done}}"},
+    "refusal without a reason": lambda body: answer_unless(
+        "response_format" in body or "stream_options" in body, "Request contains an invalid argument."
+    ),
+    "refusal in a nested form": lambda body: (
+        {"error": {"message": {"detail": [{"loc": ["body", "max_tokens"], "input": "temperature"}]}}, "status": 422}
+        if "max_tokens" in body
+        else {"content": ANSWER}
+    ),
+    "refusal as a server error": lambda body: (
+        {"error": "System role not supported", "status": 500} if "system" in list_roles(body) else {"content": ANSWER}
+    ),
     "content parts": lambda _: {"content": [{"type": "thinking"}, {"type": "text", "text": ANSWER}]},
     "JSON in reasoning field": lambda body: {"reasoning" if "response_format" in body else "content": ANSWER},
     "hidden reasoning": lambda body: {"content": ANSWER} if body["max_tokens"] > 5000 else {"finish_reason": "length"},
@@ -198,3 +216,34 @@ async def test_endpoint_without_tools_gets_structured_output(reaction: Json) -> 
     assert ["tools" in each for each in requests] == [True, False, False]
     assert "How many people come" in requests[1]["messages"][0]["content"]
     assert requests[2]["messages"][-1] == {"role": "user", "content": '{"tool_result": "ok"}'}
+
+
+async def test_a_refusal_that_a_plain_request_also_gets_teaches_nothing() -> None:
+    async with connect(lambda body: answer_unless("Dinner?" in str(body), "Content policy")) as (model, requests):
+        with pytest.raises(LlmError, match="Content policy"):
+            await model.complete(MESSAGES, schema=Dinner)
+        assert await model.complete([ChatMessage(role="user", content="Lunch?")], schema=Dinner) == ANSWER
+    assert ["response_format" in each for each in requests] == [True, False, True]
+
+
+@pytest.mark.parametrize(
+    ("is_refused", "status", "error"),
+    [
+        (lambda body: body["encoding_format"] == "float", 400, "'encoding_format': accepted values are 'base64'"),
+        (lambda body: max(map(len, body["input"])) > 300, 413, "inputs must have less than 512 tokens"),
+        (lambda body: max(map(len, body["input"])) > 300, 500, "input is too large to process"),
+    ],
+    ids=["Voyage", "Text Embeddings Inference", "llama.cpp"],
+)
+async def test_embeddings_adapt_to_a_refusal(is_refused: Callable[[Json], bool], status: int, error: str) -> None:
+    async def respond(request: web.BaseRequest) -> web.Response:
+        if is_refused(body := await request.json()):
+            return web.json_response({"error": error}, status=status, headers={"x-should-retry": "false"})
+        rows = [[text.count("a"), text.count("b")] for text in body["input"]]
+        return web.json_response({"data": [{"index": at, "embedding": row} for at, row in enumerate(rows)]})
+
+    async with RawTestServer(respond) as server:
+        embedder = OpenAIEmbedder(str(server.make_url("/")), None, "some-model", 2)
+        short, long = await embedder.embed(["a", "a" * 250 + "b" * 250])
+        await embedder.close()
+    assert short == [1, 0] and long == pytest.approx([0.5**0.5] * 2)
