@@ -12,7 +12,7 @@ from email.errors import HeaderParseError
 from email.header import decode_header, make_header
 from email.message import Message as Mail
 from email.policy import Compat32
-from email.utils import getaddresses, parsedate_to_datetime
+from email.utils import getaddresses, parseaddr, parsedate_to_datetime
 from pathlib import PurePosixPath
 from typing import NamedTuple, cast, override
 
@@ -49,6 +49,7 @@ CHARSET_SUPERSETS = {
     "shift_jis": "cp932",
 }
 """The charset that clients really use when they declare a narrower one."""
+MOZILLA_EXPUNGED = 0x8
 MAX_MAILS = 20_000
 MAX_PARTS = 100  # MIME parts per email, including nested ones.
 MAX_HEADER_BYTES = 262_144
@@ -72,7 +73,7 @@ class EmailParser:
         return named or TRANSPORT_HEADER.search(fields[1]) is not None
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
-        """Parse one item per email, skipping spam.
+        """Parse one item per email, skipping spam, drafts and deleted mail.
 
         Raises:
             RejectedInputError: If no email has new text, or there are too many.
@@ -80,7 +81,7 @@ class EmailParser:
         builder = TextBuilder(name, options)
         items: list[Item] = []
         recipients: dict[str, None] = {}
-        unreadable = empty = spam = attachments = quoting = 0
+        unreadable = empty = spam = discarded = attachments = quoting = 0
         for number, email in enumerate(_iter_emails(name, data)):
             if number >= MAX_MAILS:
                 raise RejectedInputError(
@@ -90,6 +91,8 @@ class EmailParser:
                 unreadable += 1
             elif email.is_spam:
                 spam += 1
+            elif email.is_discarded:
+                discarded += 1
             elif email.text:
                 items.append(_render_email(builder, email))
                 attachments += len(email.attachments)
@@ -100,6 +103,7 @@ class EmailParser:
         skipped = {
             SkipReason.UNREADABLE: unreadable,
             "Mails marked as spam": spam,
+            "Drafts and deleted mails": discarded,
             "Automatic mails and mails without new text": empty,
             "Quoted or forwarded parts and signatures of mails": quoting,
             "Attachments": attachments,
@@ -135,6 +139,7 @@ class _Email(NamedTuple):
     text: str
     attachments: tuple[str, ...]
     is_spam: bool
+    is_discarded: bool
     is_shortened: bool
     is_sender_doubtful: bool
 
@@ -216,6 +221,7 @@ def _parse_email(name: str, raw: bytes | Mail) -> _Email | None:
             text=text,
             attachments=tuple(named for part in parts if (named := _get_attachment_name(part))),
             is_spam=_is_spam(name, mail),
+            is_discarded=_is_discarded(name, mail),
             is_shortened=len(text.split()) < len(body.split()),
             is_sender_doubtful=_is_sender_doubtful(mail),
         )
@@ -299,23 +305,42 @@ def _is_automated(mail: Mail, parts: list[Mail]) -> bool:
     return mail.get_content_type() == "multipart/report" or any(str(value).upper() == "REPLY" for value in answers)
 
 
-def _is_spam(name: str, mail: Mail) -> bool:
-    """Whether a folder, label or filter marks the mail as spam, which often forges its recipient as the sender."""
+def _list_labels(name: str, mail: Mail) -> set[str]:
+    """Return the mail's folders, labels and keywords in lower case."""
     folders = [part.removesuffix(".mbox") for part in PurePosixPath(name).parts]
     labels = [*folders, *_get_header(mail, "X-Gmail-Labels").split(",")]
     labels += _get_header(mail, "X-Keywords").replace(",", " ").split()
+    return {label.strip(" $").lower() for label in labels}
+
+
+def _is_discarded(name: str, mail: Mail) -> bool:
+    """Whether the mail was never sent, or was deleted. Thunderbird and mutt only flag a deletion."""
+    flags = _get_header(mail, "X-Mozilla-Status")
+    return (
+        not _list_labels(name, mail).isdisjoint(
+            ("trash", "bin", "deleted items", "deleted messages", "draft", "drafts")
+        )
+        or "D" in _get_header(mail, "X-Status")
+        or bool(re.fullmatch("[0-9a-fA-F]{4}", flags) and int(flags, 16) & MOZILLA_EXPUNGED)
+    )
+
+
+def _is_spam(name: str, mail: Mail) -> bool:
+    """Whether a folder, label or filter marks the mail as spam, which often forges its recipient as the sender."""
     verdicts = (_get_header(mail, header).lower() for header in ("X-Spam", "X-Spam-Flag", "X-Spam-Status"))
     return (
-        any(label.strip(" $").lower() in ("spam", "junk", "junk email") for label in labels)
+        not _list_labels(name, mail).isdisjoint(("spam", "junk", "junk email"))
         or any(verdict.startswith("yes") for verdict in verdicts)
         or _get_header(mail, "X-MS-Exchange-Organization-SCL") in ("5", "6", "7", "8", "9")
     )
 
 
 def _is_sender_doubtful(mail: Mail) -> bool:
-    """Whether a program wrote the mail (RFC 3834), or its sender failed authentication (RFC 8601)."""
+    """Whether a program wrote the mail (RFC 3834), somebody sent it on another's behalf, or DMARC failed."""
+    agent, author = (parseaddr(_get_header(mail, header)) for header in ("Sender", "From"))
+    is_delegated = bool(agent[0]) and agent[0] != author[0] and agent[1] != author[1] and "List-Id" not in mail
     is_generated = _get_header(mail, "Auto-Submitted").lower().startswith("auto-generated")
-    return is_generated or "dmarc=fail" in _get_header(mail, "Authentication-Results").lower()
+    return is_generated or is_delegated or "dmarc=fail" in _get_header(mail, "Authentication-Results").lower()
 
 
 def _get_attachment_name(part: Mail) -> str:
