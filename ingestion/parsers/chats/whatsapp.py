@@ -374,6 +374,7 @@ def _is_chat(name: str, data: bytes) -> bool:
         return False
     if named or patterns.NOTICE.search(head, 0, 3000):
         return True
+    headers = [header for header in headers if not END_TIME.match(head, header.end())] or headers
     authors = [found[0] for header in headers if (found := _parse_author(head, header.end(), len(head)))]
     plausible = [author for author in authors if len(author.split()) < 7]
     minimum = 1 if headers[0]["open"] and headers[0]["second"] else 2

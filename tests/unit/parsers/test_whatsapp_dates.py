@@ -3,6 +3,7 @@
 import pytest
 
 from tests.unit.parsers.chats import format_time, parse_chat
+from tests.unit.parsers.sources import parse as parse_any
 
 
 def chat_on(*days: str, clock: str = "21:41") -> str:
@@ -54,3 +55,9 @@ def test_times_use_user_zone() -> None:
 def test_midnight_and_noon_of_twelve_hour_clocks() -> None:
     text = "13/1/24, 12:05 AM - Ana: a\n13/1/24, 12:05 PM - Ben: b\n13/1/24, 11:59 p.\u00a0m. - Ana: c\n"
     assert [format_time(item, "%H:%M") for item in parse_chat("chat.txt", text).items] == ["00:05", "12:05", "23:59"]
+
+
+def test_a_time_range_in_a_short_renamed_chat_is_part_of_its_message() -> None:
+    message = "Free on\n14/03/2026 18:00 - 20:00\nor later."
+    document = parse_any("a.txt", f"13.03.2026, 08:00 - Ana Sousa: {message}\n13.03.2026, 08:01 - Ben Hall: Fine\n")
+    assert [item.text for item in document.items] == [message, "Fine"]
