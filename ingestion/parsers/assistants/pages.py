@@ -20,9 +20,13 @@ _COPILOT_COLUMNS = ("Conversation", "Time", "Author", "Message")
 _SNIFF_BYTES = 1 << 19  # Google's page starts with 140 kB of styles.
 _ROLE_HEADING = re.compile(
     r"^[^\w\n>-]{0,8}(?:(?P<user>You|User|Human|Me|Prompt)|Assistant|ChatGPT|Claude|Gemini|Copilot|Grok|DeepSeek|Response)"
-    r"(?: said| asked)?[:*_ \r]{0,6}$",
+    r"(?: said| asked)?[:*_ ]{0,6}"
+    r"(?:\([^()\n]{1,60}\)|\[[^\]\n]{1,60}\]|[-\u2013\u2014\u00b7|] \d[\w ,:./-]{3,30})?[:*_ \r]{0,6}$",
     re.MULTILINE | re.IGNORECASE,
 )
+_ROLE_LABEL = re.compile(r"^\*\*(?:(?P<user>User|Human)|Assistant|ChatGPT|AI)(?::\*\*|\*\*:)", re.MULTILINE)
+_PERPLEXITY_LOGO = re.compile(r'\s*<img src="https://[\w.]*perplexity\.ai/[^>]*>')
+_PERPLEXITY_QUESTION = re.compile(r"(?:\A|^---)\s*^# (.*)", re.MULTILINE)
 
 
 class AssistantTextParser:
@@ -31,16 +35,26 @@ class AssistantTextParser:
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is in this format."""
         head = decode_head(data, _SNIFF_BYTES) if get_suffix(name) in MARKDOWN_SUFFIXES | TEXT_SUFFIXES else ""
-        return len({bool(match["user"]) for match in _ROLE_HEADING.finditer(head)}) == 2
+        return bool(_find_role_pattern(head) or _PERPLEXITY_LOGO.match(head))
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse one item per turn."""
-        turns = AssistantTurns(options)
-        preamble, *parts = _ROLE_HEADING.split(decode_text(name, data)[0])
+        turns, content = AssistantTurns(options), decode_text(name, data)[0]
+        logo = _PERPLEXITY_LOGO.match(content)  # There, each question is a heading above its answer.
+        pattern = _PERPLEXITY_QUESTION if logo else _find_role_pattern(content) or _ROLE_HEADING
+        preamble, *parts = pattern.split(content[logo.end() if logo else 0 :])
         turns.skipped["Lines above the first turn"] = sum(bool(line.strip()) for line in preamble.splitlines())
         for user, text in zip(parts[::2], parts[1::2], strict=True):
-            turns.add("user" if user else "assistant", text)
+            if logo:
+                turns.add("user", user)
+            turns.add("user" if user and not logo else "assistant", text)
         return turns.build_document(name, "text/plain")
+
+
+def _find_role_pattern(text: str) -> re.Pattern[str] | None:
+    """Return the pattern that finds turns of both the user and the assistant."""
+    patterns = (_ROLE_HEADING, _ROLE_LABEL)
+    return next((each for each in patterns if len({bool(match["user"]) for match in each.finditer(text)}) == 2), None)
 
 
 class CopilotParser:

@@ -1,6 +1,7 @@
 """Parse generic CSV and TSV tables. Rows have no author unless the table holds form responses."""
 
 import csv
+import re
 from collections.abc import Sequence
 from io import StringIO
 from itertools import islice, zip_longest
@@ -9,12 +10,18 @@ from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedI
 from ingestion.parsers.documents.csv_tables import decode_csv
 from ingestion.parsers.documents.forms import Cells, build_response_items, is_form, transpose_questions
 from ingestion.parsers.documents.text import get_suffix
+from ingestion.parsers.meetings.turns import SpokenTurn, build_meeting_document
 from ingestion.parsers.ratings.preferences import add_ratings, normalize_field
-from ingestion.parsers.ratings.services import find_layouts
+from ingestion.parsers.ratings.services import find_layouts, has_ratings
 from ingestion.parsers.text_builder import ByteRange, TextBuilder, clean_line
 
 _MAX_ROWS = 20_000
 _MAX_COLUMN_LENGTH = 60
+_TIME_FIELD = re.compile(r"(?:start|end)? ?(?:time|timestamp|timecode)?")
+_UNREAD_RATINGS = (
+    "Ratings that may not be yours are searchable, but were left out of the profile. "
+    'If they are yours, name the columns "Title" and "My rating".'
+)
 
 
 class TableParser:
@@ -49,8 +56,12 @@ def build_table_document(
     Raises:
         RejectedInputError: If no table has rows below its header.
     """
+    if len(sheets) == 1 and (turns := _read_turns(sheets[0][1])):
+        return build_meeting_document(name, media_type, turns, options).with_skipped(
+            {"Rows without text": sum(not turn.text for turn in turns)}
+        )
     builder, items, facts = TextBuilder(name, options), list[Item](), list[StructuredFact]()
-    unattributed: list[ByteRange] = []
+    unattributed, warnings = list[ByteRange](), list[str]()
     for title, rows in sheets:
         start, _ = builder.add(f"# {clean_line(title, len(title))}\n\n" if title else "")
         table = rows[: _MAX_ROWS + 1]
@@ -61,6 +72,8 @@ def build_table_document(
         elif responses := _add_rows(builder, table, options):
             items += responses
             continue
+        elif has_ratings(records):
+            warnings = [_UNREAD_RATINGS]
         unattributed.append((start, builder.add("\n" if title else "")[0]))
     if not (data := builder.text.encode()):
         raise RejectedInputError(
@@ -72,7 +85,8 @@ def build_table_document(
             for start, end in unattributed
             if start < end
         ]
-    is_cut = any(len(rows) > _MAX_ROWS + 1 for _, rows in sheets)
+    if any(len(rows) > _MAX_ROWS + 1 for _, rows in sheets):
+        warnings.append(f"Rows after the {_MAX_ROWS:,}th were left out.")
     return ParsedDocument(
         name=name,
         media_type=media_type,
@@ -81,8 +95,21 @@ def build_table_document(
         source="ratings" if facts else "table",
         items=tuple(sorted(items, key=lambda item: item.start)),
         stated=tuple(facts),
-        warnings=(f"Rows after the {_MAX_ROWS:,}th were left out.",) if is_cut else (),
+        warnings=tuple(warnings),
     )
+
+
+def _read_turns(table: Sequence[Cells]) -> list[SpokenTurn]:
+    """Read a transcript: a speaker and a text, and otherwise only times."""
+    fields = [normalize_field(cell) for row in table[:1] for cell in row]
+    match [field for field in fields if not _TIME_FIELD.fullmatch(field)]:
+        case ["speaker" | "speaker name" as speaker, "text" | "transcript" | "sentence" as text] if (
+            len(table) <= _MAX_ROWS
+        ):
+            rows = (dict(zip(fields, row, strict=False)) for row in table[1:] if any(row))
+            return [SpokenTurn(row.get(speaker, ""), row.get(text, "")) for row in rows]
+        case _:
+            return []
 
 
 def _add_rows(builder: TextBuilder, table: Sequence[Cells], options: ParseOptions) -> tuple[Item, ...]:

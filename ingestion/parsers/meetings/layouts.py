@@ -2,6 +2,7 @@
 
 import re
 
+from ingestion.extraction.attribution import is_person_name
 from ingestion.parsers.base import ParsedDocument, ParseOptions
 from ingestion.parsers.documents.text import MARKDOWN_SUFFIXES, TEXT_SUFFIXES, decode_head, decode_text, get_suffix
 from ingestion.parsers.json_fields import Record, as_records, get_first, get_str, try_parse_json
@@ -23,13 +24,18 @@ _HEADERS = tuple(
 )
 _MEET_PREAMBLE = re.compile(r"^[#* ]*Attendees[* ]*\n+.+\n+[#* ]*Transcript[* ]*$", re.MULTILINE)
 _MEET_LABEL = re.compile(rf"^\**{_NAME}\**:\** ", re.MULTILINE)
-_SPEAKER_KEYS = ("speakerDisplayName", "speaker_name", "speakerName", "speaker")
-_TURN_LIST_KEYS = ("entries", "utterances", "segments", "sentences", "transcript")
+_NUMBERED_SPEAKER = re.compile(
+    r"^[ *#\[(]{0,5}(?P<name>Speaker[ _]?(?:\d{1,2}|[A-Z]))[\])*]{0,2}(?::\**|$)", re.MULTILINE | re.IGNORECASE
+)
+_NAME_LINE = re.compile(r"(?:\A|(?<=\n\n))\**(?P<name>\w+(?: [\w'-]+){0,2}):?\**(?=\n\S)")
+_SPEAKER_KEYS = ("speakerDisplayName", "speaker_name", "speakerName", "speaker", "participant")
+_TURN_LIST_KEYS = ("entries", "utterances", "segments", "sentences", "transcript", "results.utterances")
+_TEXT_KEYS = ("text", "sentence", "transcript", "words")
 _SPEAKER_KEY = re.compile(rf'"(?:{"|".join(_SPEAKER_KEYS)})"\s*:')
 
 
 class MeetingTextParser:
-    """Parser for text in which a line with a name and a time starts each turn."""
+    """Parser for text in which a line with a name, and usually a time, starts each turn."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is in this format."""
@@ -76,7 +82,17 @@ def _find_headers(text: str) -> list[re.Match[str]]:
             del headers[0]  # The title's date and time.
         if len(headers) > 1 and text[headers[0].end() : headers[1].start()].strip():
             return headers
-    return []
+    return _find_untimed_headers(text)
+
+
+def _find_untimed_headers(text: str) -> list[re.Match[str]]:
+    """Find speakers that a program has numbered, or names above paragraphs. Unlike headings, speakers take turns."""
+    named = [each for each in _NAME_LINE.finditer(text) if each["name"].istitle()]
+    names = {each["name"] for each in named}
+    if 1 < len(names) < len(named) and 2 * sum(map(is_person_name, names)) >= len(names):
+        return named
+    numbered = list(_NUMBERED_SPEAKER.finditer(text))
+    return numbered if len({each["name"] for each in numbered}) > 1 else []
 
 
 def _is_sentence(header: re.Match[str]) -> bool:
@@ -89,10 +105,12 @@ def _is_sentence(header: re.Match[str]) -> bool:
 def _read_json_turns(data: bytes) -> list[SpokenTurn]:
     root = try_parse_json(data)
     lists = map(as_records, (root, *(get_first(root, key) for key in _TURN_LIST_KEYS)))
-    return [
-        SpokenTurn(_get_speaker(turn), get_str(turn, "text") or get_str(turn, "sentence"))
-        for turn in next(filter(None, lists), [])
-    ]
+    return [SpokenTurn(_get_speaker(turn), _get_text(turn)) for turn in next(filter(None, lists), [])]
+
+
+def _get_text(turn: Record) -> str:
+    words = (get_str(word, "text") or get_str(word, "word") for word in as_records(turn.get("words")))
+    return next(filter(None, (get_str(turn, key) for key in _TEXT_KEYS)), "") or " ".join(words)
 
 
 def _get_speaker(turn: Record) -> str:

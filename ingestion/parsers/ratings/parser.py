@@ -17,7 +17,7 @@ from ingestion.parsers.text_builder import TextBuilder
 _SNIFF_BYTES = 65_536
 _MAX_DEPTH = 20
 _FILE_NAME = re.compile(r"\.(?:json|geojson|xml)$|(?:^|/)user_review\.html$", re.IGNORECASE)  # The page is Yelp's.
-_RATING_KEY = re.compile(r"rating|stars", re.IGNORECASE)
+_RATING_KEY = re.compile(r"rating|stars|score", re.IGNORECASE)
 _KNOWN_EXPORT = re.compile(r'"google.maps.url"|<myanimelist>', re.IGNORECASE)
 
 
@@ -57,7 +57,7 @@ def _read_records(name: str, data: bytes) -> list[Fields]:
         table = [[cell.text_content().strip() for cell in row.xpath("th|td")] for row in page.iter("tr")]
         return [dict(zip(map(normalize_field, table[0]), row, strict=False)) for row in table[1:]]
     root = try_parse_json(data)
-    records = as_records(get_first(root, "features", "reviews", "ratings") or root)
+    records = as_records(get_first(root, "features", "reviews", "ratings", "items") or root)
     return [dict(_flatten(get_record(record, "properties") or record)) for record in records]
 
 

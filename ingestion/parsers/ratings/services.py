@@ -76,8 +76,12 @@ DATE_FIELDS = (
     *("date rated", "rated at", "date read", "last date read", "date", "published", "created at", "event utc ts"),
     *("review.creationtime", "date added"),
 )
-_SUBJECT_FIELD = re.compile(r"title|(?:business|place|product|restaurant|hotel|book|film|movie|game) ?(?:name|title)?")
-_RATING_FIELD = re.compile(r"(?P<own>(?:my|your) ?)?(?:(?:star ?)?rating|stars)")
+_SUBJECT_FIELD = re.compile(
+    r"title|(?:business|place|product|restaurant|hotel|book|film|movie|game|album|show|recipe|wine|beer|item)"
+    r" ?(?:name|title)?"
+)
+_RATING_FIELD = re.compile(r"(?P<own>(?:my|your|personal) ?)?(?:(?:star ?)?rating|stars|(?(own)score|(?!)))")
+_SCALE = re.compile(r"(?:/|out of) ?(\d{1,3})\b")
 _PERSONAL_FIELD = re.compile(r"(?:my|your) .*|shelf|date (?:read|watched|rated|visited)|rated at")
 _OTHER_PEOPLE_FIELD = re.compile(r"(?:user|customer|reviewer|guest|member|author).*|name|votes|reviews|review ?count")
 
@@ -95,7 +99,18 @@ def find_layouts(name: str, records: Sequence[Fields]) -> list[RatingLayout]:
 def parse_rating(text: str) -> float:
     """Read "4", "4.5", "4,5", "4/5" or a row of stars. Anything else is 0, which means no rating."""
     number = re.match(r"\d{1,3}(?:[.,]\d+)?\b", text)
-    return float(number[0].replace(",", ".")) if number else text.count("\u2605") + text.count("\u2b50")
+    return float(number[0].replace(",", ".")) if number else _count_stars(text)
+
+
+def has_ratings(records: Sequence[Fields]) -> bool:
+    """Return whether a column holds ratings, whoever gave them."""
+    return any(
+        _RATING_FIELD.fullmatch(field) and parse_rating(cell) for each in records for field, cell in each.items()
+    )
+
+
+def _count_stars(text: str) -> float:
+    return text.count("\u2605") + text.count("\u2b50") + text.count("\u00bd") / 2
 
 
 def _infer_layouts(stem: str, fields: Sequence[str], records: Sequence[Fields]) -> list[RatingLayout]:
@@ -118,5 +133,5 @@ def _infer_layouts(stem: str, fields: Sequence[str], records: Sequence[Fields]) 
     )
     if not (is_personal or (column["own"] and "name" not in others)):
         return []
-    highest = max(*ratings, *(parse_rating(cell.partition("/")[2].strip()) for cell in cells))
+    highest = max(ratings + [int(scale) for cell in cells for scale in _SCALE.findall(cell)])
     return [RatingLayout(subject, subject, column[0], best, "item") for best in (5, 10, 100) if highest <= best][:1]

@@ -62,3 +62,17 @@ def test_large_export_is_split(name: str) -> None:
     upload = pack({"conversations.json": data}) if name.endswith(".zip") else data
     parts = list(Unpacker(name, io.BytesIO(upload), len(data) // 3).iter_files())
     assert len(parts) == 4 and sum(len(parse(part.name, part.data).items) for part in parts) == 20
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"### User (2026-06-01 10:00)\n\n{OWN}\n\n### Assistant (gpt-4o)\n\n{OTHER}\n",
+        f"**User:** {OWN}\n\n**Assistant:** Nice.\n\n{OTHER}\n",
+        f'<img src="https://r2cdn.perplexity.ai/logo.png"/>\n\n# {OWN}\n\n{OTHER}\n\n# Clubs\n\nNone.\n',
+    ],
+    ids=["details after the role", "labels", "Perplexity"],
+)
+def test_answers_in_a_saved_conversation_are_not_the_users(text: str) -> None:
+    document = parse("chat.md", text)
+    assert own_words(document) == OWN and OTHER in document.text

@@ -2,6 +2,7 @@
 
 import pytest
 
+from ingestion.parsers.base import RejectedInputError
 from tests.unit.parsers.builders import pdf
 from tests.unit.parsers.sources import OTHER, OWN, TEAMS_VTT, own_words, parse
 
@@ -20,6 +21,12 @@ TRANSCRIPTS = {
     "fathom.md": f"0:03 - Ana Sousa (Quay Press)\n  {OWN}\n\n0:09 - Ben Hall\n  {OTHER}\n",
     "otter.pdf": pdf(["Ana Sousa  0:03", OWN, "Ben Hall  0:09", OTHER]),
     "fireflies.json": [{"speaker_name": "Ana Sousa", "sentence": OWN}, {"speaker_name": "Ben", "sentence": OTHER}],
+    "names.txt": f"Ben Hall\n{OTHER}\n\nAna Sousa\n{OWN}\n\nBen Hall\nFine.\n",
+    "table.csv": f"Speaker,Start Time,End Time,Text\nBen Hall,0:01,0:03,{OTHER}\nAna Sousa,0:04,0:06,{OWN}\n",
+    "recall.json": [
+        {"participant": {"name": name}, "words": [{"text": word} for word in text.split()]}
+        for name, text in (("Ana Sousa", OWN), ("Ben Hall", OTHER))
+    ],
     "teams.json": {"entries": [{"speakerDisplayName": "Ana Sousa", "text": OWN}, {"text": OTHER}]},
 }
 
@@ -44,3 +51,11 @@ def test_unnamed_speakers_and_broken_cues_are_reported() -> None:
 )
 def test_notes_with_times_are_not_a_meeting(text: str) -> None:
     assert parse("a.txt", text).source == "text"
+
+
+@pytest.mark.parametrize("label", ["[SPEAKER_0{}]: ", "Speaker {}\n", "**Speaker {}:** "])
+def test_numbered_speakers_are_not_the_user(label: str) -> None:
+    document = parse("a.txt", f"{label.format(1)}{OTHER}\n\n{label.format(2)}{OWN}\n")
+    assert [item.text for item in document.items] == [OTHER, OWN]
+    with pytest.raises(RejectedInputError, match=r"Nobody in .* is called Ana Sousa"):
+        own_words(document)

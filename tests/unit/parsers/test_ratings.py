@@ -23,6 +23,9 @@ EXPORTS = {
     "mine.ods": (ods(Food=[["Restaurant", "My rating"], ["Lumen", "4/10"]]), {"Lumen": -0.33}),
     "ratings.csv": ("Title;Stars\nTides;4,5\nGolf;\n", {"Tides": 0.75}),
     "library.csv": ("Title,Author,Rating,Shelf\nTides,Mette Sand,4,read\n", {"Tides": 0.5}),
+    "albums.csv": ("Album,My Score\nTides,10\nMud,1\n", {"Tides": 1, "Mud": -1}),
+    "halves.csv": ("Title,My rating\nTides,\u2605\u2605\u2605\u00bd\n", {"Tides": 0.25}),
+    "scale.csv": ("Title,My rating\nTides,4 out of 10\n", {"Tides": -0.33}),
     "hotels.csv": ("Hotel,Stars\nLumen,5\n", {}),
     "average-ratings.csv": ("Title,Rating\nTides,4.3\n", {}),
     "shop-reviews.csv": ("Product,Rating,Customer\nClub,5,Ben\n", {}),
@@ -42,3 +45,8 @@ def test_ratings_are_dated_and_quoted_and_unrated_rows_stay_searchable() -> None
     fact = document.stated[0]
     assert document.text.encode()[fact.start : fact.end] == b"I rated the book The Salt Orchard 5 out of 5."
     assert str(fact.since) == "2026-05-02" and "Paper Lanterns" in document.text
+
+
+def test_ratings_of_unknown_origin_are_reported() -> None:
+    assert "My rating" in " ".join(parse("places.csv", "Restaurant,Rating\nLumen,5\n").left_out)
+    assert not parse("places.csv", "Restaurant,Seats\nLumen,5\n").left_out
