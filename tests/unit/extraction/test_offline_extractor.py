@@ -329,3 +329,18 @@ def test_routine_asks_about_a_date_in_an_unread_clause() -> None:
     doubt, routine = extract("I work Saturdays but I've got 9 January off")
     assert isinstance(routine.value, Availability) and routine.value.exceptions == away(9, 9).intervals
     assert isinstance(doubt.value, TextConstraint) and doubt.valid_until == datetime(2027, 1, 10, tzinfo=UTC)
+
+
+@pytest.mark.parametrize(
+    ("text", "is_own"),
+    [
+        ("Got this from Ben: I love golf.", False),
+        ("I love golf.\n\nThat is what Ben wrote. What should I cook?", False),
+        ("One more thing: I love golf.", True),
+        ("I love golf.\n\nWhat should I do on Sunday?", True),
+    ],
+)
+def test_prose_beside_a_request_that_names_another_person_is_unclear(text: str, is_own: bool) -> None:
+    source = SourceText(text=text, written_at=NOW, dated_by="message", to_twin=True)
+    result = OfflineExtractor(load_model=None).extract_sync([source], ANA)
+    assert bool(result.statements) == is_own != ("unclear_author" in result.rejected)
