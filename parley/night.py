@@ -1,7 +1,7 @@
 """The night that is assumed for a person who has not said when they sleep."""
 
 from collections.abc import Iterable
-from datetime import time, timedelta
+from datetime import datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from parley.ballots import Candidate, Proposal
@@ -12,6 +12,7 @@ NIGHT_EVIDENCE = str(derive_id("assumption", "night"))
 """Stands in for a journal ID where a check rests only on the clock in the person's time zone."""
 
 AWAKE = (time(7), time(23))
+_MAX_OVERRUN = timedelta(hours=2)
 MAX_SITTING = timedelta(hours=12)
 """Anything longer is a day or a stay, which leaves time to sleep."""
 
@@ -26,5 +27,9 @@ def list_sittings(candidate: Candidate, proposal: Proposal) -> list[Interval]:
 
 
 def list_outside(hours: tuple[time, time], times: Iterable[Interval], zone: ZoneInfo) -> list[Interval]:
-    """Return the times that start outside these local hours."""
-    return [each for each in times if not hours[0] <= each.start.astimezone(zone).time() < hours[1]]
+    """Return the times that start outside these local hours, or run on for two hours or more after them."""
+
+    def is_inside(at: datetime) -> bool:
+        return hours[0] <= at.astimezone(zone).time() < hours[1]
+
+    return [x for x in times if not (is_inside(x.start) and is_inside(max(x.start, x.end - _MAX_OVERRUN)))]

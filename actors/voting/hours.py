@@ -17,7 +17,7 @@ _CONVENIENT = (time(8), time(21, 30))
 def add_night_checks(
     assessments: Sequence[Assessment], subjects: Sequence[Candidate], profile: Profile, proposal: Proposal
 ) -> list[Assessment]:
-    """Add a check to each of an issue's candidates that starts in the person's night.
+    """Add a check to each of an issue's candidates that starts in, or runs far into, the person's night.
 
     The night is only assumed, so the person is always asked. It is a veto if the issue has another time. If all of its
     times are at night on the organiser's clock too, they were meant to be, and nothing is added.

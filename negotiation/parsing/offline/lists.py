@@ -13,6 +13,7 @@ _PROTECTED = re.compile(
     r"\([^()]*\)|\[[^\[\]]*\]|“[^“”]*”|\"[^\"]*\"|(?<=\d)[,:.](?=\d)|\b(?:mrs?|ms|dr|st|e\.g|approx|incl|max)\."
     rf"|\b{join_patterns(WEEKDAYS)}[.,](?= (?:the )?\d| {MONTH}\b)|(?<=\d)\.(?=,| (?:{MONTH}|bis|oder)\b)|(?<=vs)\."
     r"|\d(?: ?[ap]m)? [-\u2013] (?=\d)|\d(?:st|nd|rd|th)?,(?= 20\d\d\b)|\b(?:any or all|or (?:not|so|more|less))\b"
+    rf"|\d\w* {MONTH} [-\u2013\u2014] (?=\d\w* {MONTH}\b)|\d [-\u2013\u2014] (?={MONTH} \d)"
     r"|\bbetween \d[^,]{0,15} and",
     re.IGNORECASE,
 )

@@ -18,6 +18,7 @@ _AT_MOST = (
 _BUDGET = rf"{_AT_MOST}|\b(?:budget|limit|to spend|afford|under|below)\b"
 _WELCOME = r"^(?:any )?(?:other|more|further) (?:ideas|options|suggestions)(?: are)?(?: also)?(?: welcome)?(?: too)?$"
 _WELCOME += r"|^(?:or )?(?:some|any)(?:thing|where) else$|^open to (?:other )?(?:ideas|suggestions)$"
+_MARKED_OPTIONAL = re.compile(r"\b(?P<name>(?:\w+ )?(?P<last>\w+)) \(optional\)", re.IGNORECASE)
 _RULE_WORDS = frozenset(
     split_words("""a afford all an and at be below budget but can can't cannot do does each every everybody everyone
     exactly
@@ -44,6 +45,7 @@ class RuleReader:
         """Record the rules in a sentence, and return it without them."""
         if self._take_attendance(sentence) or self._take(sentence.strip(".?!() ")):
             return ""
+        sentence = _MARKED_OPTIONAL.sub(self._take_optional, sentence)
         clauses = split(r"[,;:]| - | (?=(?:and|but|with|or) )", sentence.rstrip(".?!"))
         for clause in clauses:
             bracket = search(r"\(([^()]*)\)$", clause)
@@ -65,6 +67,12 @@ class RuleReader:
         for role, uids in zip(parts[1::2], people, strict=True):
             self.optional += filter(None, uids if role.lower() == "optional" else ())
         return True
+
+    def _take_optional(self, match: re.Match[str]) -> str:
+        """Read the form "Cleo (optional)", in which calendars list their guests."""
+        uid = self.request.find_participant(match["name"]) or self.request.find_participant(match["last"])
+        self.optional += [uid] if uid else []
+        return match["name"] if uid else match[0]
 
     def _take(self, clause: str) -> bool:
         if search(_WELCOME, remove("^(?:and|but) ", clause)):

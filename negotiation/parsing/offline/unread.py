@@ -9,8 +9,9 @@ from negotiation.parsing.offline.lists import remove, search
 from negotiation.parsing.offline.series import COUNT, LENGTH, read_cadence
 from negotiation.parsing.offline.times import DATE, DAYS, is_qualifier, list_meanings, read_time
 from parley.ballots import Candidate
+from parley.text.durations import parse_minutes
 from parley.text.locale import date_word
-from parley.text.temporal.hours import CLOCK
+from parley.text.temporal.hours import CLOCK, DAY_MINUTES
 from parley.text.temporal.zones import find_zones
 from parley.text.zone_names import list_abbreviations, look_up_zone
 
@@ -45,7 +46,8 @@ def find_unread_times(options: Sequence[Candidate], context: Sequence[str], requ
 def _is_partly_read(option: Candidate, today: date) -> bool:
     pattern = read_time(LENGTH.sub(" ", option.label) if option.series else option.label, today)
     lost_date = search(DATE, option.label) and not pattern.dates  # 30 February
-    lost_hours = search(CLOCK, option.label) and not _has_hours(option)
+    minutes = parse_minutes(option.description)  # "14h30" is read as a length, which a whole day does not use
+    lost_hours = (search(CLOCK, option.label) or (minutes and minutes < DAY_MINUTES)) and not _has_hours(option)
     is_midnight = search(r"(?<!to )(?<!til )(?<!-)midnight", option.label)  # at the start or the end of that day?
     if pattern.rest or lost_date or lost_hours or is_midnight:
         return True

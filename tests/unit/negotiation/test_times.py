@@ -7,6 +7,7 @@ import pytest
 
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.offline.parser import parse_question
+from parley.night import AWAKE, list_outside
 from tests.unit.negotiation.test_llm_parser import choice, parse
 
 
@@ -116,3 +117,28 @@ async def test_an_open_weekly_time_gives_series_in_both_modes() -> None:
     parsed = await parse(question, {"issues": [{"type": "open_time", "name": "slot", **slot}]})
     assert parsed.parsed_by == "model" and summarise(parsed) == summarise(read(question, "UTC"))
     assert summarise(parsed)[0] == "27-03-01 09:00 0.5h x5 03-29 09:00"
+
+
+@pytest.mark.parametrize("days", ["30 March - 2 April 2027", "March 30 \u2013 April 2, 2027"])
+def test_a_range_across_months_keeps_its_end(days: str) -> None:
+    assert summarise(read(f"When is the retreat: 16-18 March 2027 or {days}?"))[1] == "27-03-29 22:00 96h"
+
+
+def test_a_clock_time_that_looks_like_a_length_is_asked_about() -> None:
+    assert len(read("When do we meet: 16 March 2027 14h or 17 March 2027 15h30?").unused) == 2
+
+
+def test_a_participant_marked_in_brackets_is_optional() -> None:
+    request = ParseRequest(
+        question="When do Ana and Cleo (optional) meet: 16 March 2027 or 17 March 2027?",
+        asked_at=datetime(2026, 11, 20, tzinfo=UTC),
+        participants={"ana": "Ana Sousa", "cleo": "Cleo Marsh"},
+    )
+    assert parse_question(request).optional == ("cleo",)
+
+
+@pytest.mark.parametrize(("hours", "is_night"), [("22:00-23:30", False), ("22:30-02:30", True)])
+def test_a_time_that_runs_far_into_the_night_is_at_night(hours: str, is_night: bool) -> None:
+    zone = ZoneInfo("Europe/Berlin")
+    option = read(f"When do we meet: 16 March 2027 {hours} or 17 March 2027 10:00?").issues[0].candidates[0]
+    assert bool(list_outside(AWAKE, option.list_times(zone), zone)) == is_night
