@@ -48,7 +48,7 @@ def _is_own_heading(lead: str) -> bool:
 
 
 def _names_another(text: str, author: Author) -> bool:
-    names = (word for word in re.findall(r"\w+", text) if word.istitle() and is_person_name(word))
+    names = (word for word in text.split() if word[0].isupper() and is_person_name(word))
     return any(not refers_to_author(name, author) for name in names)
 
 
