@@ -86,7 +86,9 @@ def parse_owner(address: str) -> str:
 
 
 SELF_SUFFIX = ":self"
-"""Under /v1, the model `ana:self` speaks to Ana's twin as Ana, and the model `ana` as a guest."""
+"""Under /v1, the model `ana:self` speaks to Ana's twin as Ana."""
+GUEST_SUFFIX = ":guest"
+"""Under /v1, the model `ana:guest` lets Ana see what her twin answers a guest."""
 
 
 def make_planner_id(projects: Iterable[str]) -> str:

@@ -1641,7 +1641,7 @@ class TwinAnswerOut(Model):
 
 
 class TwinModel(Model):
-    """A twin as a model. `id` is its person's uid, with `:self` if the caller speaks as that person."""
+    """A twin as a model. `id` is its person's uid, with `:self` or `:guest` if it is the caller's own."""
 
     id: str
     name: str

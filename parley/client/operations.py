@@ -842,11 +842,11 @@ class Operations:
 
     @operation("GET", "/v1/models")
     def list_models(self) -> models.TwinModels:
-        """List twins as models: `UID` to ask as a guest, then `UID:self` to speak as the person."""
+        """List twins as models: other people's as `UID`, and the caller's own as `UID:self` and `UID:guest`."""
 
     @operation("GET", "/v1/models/{model}")
     def get_model(self, model: str) -> models.TwinModel:
-        """Get one twin as a model."""
+        """Get one twin as a model. A plain `UID` also finds the caller's own."""
 
     @operation(
         "POST", "/v1/chat/completions", headers=["x_openwebui_chat_id", "x_openwebui_task"], fixed={"stream": False}
@@ -864,8 +864,9 @@ class Operations:
     ) -> models.Completion:
         """Send the last message to a twin. It never learns from earlier messages or system messages.
 
-        The model `UID` asks as a guest, who sees only shared data and changes nothing. Only `UID:self` speaks
-        as the person. A chat client's requests for titles, tags and follow-ups are answered but not stored.
+        `UID:self` speaks as the person. `UID:guest` and `UID` ask as a guest, who sees only shared data and
+        changes nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`. A
+        chat client's requests for titles, tags and follow-ups are answered but not stored.
         """
 
     @stream("POST", "/v1/chat/completions", headers=["x_openwebui_chat_id", "x_openwebui_task"], fixed={"stream": True})
@@ -882,6 +883,7 @@ class Operations:
     ) -> ServerEvent:
         """Send the last message to a twin. It never learns from earlier messages or system messages.
 
-        The model `UID` asks as a guest, who sees only shared data and changes nothing. Only `UID:self` speaks
-        as the person. A chat client's requests for titles, tags and follow-ups are answered but not stored.
+        `UID:self` speaks as the person. `UID:guest` and `UID` ask as a guest, who sees only shared data and
+        changes nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`. A
+        chat client's requests for titles, tags and follow-ups are answered but not stored.
         """

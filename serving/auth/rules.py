@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Literal
 
-from parley.identity import SELF_SUFFIX
+from parley.identity import GUEST_SUFFIX, SELF_SUFFIX
 from serving.auth.rate_limits import RateName
 from serving.auth.tokens import ANONYMOUS, Caller
 
@@ -112,13 +112,13 @@ def can_ask_twin(name: str) -> AccessRule:
 
 
 def can_ask_model(name: str) -> AccessRule:
-    """Build `can_ask_twin` for a /v1 model name. Only the person may use `UID:self`."""
+    """Build `can_ask_twin` for a /v1 model name. Only the person may use `UID:self` and `UID:guest`."""
 
     async def allows(access: "Access", read_parameter: ParameterReader) -> bool:
         person = access.caller.person
-        return person is not None and await read_parameter(name) == [person + SELF_SUFFIX]
+        return person is not None and await read_parameter(name) in ([person + SELF_SUFFIX], [person + GUEST_SUFFIX])
 
-    return can_ask_twin(name) | AccessRule(f"with `{SELF_SUFFIX}` the person alone", allows)
+    return can_ask_twin(name) | AccessRule(f"with `{SELF_SUFFIX}` or `{GUEST_SUFFIX}` the person alone", allows)
 
 
 def if_present(rule: Callable[[str], AccessRule], name: str) -> AccessRule:

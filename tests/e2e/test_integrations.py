@@ -52,7 +52,7 @@ def make_user_message(text: Any) -> Any:
 
 def test_twins_are_models_for_authorised_callers(server: RunningServer, tokens: dict[str, str]) -> None:
     with make_openai_client(server, tokens[ANA]) as ana, make_openai_client(server, tokens[BEN]) as ben:
-        assert [model.id for model in ana.models.list()] == [ANA, BEN, f"{ANA}:self"]
+        assert [model.id for model in ana.models.list()] == [f"{ANA}:self", f"{ANA}:guest", BEN]
         body: Any = {
             "model": f"{ANA}:self",
             "messages": [make_user_message([{"type": "text", "text": ALLERGY}])],
@@ -64,8 +64,11 @@ def test_twins_are_models_for_authorised_callers(server: RunningServer, tokens: 
         assert "peanuts" in whole and "".join(each.choices[0].delta.content or "" for each in chunks) == whole
         assert (chunks[-1].choices[0].finish_reason, usage.usage.total_tokens) == ("stop", 0)
         assert "peanuts" in chunks[-1].evidence[0]["quote"]
+        saved_chat = {"extra_headers": {"X-OpenWebUI-Chat-Id": "c1"}}
         assert "peanuts" not in ben.chat.completions.create(**body | {"model": ANA}).to_json()
-        for model in (EVE, "nobody-here", f"{ANA}:self", f"{BEN}:self:self"):
+        assert "peanuts" not in ben.chat.completions.create(**body | {"model": ANA} | saved_chat).to_json()
+        assert "peanuts" not in ana.chat.completions.create(**body | {"model": f"{ANA}:guest"} | saved_chat).to_json()
+        for model in (EVE, "nobody-here", f"{ANA}:self", f"{ANA}:guest", f"{BEN}:self:self"):
             with pytest.raises(openai.PermissionDeniedError) as raised:
                 ben.chat.completions.create(**body | {"model": model})
             assert "is restricted to" in raised.value.body["message"]
@@ -140,16 +143,21 @@ def test_resent_history_and_client_tasks_are_not_learned(server: RunningServer, 
 
 
 @pytest.mark.parametrize(
-    ("chat_id", "sends_history", "left"),
-    [("c1", True, ["celery"]), ("", True, ["celery", "kiwi"]), ("c2", False, ["celery", "kiwi"])],
+    ("suffix", "chat_id", "sends_history", "left"),
+    [
+        (":self", "c1", True, ["celery"]),
+        (":self", "", True, ["celery", "kiwi"]),
+        (":self", "c2", False, ["celery", "kiwi"]),
+        ("", "c3", True, ["celery"]),
+    ],
 )
 def test_edit_replaces_a_message_only_with_chat_id_and_history(
-    client: ApiClient, chat_id: str, sends_history: bool, left: list[str]
+    client: ApiClient, suffix: str, chat_id: str, sends_history: bool, left: list[str]
 ) -> None:
     uid = client.create_person(f"edits{chat_id}")
 
     def complete(*messages: Any) -> Any:
-        body, headers = {"model": f"{uid}:self", "messages": messages}, {"X-OpenWebUI-Chat-Id": chat_id}
+        body, headers = {"model": uid + suffix, "messages": messages}, {"X-OpenWebUI-Chat-Id": chat_id}
         return client.http.post("/v1/chat/completions", json=body, headers=headers).raise_for_status().json()
 
     greeting = complete(make_user_message("Hello"))["choices"][0]["message"]

@@ -10,7 +10,7 @@ from fastapi import APIRouter, Header
 from pydantic import ValidationError
 
 from parley.errors import RequestError
-from parley.identity import SELF_SUFFIX, derive_id, twin_address
+from parley.identity import GUEST_SUFFIX, SELF_SUFFIX, derive_id, twin_address
 from parley.records import EpisodeKind
 from serving.api.dependencies import Replica, ReplicaDep
 from serving.api.problems import convert_validation_error
@@ -34,23 +34,22 @@ class _ModelNotFoundError(RequestError):
 
 @router.get("/models")
 async def list_models(access: AccessDep) -> TwinModels:
-    """List twins as models: `UID` to ask as a guest, then `UID:self` to speak as the person."""
-    people = await access.list_people()
-    as_guest = [TwinModel(id=person.uid, name=f"{person.name} (ask as a guest)") for person in people]
-    as_person = [
-        TwinModel(id=person.uid + SELF_SUFFIX, name=f"{person.name} (this is me)")
-        for person in people
-        if access.may_speak_as(person.uid)
-    ]
-    return TwinModels(data=as_guest + as_person)
+    """List twins as models: other people's as `UID`, and the caller's own as `UID:self` and `UID:guest`."""
+    models = []
+    for person in await access.list_people():
+        if is_own := access.may_speak_as(person.uid):
+            models.append(TwinModel(id=person.uid + SELF_SUFFIX, name=f"{person.name} (this is me)"))
+        guest_id = person.uid + GUEST_SUFFIX if is_own else person.uid
+        models.append(TwinModel(id=guest_id, name=f"{person.name} (ask as a guest)"))
+    return TwinModels(data=models)
 
 
 @router.get("/models/{model}", responses={404: {}})
 async def get_model(model: str, access: AccessDep) -> TwinModel:
-    """Get one twin as a model."""
+    """Get one twin as a model. A plain `UID` also finds the caller's own."""
     for each in (await list_models(access)).data:
-        if each.id == model:
-            return each
+        if each.id in (model, model + GUEST_SUFFIX):
+            return each.model_copy(update={"id": model})
     raise _ModelNotFoundError("There is no such twin.", 404, "A model is a person's uid: GET /v1/models lists them.")
 
 
@@ -66,11 +65,12 @@ async def complete_chat(
 ) -> EventStream | Completion:
     """Send the last message to a twin. It never learns from earlier messages or system messages.
 
-    The model `UID` asks as a guest, who sees only shared data and changes nothing. Only `UID:self` speaks as the
-    person. A chat client's requests for titles, tags and follow-ups are answered but not stored.
+    `UID:self` speaks as the person. `UID:guest` and `UID` ask as a guest, who sees only shared data and changes
+    nothing. But in a chat that is saved in Open WebUI, the caller's own `UID` means `UID:self`.
+    A chat client's requests for titles, tags and follow-ups are answered but not stored.
     """
     model = (await get_model(body.model, access)).id
-    uid = model.removesuffix(SELF_SUFFIX)
+    uid = model.partition(":")[0]
     builder = CompletionBuilder(f"chatcmpl-{uuid.uuid4().hex}", int(replica.adapters.clock.now().timestamp()), model)
     usage = bool(body.stream_options and body.stream_options.include_usage)
     task = x_openwebui_task.replace("{{TASK}}", "")  # Some versions send the unfilled placeholder.
@@ -78,7 +78,8 @@ async def complete_chat(
         answer = ChatOut(message_id="", answer=text, evidence=[], missing_sources=[])
     else:
         message = _build_message(body, x_openwebui_chat_id)
-        if model.endswith(SELF_SUFFIX):
+        # A planner sends no chat ID, so it cannot write to a profile by accident.
+        if model.endswith(SELF_SUFFIX) or (model == uid and x_openwebui_chat_id and access.may_speak_as(uid)):
             message = await access.sign(uid, message)
         else:
             message = await access.sign_as_guest(uid, message)

@@ -9,7 +9,7 @@ from serving.schemas.chat import AnswerDetails
 
 
 class TwinModel(BaseModel):
-    """A twin as a model. `id` is its person's uid, with `:self` if the caller speaks as that person."""
+    """A twin as a model. `id` is its person's uid, with `:self` or `:guest` if it is the caller's own."""
 
     id: str
     name: str
