@@ -1,7 +1,7 @@
 """Decide which times belong to which option. "Tuesday 3 or Thursday 12 March, 7-9 pm" states most of them once."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from datetime import date, timedelta
 from functools import lru_cache
@@ -24,6 +24,7 @@ from parley.text.times import TimePattern, parse_time_pattern, place_pattern
 from parley.text.zone_names import list_abbreviations
 
 _EVENING = (18 * 60, 22 * 60)
+_REST_OF_WEEK = timedelta(days=6)
 _NOT_ATTENDED = (
     r"\b(?:not|no|never|closed|opens?|since|built|due|deadline|cancel\w*|skip|was|were|(?:book|reply) by)\b|n't"
 )
@@ -103,6 +104,29 @@ def share_month(labels: Sequence[str], context: str) -> list[str]:
     return completed
 
 
+def _share_period(labels: Sequence[str], today: date) -> Iterator[tuple[DateRange, ...]]:
+    """Yield the dates in which to look for each label's weekday, from a later label or else an earlier one.
+
+    "Saturday or Sunday next week" shares a period. In "Saturday or Sunday 6 June", the days follow each other.
+    """
+    named = {at: read_time(label, today).dates for at, label in enumerate(labels) if search(rf"\b{WEEKDAY}\b", label)}
+    dated = {at: dates[0] for at, dates in named.items() if len(dates) == 1}
+    for at in range(len(labels)):
+        if (other := min((x for x in dated if x >= at), default=max(dated, default=None))) is None:
+            yield ()
+            continue
+        first, last = dated[other]
+        if first == last:
+            first, last = (first - _REST_OF_WEEK, last) if other > at else (first, last + _REST_OF_WEEK)
+        yield (DateRange(first, last),)
+
+
+def has_skipped_time(text: str, today: date) -> bool:
+    """Whether `read_time` skips a clause that names a time, such as "but not this week"."""
+    skipped = (remove(_NOT_ATTENDED, x) for x in split("[,;]", _unbracket(text)) if search(_NOT_ATTENDED, x))
+    return any((pattern := read_time(clause, today)).has_days or pattern.hours for clause in skipped)
+
+
 def place_items(items: Sequence[ListItem], context: str, request: ParseRequest) -> list[When]:
     """Return each item's own time, completed from the context. None if the item states no time."""
     today, minutes = request.today, parse_minutes(context)
@@ -113,13 +137,15 @@ def place_items(items: Sequence[ListItem], context: str, request: ParseRequest) 
     times: list[When] = []
     dated = (each for label in labels if is_time(label, today) and (each := read_time(label, today)).has_days)
     day = shared if _is_fixed(shared, context) else next(dated, None)
-    for label, item in zip(labels, items, strict=True):
+    for label, item, period in zip(labels, items, _share_period(labels, today), strict=True):
         parts = [x for x in (label, *item.facts) if _states_time(x, today, is_day_fixed=day is shared)]
         text = ", ".join([*parts, *(x for x in item.facts if x not in parts and is_qualifier(x, today))])
         own = read_time(text, today, minutes)
         if not (own.has_days or own.hours):
             times.append(None)
             continue
+        if own.weekdays and not own.dates:
+            own = own._replace(dates=period)
         day = own if own.has_days else day
         hours = own.hours or _read_hours(item.text, today) or _read_hours(context, today)
         local = request.model_copy(update={"timezone": find_zone(item.text, request.timezone)})
@@ -219,6 +245,8 @@ def _place(pattern: TimePattern, shared: TimePattern, request: ParseRequest, *, 
         earliest = max([request.today + timedelta(days=1), *(days.first for days in (dates or shared.dates)[:1])])
         opening = next((day for day in sorted(pattern.weekdays) if (day - 1) % 7 not in pattern.weekdays), 0)
         first = earliest + timedelta(days=(opening - earliest.weekday()) % 7)
+        if dates and first > dates[0].last:  # "Monday this week", asked on a Friday
+            return None
         dates = (DateRange(first, first + timedelta(days=max((day - opening) % 7 for day in pattern.weekdays))),)
     if dates and not repeats:
         if dates[0].last - dates[0].first >= MAX_DURATION:

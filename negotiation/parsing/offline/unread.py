@@ -4,10 +4,12 @@ import re
 from collections.abc import Iterator, Sequence
 from datetime import date
 
+from dateutil.tz import datetime_exists
+
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.offline.lists import remove, search
 from negotiation.parsing.offline.series import COUNT, LENGTH, read_cadence
-from negotiation.parsing.offline.times import DATE, DAYS, is_qualifier, list_meanings, read_time
+from negotiation.parsing.offline.times import DATE, DAYS, has_skipped_time, is_qualifier, list_meanings, read_time
 from parley.ballots import Candidate
 from parley.text.durations import parse_minutes
 from parley.text.locale import date_word
@@ -49,7 +51,10 @@ def _is_partly_read(option: Candidate, today: date) -> bool:
     minutes = parse_minutes(option.description)  # "14h30" is read as a length, which a whole day does not use
     lost_hours = (search(CLOCK, option.label) or (minutes and minutes < DAY_MINUTES)) and not _has_hours(option)
     is_midnight = search(r"(?<!to )(?<!til )(?<!-)midnight", option.label)  # at the start or the end of that day?
-    if pattern.rest or lost_date or lost_hours or is_midnight:
+    is_in_clock_change = option.start and not datetime_exists(option.start)
+    if pattern.rest or lost_date or lost_hours or is_midnight or is_in_clock_change:
+        return True
+    if has_skipped_time(option.description, today):
         return True
     if option.series:
         return not all(is_qualifier(fact, today) for fact in option.facts)

@@ -142,3 +142,31 @@ def test_a_time_that_runs_far_into_the_night_is_at_night(hours: str, is_night: b
     zone = ZoneInfo("Europe/Berlin")
     option = read(f"When do we meet: 16 March 2027 {hours} or 17 March 2027 10:00?").issues[0].candidates[0]
     assert bool(list_outside(AWAKE, option.list_times(zone), zone)) == is_night
+
+
+@pytest.mark.parametrize(
+    ("options", "days"),
+    [
+        ("Saturday or Sunday next week", ["26-11-28", "26-11-29"]),
+        ("Saturday or Sunday in March", ["27-03-06", "27-03-07"]),
+        ("Next Saturday or Sunday", ["26-11-28", "26-11-29"]),
+        ("Saturday or Sunday 6 June", ["27-06-05", "27-06-06"]),
+        ("Sunday 6 June or Monday", ["27-06-06", "27-06-07"]),
+        ("Tomorrow or Sunday next week", ["26-11-21", "26-11-29"]),
+    ],
+)
+def test_a_weekday_takes_its_week_from_the_other_options(options: str, days: list[str]) -> None:
+    parsed = read(f"{options}?", "UTC")
+    assert (summarise(parsed), parsed.unused) == ([f"{day} 00:00 24h" for day in days], ())
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        pytest.param("Friday or Saturday, but not this week", id="an exception"),
+        pytest.param("Monday this week or Tuesday next week", id="a day that has passed"),
+        pytest.param("28 March 2027 02:30 or 29 March 2027 02:30", id="a time that the clock change skips"),
+    ],
+)
+def test_a_time_that_cannot_be_placed_is_asked_about(options: str) -> None:
+    assert read(f"When do we meet: {options}?").unused
