@@ -39,7 +39,15 @@ _BATCHED_METHODS = ("ready", "take_position", "vote", "resolve_permissions", "ob
 
 
 def get_twin_hosts(settings: Settings, open_factory: OpenFactory) -> dict[str, Actor]:
-    """Return the twin hosts by name, spread over the nodes. A dead one is restarted by its next call."""
+    """Return the actors that host the twins, by actor name, such as "twins/0".
+
+    They are spread over the cluster's nodes. A dead one is restarted by its next call.
+
+    Args:
+        settings: `settings.ray.twin_hosts` is the number of hosts.
+        open_factory: An async function that each host calls in its own process, with the settings and its name. It
+            returns the `TwinFactory` that creates the host's twins.
+    """
     return {
         name: get_actor(settings, name, TwinActor, settings, name, open_factory, turn=turn)
         for turn, name in enumerate(list_host_names(settings))
@@ -193,7 +201,12 @@ class TwinHandle:
         return await self._ask(VoteError, "find_conflicts", proposal, winner)
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
-        """Cast a ballot with one stance per option."""
+        """Cast a ballot with one stance per option.
+
+        Args:
+            proposal: The room's question and its issues.
+            options: The complete answers to vote on. Each has one choice for every issue.
+        """
         return await self._ask(VoteError, "vote", proposal, list(options))
 
     async def speak(self, turn: Turn) -> Speech:
@@ -237,5 +250,11 @@ class TwinHandle:
         return await self._ask(RetrievalError, "examine", fact)
 
     async def correct(self, entry: str, change: Change, transaction: str) -> Profile:
-        """Apply a correction once per transaction, and return the profile. Raises RequestError (404, 422)."""
+        """Apply a correction once per transaction, and return the profile. Raises RequestError (404, 422).
+
+        Args:
+            entry: The journal ID of the profile entry or decision to correct.
+            change: The correction, such as "confirm" or "not_any_more".
+            transaction: The idempotency key. A second call with the same one changes nothing.
+        """
         return await self._ask(SyncError, "correct", entry, change, transaction)

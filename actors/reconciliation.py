@@ -130,10 +130,16 @@ class ProjectionAuditor:
 async def repair_projections(
     person: str, name: str, dependencies: TwinDependencies, fence: Fence, position: int
 ) -> bool:
-    """Delete stray entries, and write those missing up to journal version `position`.
+    """Make a person's projections, Mem0 and the graph, agree with the journal.
 
+    Entries that the journal lacks (strays) are deleted, and missing ones are written.
     Each write is followed by another comparison, and strays are deleted before the lease is checked. Data that a
     concurrent erasure removed from the journal therefore does not remain.
+
+    Args:
+        name: The person's display name.
+        fence: The token of the caller's lease on the twin.
+        position: The journal version up to which missing entries are written.
 
     Returns:
         Whether both projections agree with the journal afterwards.

@@ -73,7 +73,12 @@ class LocalActor:
         self._pending: set[Future[Any]] = set()  # asyncio itself keeps no task alive
 
     async def call(self, method: str, *args: object) -> Any:
-        """Run a method on the actors' event loop and await its result. See `Actor.call`."""
+        """Run a method on the actors' event loop and await its result. The call continues if the caller is cancelled.
+
+        Raises:
+            TwinError: The actor raised it. A `RequestError` also passes through unchanged.
+            ActorFailed: The actor raised any other exception.
+        """
         try:
             return await asyncio.shield(asyncio.wrap_future(self._submit(method, args)))
         except (TwinError, RequestError):

@@ -155,32 +155,63 @@ class RemoteGraph(_Remote):
             await self._call("put_facts", facts)
 
     async def put_entities(self, group: str, entities: Sequence[Entity]) -> None:
-        """Store entities, merging their attributes with stored ones. Idempotent."""
+        """Store entities, merging their attributes with stored ones. Idempotent.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+        """
         if entities:
             await self._call("put_entities", group, entities)
 
     async def retract(self, group: str, evidence_ids: Sequence[str]) -> int:
-        """Delete the facts of these events and return their number. Facts they superseded hold again."""
+        """Delete the facts of these events and return their number. Facts they superseded hold again.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+            evidence_ids: The journal IDs of the events.
+        """
         return await self._call("retract", group, evidence_ids)
 
     async def cypher(self, group: str, query: str) -> list[dict[str, Any]]:
-        """Run a read-only Cypher query, which must filter by `$group`, and return its rows."""
+        """Run a read-only Cypher query, which must filter by `$group`, and return its rows.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+        """
         return await self._call("cypher", group, query)
 
     async def list_facts(
         self, group: str, at: datetime, *, source: Entity | None = None, relation: str | None = None
     ) -> list[Fact]:
-        """List the facts with `valid_at <= at < invalid_at`, ordered by `valid_at`, then ID."""
+        """List the facts with `valid_at <= at < invalid_at`, ordered by `valid_at`, then ID.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+            source: Keep only the facts that start at this node.
+            relation: Keep only the facts with this relation, such as "MENTIONS".
+        """
         return await self._call("list_facts", group, at, source=source, relation=relation)
 
     async def search(
         self, group: str, query: str, *, anchor: Entity | None, at: datetime, grace_days: int = 90, limit: int = 5
     ) -> list[Fact]:
-        """Search statements, votes and authored documents by meaning and keywords, best first."""
+        """Search statements, votes and authored documents by meaning and keywords, best first.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+            anchor: The node at which facts must start, or None for any.
+            at: The time at which facts must be valid.
+            grace_days: Also return facts that ended within this many days before `at`.
+        """
         return await self._call("search", group, query, anchor=anchor, at=at, grace_days=grace_days, limit=limit)
 
     async def search_entities(self, group: str, text: str, *, by_name: bool = False, limit: int = 10) -> list[Entity]:
-        """See `FactGraph.search_entities`."""
+        """Search the named entities that texts mention, such as people and places, best first.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+            by_name: Match the words of `text` against the entities' names. If False, search by similarity of meaning.
+        """
         return await self._call("search_entities", group, text, by_name=by_name, limit=limit)
 
     async def clear(self, group: str) -> int:

@@ -368,7 +368,13 @@ class Twin:
         return await self._conversation.examine(fact, self._fold)
 
     async def correct(self, entry: str, change: Change, transaction: str) -> Profile:
-        """Apply a correction once per transaction, and return the profile. Raises RequestError (404, 422)."""
+        """Apply a correction once per transaction, and return the profile. Raises RequestError (404, 422).
+
+        Args:
+            entry: The journal ID of the profile entry or decision to correct.
+            change: The correction, such as "confirm" or "not_any_more".
+            transaction: The idempotency key. A second call with the same one changes nothing.
+        """
         async with self._edit_lock:
             await self._refresh()
             if await self._dependencies.journal.find(self._stream, f"correction:{transaction}") is None:
@@ -476,7 +482,12 @@ class Twin:
         await self._dependencies.journal.append_batched(draft, self.fence)
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
-        """Cast a sealed ballot with one stance per option. Raises VoteError."""
+        """Cast a sealed ballot with one stance per option. Raises VoteError.
+
+        Args:
+            proposal: The room's question and its issues.
+            options: The complete answers to vote on. Each has one choice for every issue.
+        """
         async with self._enter_room(proposal) as context:
             return await self._voter.vote(context, proposal, options)
 

@@ -68,6 +68,9 @@ async def run_tool_round(
 
     After the first round the LLM also sees about `evidence_tokens` of evidence, so that it can use what a search found.
 
+    Args:
+        runner: Runs the tools that only read, such as searches.
+
     Returns:
         A writing tool that the owner asked for, which has not been run, or else the request with the results.
 
@@ -98,7 +101,13 @@ async def run_tool_round(
 
 
 async def ask_model[T: Value](model: ChatModel, schema: type[T], system: str, user: str) -> T:
-    """Get structured output from a prompt that holds nothing but these two texts. Raises `LlmError`."""
+    """Get structured output from a prompt that holds nothing but these two texts. Raises `LlmError`.
+
+    Args:
+        schema: The pydantic model that the answer must match.
+        system: The system message.
+        user: The user message.
+    """
     messages = [ChatMessage(role="system", content=system), ChatMessage(role="user", content=user)]
     return schema.model_validate_json(await model.complete(messages, schema=schema))
 

@@ -26,7 +26,13 @@ _BOOKKEEPING = frozenset({Relation.HAS_TWIN, Relation.AUTHORED, Relation.MENTION
 
 
 def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold, now: datetime) -> AnswerRequest:
-    """Combine the profile and the retrieved evidence, as far as the sender may see them."""
+    """Build the request to answer a chat message, from the profile and the evidence that its sender may see.
+
+    Args:
+        search: The message, its sender and the projects that determine what is visible.
+        found: What was retrieved for `search`.
+        fold: The folded journal of the twin's person, which gives their profile and writing style.
+    """
     view = _View(fold, search.projects)
     ranked = dict.fromkeys([*(fact.evidence_id for fact in found.facts), *(each.id for each in found.evidence)])
     return AnswerRequest(

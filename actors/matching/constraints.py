@@ -168,6 +168,10 @@ def check_price(
     A price in the limit's own unit takes precedence. The result is unknown for another currency, for a unit that
     cannot be converted, for prices on both sides of the limit, and if a disputed price would change it.
     A price without a unit is taken at face value; if it would fit when shared, the veto comes with a question.
+
+    Args:
+        entry: The profile entry that states the limit. The check cites it.
+        group_size: The number of people, used to convert between prices per person and per group.
     """
     if not (prices := _list_prices(candidate)):
         return None
@@ -180,7 +184,11 @@ def check_price(
 
 
 def list_compared_amounts(limit: PriceLimit, candidate: Candidate, group_size: int) -> set[Decimal]:
-    """Return every amount, in the limit's unit, on which the result of `check_price` can depend."""
+    """Return every amount, in the limit's unit, on which the result of `check_price` can depend.
+
+    Args:
+        group_size: The number of people, used to convert between prices per person and per group.
+    """
     prices, people = _list_prices(candidate), max(1, group_size)
     amounts = {amount for price in prices for amount in convert_price(price, limit.per, candidate, people)}
     if limit.per == "person":

@@ -27,7 +27,11 @@ class FallbackMatcher:
             return result.model_copy(update={"fallback": Fallback.from_error("match", error)})
 
     async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-        """Propose at most `limit` options for an open issue."""
+        """Propose at most `limit` options for an open issue.
+
+        Args:
+            issue: The name of the issue to propose candidates for.
+        """
         try:
             async with asyncio.timeout(request.timeout_s):
                 return await self._primary.suggest(request, issue, limit)

@@ -121,5 +121,9 @@ class OptionMatcher(Protocol):
         ...
 
     async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-        """Propose at most `limit` options for an open issue, other than those in the request."""
+        """Propose at most `limit` options for an open issue, other than those in the request.
+
+        Args:
+            issue: The name of the issue to propose candidates for.
+        """
         ...

@@ -260,7 +260,11 @@ class LlmMatcher:
         return await _Matching(self._model, self._screen, request).run()
 
     async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-        """Propose options. For a room, the LLM sees only entries that may be named, and no quote or passage."""
+        """Propose options. For a room, the LLM sees only entries that may be named, and no quote or passage.
+
+        Args:
+            issue: The name of the issue to propose candidates for.
+        """
         sources = select_sources(request, f"{issue} {request.question}", public=not request.for_owner)
         data = {
             "evidence": number_items([source.fields for source in sources]),

@@ -11,7 +11,13 @@ from parley.candidates import derive_candidate_id
 def select_candidates(
     request: MatchRequest, issue: str, candidates: Iterable[Candidate], limit: int, screen: Screen
 ) -> Suggestions:
-    """Keep the first `limit` candidates that are new and violate none of the person's constraints."""
+    """Keep the first `limit` candidates that are new and violate none of the person's constraints.
+
+    Args:
+        request: The person's profile and the options that already exist.
+        issue: The name of the issue that the candidates are for.
+        screen: Checks an option against the constraints that the typed checks, such as time and price, leave open.
+    """
     seen = {derive_candidate_id(option.candidate.label) for option in request.options}
     selected: list[Candidate] = []
     for candidate in candidates:

@@ -35,7 +35,10 @@ _ACCESS_NEEDS: dict[AccessFeature, str] = {
 def build_check(
     entry: ProfileEntry, candidate: Candidate, status: ConstraintStatus, *, disputed: bool = False
 ) -> ConstraintCheck:
-    """Build a check. It has a question if the status is unknown, or if a violation is `disputed`."""
+    """Build the result of checking a candidate against the hard constraint `entry`.
+
+    The result has a question for the person if the status is unknown, or if a violation is `disputed`.
+    """
     if status == "met":
         return ConstraintCheck(evidence_id=entry.id, status=status)
     reason = _describe_constraint(entry.value, certain=status == "violated")
@@ -46,7 +49,12 @@ def build_check(
 def build_calendar_check(
     evidence_id: str, candidate: Candidate, status: ConstraintStatus, *, disputed: bool = False
 ) -> ConstraintCheck:
-    """Build the check for an appointment that is or may be in the way. Its title is never named."""
+    """Build the check for an appointment that is or may be in the way. Its title is never named.
+
+    Args:
+        evidence_id: The ID of the calendar evidence that the check cites.
+        disputed: Ask the person even if the status is "violated".
+    """
     if status == "violated" and not disputed:
         return ConstraintCheck(evidence_id=evidence_id, status=status, reason=NOT_FREE)
     obstacle = "appointments on some of the dates" if candidate.series else "days away then"
@@ -60,6 +68,10 @@ def build_passage_check(
     """Build the check for a constraint that only a passage states.
 
     The person has never seen it, so they are asked.
+
+    Args:
+        evidence_id: The ID of the passage, which is a piece of the person's own text.
+        quote: The words that state the constraint, for the question to the person.
     """
     if status == "met":
         return ConstraintCheck(evidence_id=evidence_id, status=status)
@@ -73,7 +85,11 @@ def _ask_about_quote(quote: str, candidate: Candidate) -> str:
 
 
 def describe_contribution(value: ProfileValue | None, weight: float) -> str:
-    """Say why a score goes up or down. Passages (`value` is None), facts and opinions are never repeated."""
+    """Say why a score goes up or down. Passages (`value` is None), facts and opinions are never repeated.
+
+    Args:
+        weight: The effect of `value` on the score. Positive raises it, and negative lowers it.
+    """
     match value:
         case Preference(over=str(other)) if value.score > 0 > weight:
             return f"prefers {value.subject} to {other}"

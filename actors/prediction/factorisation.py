@@ -99,7 +99,13 @@ def initialise_people(count: int) -> Positions:
 
 
 def update_people(people: Positions, statements: Positions, votes: Votes, steps: int = 1) -> Positions:
-    """Update the people's positions by `steps` Newton steps on all their votes, with statements fixed."""
+    """Update the people's positions by `steps` Newton steps on all their votes, with statements fixed.
+
+    Args:
+        people: The current estimates of the people's latent positions.
+        statements: The latent positions of the statements that they voted on.
+        votes: The votes, with indices into `people` and `statements`.
+    """
     for _ in range(steps):
         site = _compute_site(people, statements, votes)
         mean, covariance = people.mean.copy(), np.zeros_like(people.covariance)

@@ -109,7 +109,13 @@ def list_texts(decision: Decision) -> list[str]:
 
 
 def apply_same_decisions(stance: Stance, profile: Profile, question: str, label: str) -> Stance:
-    """Move a stance towards the scores that the person gave this very option. The latest counts most."""
+    """Move a stance towards the scores that the person gave this very option. The latest counts most.
+
+    Args:
+        stance: The twin's stance so far. One with a veto is returned unchanged.
+        question: The question being decided. A decision on the same question weighs more.
+        label: The option's label, which is compared with those of earlier decisions, ignoring case.
+    """
     matches = [
         (id, decision, option.score)
         for id, decision in list_precedents(profile).items()

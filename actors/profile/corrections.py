@@ -61,7 +61,13 @@ def find_repetitions(profile: Profile, entry: ProfileEntry) -> list[str]:
 
 
 def build_correction(fold: ProfileFold, ids: Sequence[str], change: Change, key: str, at: datetime) -> list[Draft]:
-    """Build the events for the person's stream and for each project with which the entries were shared."""
+    """Build the events that correct profile entries, for the person's stream and each project that shares them.
+
+    Args:
+        fold: The person's folded journal.
+        ids: The journal IDs of the entries to correct, or of one decision.
+        key: The idempotency key of the events.
+    """
     statements = {entry_id: fold.statements[entry_id] for entry_id in ids if entry_id in fold.statements}
     correction = Correction(evidence=tuple(ids), change=change)
     if change != "not_me":

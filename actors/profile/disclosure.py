@@ -246,6 +246,11 @@ def is_sensitive(entry: Statement) -> bool:
 def build_consent_drafts(fold: ProfileFold, change: DisclosureChange, key: str, at: datetime) -> list[Draft]:
     """Build the events of a disclosure change. Each entry gets its own, so that it can be erased alone.
 
+    Args:
+        fold: The person's folded journal.
+        change: The new disclosure levels for one project, by category or entry.
+        key: The idempotency key of the events.
+
     Raises:
         RequestError: 404 for an unknown entry, 422 for a category that cannot be named in bulk.
     """

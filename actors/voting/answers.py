@@ -56,6 +56,11 @@ def apply_answers(check: ConstraintCheck, option: Candidate, profile: Profile, a
     """Settle a check with the person's latest answer about this constraint and option.
 
     A "no" becomes the evidence. A "yes" does not lift an undisputed violation.
+
+    Args:
+        check: The result of checking one hard constraint against `option`.
+        asked_at: When the current question was asked. An old answer about an option without a time may have expired by
+            then.
     """
     if check.status == "violated" and not check.question:
         return check

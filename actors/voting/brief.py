@@ -57,7 +57,13 @@ class RelevantEntries(Value):
 async def write_brief(
     policy: DisclosurePolicy, topic: str, similarity: SimilarityService, model: ChatModel | None
 ) -> MemberBrief:
-    """Build a brief. Embeddings rank the wants, and an LLM, if any, drops those that are off the topic.
+    """Build a summary of what a person discloses on a topic: their hard constraints (needs) and tastes (wants).
+
+    Embeddings rank the wants, and an LLM, if any, drops those that are off the topic.
+
+    Args:
+        policy: The person's disclosure rules in the project, which select the entries that may appear.
+        topic: What is being planned, in free text.
 
     Raises:
         RetrievalError: The embedder is unavailable.

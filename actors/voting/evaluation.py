@@ -162,13 +162,24 @@ class StanceBuilder:
 
 
 def derive_refusal(accepting: Stance, option: str) -> Stance:
-    """Derive the stance on "no" from that on "yes". Declining violates no constraint."""
+    """Derive the stance on "no" from that on "yes". Declining violates no constraint.
+
+    Args:
+        accepting: The stance on "yes". Its score is mirrored around the neutral 2.5.
+        option: The ID of the "no" candidate.
+    """
     kept = accepting.model_dump(include={"confidence", "reasons", "grounds", "evidence", "predicted"})
     return Stance(option=option, score=round(2 * NO_OPINION - accepting.score, 3), **kept)
 
 
 def derive_delegation(own: Stance, option: str, task: str) -> Stance:
-    """Derive the stance on somebody else doing a task from that on doing it oneself."""
+    """Derive the stance on somebody else doing a task from that on doing it oneself.
+
+    Args:
+        own: The stance on doing the task oneself.
+        option: The ID of the candidate that assigns it to somebody else.
+        task: The task's name, for the reason.
+    """
     shift = SPILLOVER * (NO_OPINION - own.score)
     attitude = "would rather leave this to somebody else" if shift > 0 else "would like to do this"
     reasons = (f"{'cannot do this' if own.veto else attitude}: {task}",) if abs(shift) > 0.2 else ()
@@ -519,6 +530,11 @@ def may_rule_out(statement: Statement, choice: Choice, proposal: Proposal, perso
     """Check by arithmetic alone whether a constraint could justify a person's veto of a choice.
 
     Room audits use this. A partial overlap in time is enough, because two absences may fill a day together.
+
+    Args:
+        statement: The constraint that the veto cites.
+        choice: The vetoed candidates of one issue of `proposal`.
+        timezone: The person's IANA time zone.
 
     Returns:
         False only if the choice does not commit the person, or its typed time or price satisfies the constraint.

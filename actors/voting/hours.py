@@ -21,6 +21,10 @@ def add_night_checks(
 
     The night is only assumed, so the person is always asked. It is a veto if the issue has another time. If all of its
     times are at night on the organiser's clock too, they were meant to be, and nothing is added.
+
+    Args:
+        assessments: The assessments so far, one for each of `subjects`.
+        subjects: What is scored for each of the issue's candidates: a task, a yes/no plan or the candidate itself.
     """
     nights = [_list_unstated(AWAKE, each, profile, proposal) for each in subjects]
     if all(each and list_outside(AWAKE, each, load_zone(proposal.timezone)) for each in nights):

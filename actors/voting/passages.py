@@ -38,11 +38,16 @@ async def retrieve_passages(
     for_owner: bool,
     unused: Sequence[ProfileEntry] = (),
 ) -> tuple[Passage, ...]:
-    """Return the passages most relevant to the queries, best first, or none if the store is unavailable.
+    """Return the pieces of the person's own text that are most relevant to the queries, best first.
 
-    If the person has written little, all of it is returned, oldest first.
-    Private text and messages to the twin are returned only `for_owner`: a later message may make them confidential.
-    Paragraphs that state an `unused` entry are left out.
+    If the person has written little, all of it is returned, oldest first. If the store is unavailable, nothing is.
+
+    Args:
+        load_namespace: Returns the search index of the person's memories.
+        fold: The person's folded journal.
+        for_owner: The result is for the person alone, so private text and messages to the twin are included. Otherwise
+            they are not, because a later message may make them confidential.
+        unused: Entries that must not count. Paragraphs that state one are left out.
     """
     visible = _VisibleText(fold, unused, for_owner=for_owner)
     try:

@@ -41,7 +41,11 @@ def list_plan_options(plan: Plan) -> list[MatchOption]:
 
 
 def assess_total(plan: Plan, profile: Profile, group_size: int) -> dict[MatchOption, Assessment]:
-    """Check the total price, if there is one. A limit on meals is not broken by the price of a whole trip."""
+    """Check the total price, if there is one. A limit on meals is not broken by the price of a whole trip.
+
+    Args:
+        group_size: The number of people, used to convert between prices per person and per group.
+    """
     if (total := plan.total) is None:
         return {}
     kinds = [_categorise(each.candidate) for each in list_plan_options(plan) if each.candidate.id != PLAN_DATES]
@@ -97,7 +101,12 @@ def merge_assessments(assessments: ItemAssessments) -> Assessment:
 def list_objections(
     item: Candidate, assessment: Assessment, profile: Profile, *, is_vetoed: bool
 ) -> Iterator[Objection]:
-    """Yield what speaks against one item. The words are templates over the one entry that each objection cites."""
+    """Yield what speaks against one item of a plan. Each objection is worded by a template from the entry it cites.
+
+    Args:
+        assessment: How the item suits the person.
+        is_vetoed: The twin vetoes the item. Otherwise a violated constraint is reported as "unknown".
+    """
     values = {entry.id: entry.value for entry in profile.entries}
     for check in (each for each in assessment.checks if each.status != "met"):
         value, is_violated = values.get(check.evidence_id), is_vetoed and check.status == "violated"

@@ -60,7 +60,11 @@ class ProbingGuard:
     def review(
         self, assessments: Mapping[MatchOption, Assessment], group_size: int
     ) -> tuple[dict[MatchOption, Assessment], list[LimitUse]]:
-        """Return the assessments with refused checks made unknown, and one use per affected constraint."""
+        """Return the assessments with refused checks made unknown, and one use per affected constraint.
+
+        Args:
+            group_size: The number of people, used to convert between prices per person and per group.
+        """
         reviewed, uses = dict(assessments), list[LimitUse]()
         key = _hash_options(assessments, group_size)
         for entry in self.limits:

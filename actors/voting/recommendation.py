@@ -125,13 +125,25 @@ def build_candidates(labels: Iterable[str]) -> tuple[Candidate, ...]:
 
 
 def record_choice(record: RecommendationRecord, chosen: str, why: str, at: datetime) -> Decision:
-    """Record that one option was chosen over the others. It may be one that was not shown."""
+    """Build the decision that one option was chosen over the others.
+
+    Args:
+        record: The recommendation that the person responds to.
+        chosen: The label of the chosen option. It may be one that was not shown.
+        why: The person's reason. May be empty.
+    """
     possible = (each for each in record.advice if all(check.status != "violated" for check in each.context))
     return record_scores(record, {each.label: NOT_CHOSEN_SCORE for each in possible} | {chosen: CHOSEN_SCORE}, why, at)
 
 
 def record_scores(record: RecommendationRecord, scores: Mapping[str, float], why: str, at: datetime) -> Decision:
-    """Record the person's own scores by label, from 0 to 5."""
+    """Build the decision in which the person scores options themselves.
+
+    Args:
+        record: The recommendation that the person responds to.
+        scores: Scores from 0 to 5, by option label.
+        why: The person's reason. May be empty.
+    """
     stances = {each.label: each.stance for each in record.advice}
     rated = tuple(rate_option(label, score, stances.get(label)) for label, score in scores.items())
     return Decision(subject=record.subject, question=record.request.context, options=rated, at=at, why=why)

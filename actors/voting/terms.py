@@ -33,10 +33,14 @@ def add_known_facts(option: MatchOption, profile: Profile, proposal: Proposal) -
 def apply_terms(
     option: MatchOption, listed: Assessment, informed: Assessment, profile: Profile, proposal: Proposal
 ) -> Assessment:
-    """Combine the assessments of an option as it is `listed` and with `add_known_facts`.
+    """Apply known facts and the debate's commitments to the assessment of an option.
 
     Facts change scores and can violate a constraint, but never clear one: "it has no nuts" is only hearsay. A
     commitment meets the one condition that it was made for.
+
+    Args:
+        listed: The assessment of the option as the room lists it.
+        informed: The assessment of the option after `add_known_facts`.
     """
     checks = list(listed.checks)
     if informed is not listed:

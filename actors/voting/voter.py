@@ -131,6 +131,10 @@ class Voter:
         """Cast the sealed ballot.
 
         The options are matched again only after a restart, or if the profile changed.
+
+        Args:
+            proposal: The room's question and its issues.
+            options: The complete answers to vote on. Each has one choice for every issue.
         """
         evaluation = self._find_evaluation(context, proposal) or await self._evaluate(context, proposal)
         ballot = await asyncio.to_thread(cast_ballot, evaluation, options)

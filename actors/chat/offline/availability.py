@@ -39,7 +39,11 @@ def answer_availability(question: str, request: AnswerRequest) -> Reply | None:
 
 
 def describe_availability(intervals: Sequence[Interval], request: AnswerRequest, *, is_yes_no: bool = False) -> Reply:
-    """Say in one line for each interval whether the person is free, and why."""
+    """Say in one line for each interval whether the person is free, and why.
+
+    Args:
+        is_yes_no: The question expects yes or no, so a line starts with that answer where there is one.
+    """
     sentences, evidence = list[str](), dict[str, Evidence]()
     for interval in intervals:
         status = check_interval(request.profile, interval)

@@ -61,7 +61,11 @@ def find_issue_topics(issue: str, question: str) -> Terms:
 
 
 def categorise_terms(terms: Iterable[str]) -> Terms:
-    """Return the categories of the things that the terms name."""
+    """Return the categories, such as "food" or "place", of the things that the terms name.
+
+    Args:
+        terms: Canonical names from the word tables in `parley.text.tables`, such as "walnut".
+    """
     tables, categories = load_tables(), set[str]()
     for term in terms:
         section = tables.sections[term]

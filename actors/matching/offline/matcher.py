@@ -72,7 +72,11 @@ class OfflineMatcher:
         )
 
     async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-        """Propose things that the person likes and that are of the kind that the issue asks for."""
+        """Propose things that the person likes and that are of the kind that the issue asks for.
+
+        Args:
+            issue: The name of the issue to propose candidates for.
+        """
         entries = [entry for entry in request.profile.current if request.for_owner or entry.id in request.nameable]
         liked = [
             (value, entry.quote)
