@@ -76,6 +76,10 @@ def _log_late_failure[Answer](task: asyncio.Task[Answer]) -> None:
 
 
 async def record_absence(journal: RoomJournal, person: str, phase: str, cause: VoteError) -> None:
-    """Journal that a person's twin gave no valid answer in a phase."""
+    """Journal that a person's twin gave no valid answer in a phase.
+
+    Args:
+        phase: The phase of the round: "positions", "ballots" or "talk" (the debate).
+    """
     absence = Absence(person=person, phase=phase, code=ErrorCode.VOTE_ERROR, reason=str(cause)[:_MAX_REASON_LENGTH])
     await journal.write(EpisodeKind.ABSENCE, f"absence:{phase}:{person}", absence.model_dump(mode="json"))

@@ -123,7 +123,13 @@ class RoundRecord:
         return self._parsed[kind, event.version]
 
     def carry_over(self, number: int, input_version: int, people: Iterable[str | None]) -> "RoundRecord":
-        """Begin an incremental round. It asks these people again, and those who were absent or still importing."""
+        """Begin an incremental round. It asks these people again, and those who were absent or still importing.
+
+        Args:
+            number: The new round's number.
+            input_version: The new round includes the submissions up to this stream version.
+            people: The IDs of the people whose positions and ballots are dropped. None is ignored.
+        """
         events = {key: each for key, each in self.events.items() if not key.startswith(_NOT_CARRIED_KEYS)}
         unfinished = (x for key, x in self.events.items() if key.startswith("absence:") or "importing" in x.payload)
         for person in {*people, *(each.payload["person"] for each in unfinished)}:

@@ -120,7 +120,11 @@ class PublishedRound:
         return disclose(item, self._permissions.get(item.person, Permissions()))
 
     def list_ballots(self, prefix: str = "ballot:") -> list[Ballot]:
-        """Return the visible ballots in the order in which they were cast, once all sealed ones are in."""
+        """Return the visible ballots in the order in which they were cast, once all sealed ones are in.
+
+        Args:
+            prefix: The start of the event keys to read. "ballot:sealed:" selects only the sealed ballots.
+        """
         stored = self._record.read(Ballot, prefix).values() if "unsealed" in self._record.events else ()
         return [self.publish_ballot(each) for each in stored if self.is_visible(each.person)]
 

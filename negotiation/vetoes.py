@@ -38,6 +38,9 @@ def list_overruled_options(
 
     A set is decided item by item, and so are its vetoes. Those against the set as a whole, such as a menu with nothing
     for vegans, count like those against one more item. `opinions` must have every veto as it was cast.
+
+    Args:
+        options: The complete answers that were voted on.
     """
     if config.veto_policy == "any":
         return []

@@ -27,7 +27,12 @@ def book_verdict(history: RoomHistory, verdict: Verdict, members: Collection[str
 
 
 def book_action(history: RoomHistory, status: str, members: Collection[str]) -> list[Draft]:
-    """Build the events to append with an action. Only the project's `members` are booked."""
+    """Build the booking events to append when somebody records what was done about a room's decision.
+
+    Args:
+        status: The action's status: "accepted", "done" or "cancelled".
+        members: The IDs of the project's members. Nobody else is booked.
+    """
     return _build_changes(history, _book_last_verdict(history, status), members, status)
 
 

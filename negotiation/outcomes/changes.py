@@ -31,6 +31,10 @@ def needs_recount(before: Position, now: Position, *, was_asked: bool, has_resul
     Corrected evidence and any change to a veto, an unknown constraint or a limit on work are enough. An additional
     preference is enough only if the person `was_asked` a question by the room. A room that `has_result` is not
     reopened for a time that another room had booked.
+
+    Args:
+        before: The position that the room counted.
+        now: The position that the twin would take now.
     """
     earlier = _index_stances(before)
     for key, new in _index_stances(now).items():

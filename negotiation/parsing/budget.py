@@ -18,6 +18,9 @@ def apply_budget(parsed: ParsedQuestion, group_size: int) -> ParsedQuestion:
 
     A stated budget is added to `unused` unless every possible result keeps it. That happens if a price is missing or
     in another currency, if nothing is cheap enough, or if several issues can exceed the budget together.
+
+    Args:
+        group_size: The number of people, used to convert between prices per person and per group.
     """
     ceilings = [each.attributes.prices[0] for issue in parsed.issues for each in issue.candidates if each.ceiling]
     limit = parsed.budget.limit if parsed.budget else max(ceilings, key=lambda price: price.amount, default=None)

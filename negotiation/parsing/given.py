@@ -84,7 +84,11 @@ def check_given(issues: Sequence[IssueRequest]) -> None:
 
 
 def check_time(label: str, start: datetime | None, end: datetime | None) -> None:
-    """Raise RequestError (400) unless the time is absent, or can be looked up in calendars."""
+    """Raise RequestError (400) unless the time is absent, or can be looked up in calendars.
+
+    Args:
+        label: The name of what takes place, for the error message.
+    """
     if any(each and each.tzinfo is None for each in (start, end)):
         raise RequestError(f"the times of {label!r} have no time zone", what_to_do="write 2026-06-13T15:00:00+02:00")
     if start is None or end is None:

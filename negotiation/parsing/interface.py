@@ -138,7 +138,15 @@ class QuestionParser(Protocol):
         ...
 
     async def parse_options(self, question: str, labels: Sequence[str], now: datetime, timezone: str) -> ParsedQuestion:
-        """Type one or more labels. The result has one issue, whose candidates have the IDs "0", "1" and so on."""
+        """Parse the labels of given options into candidates with typed attributes, such as times and prices.
+
+        The result has one issue, whose candidates have the IDs "0", "1" and so on.
+
+        Args:
+            question: The question that the options answer.
+            now: The time from which relative dates count.
+            timezone: The IANA zone of times that name none.
+        """
         options = tuple(OptionRequest(id=str(index), label=label[:300]) for index, label in enumerate(labels))
         issue = IssueRequest(name="choice", options=options)
         return await self.parse(ParseRequest(question=question, issues=(issue,), asked_at=now, timezone=timezone))

@@ -49,7 +49,12 @@ class TimeWindow(NamedTuple):
 
 
 def make_candidate(label: str, facts: Sequence[str], when: When, attributes: OptionAttributes) -> Candidate:
-    """Build a candidate. Its ID is its start if it is only a time, and otherwise its label."""
+    """Build a candidate. Its ID is its start if it is only a time, and otherwise its label.
+
+    Args:
+        facts: Details beyond the label, such as "outdoors".
+        when: Its time: one interval, a recurrence, or None.
+    """
     label = " ".join(label.split())[:300]
     if isinstance(when, Interval):
         key = f"{when.start:%Y-%m-%dT%H:%M}".removesuffix("T00:00")
@@ -60,9 +65,12 @@ def make_candidate(label: str, facts: Sequence[str], when: When, attributes: Opt
 
 
 def make_choice(name: str, candidates: Sequence[Candidate], when: When = None, *, is_subset: bool = False) -> Issue:
-    """Build a choice.
+    """Build an issue that chooses among the candidates. It is a `day` issue if all of them are only times.
 
-    `when` is the time of the occasion, which candidates that are proposed later inherit.
+    Args:
+        name: The issue's name.
+        when: The time of the occasion, which candidates that are proposed later inherit.
+        is_subset: Several candidates are selected instead of one. This takes precedence over `day`.
     """
     are_times = bool(candidates) and all(
         (each.start or each.series) and each.attributes.categories == ("time",) for each in candidates
@@ -73,7 +81,13 @@ def make_choice(name: str, candidates: Sequence[Candidate], when: When = None, *
 
 
 def make_task(task: Candidate, hours: float | None, people: Iterable[str], request: ParseRequest) -> Issue:
-    """Build the assignment of a task to one of `people`, or to any participant if there are none."""
+    """Build the assignment of a task to one of `people`, or to any participant if there are none.
+
+    Args:
+        hours: The effort of the task, if known.
+        people: The IDs of those who may do it.
+        request: Supplies the participants and their names.
+    """
     uids = sorted(set(people) or request.participants)
     candidates = tuple(Candidate(id=uid, label=request.participants[uid]) for uid in uids)
     subject = _make_subject(task).model_copy(

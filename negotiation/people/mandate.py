@@ -83,6 +83,12 @@ class Mandate:
         """Return whether the person accepted this candidate despite a constraint ID or `PendingReason`.
 
         A vote settles nothing once the twin has learned more, because the constraint may be newer than the vote.
+
+        Args:
+            option: The ID of the option that contains the candidate.
+            issue: The issue's name.
+            candidate: The candidate's ID.
+            evidence: The constraint's evidence ID, or a `PendingReason`.
         """
         favoured = option in self._scores and self._scores[option][0] > NO_OPINION
         by_vote = not self._learned_since_vote and (favoured or self._favours((issue, candidate)))

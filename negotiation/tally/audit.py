@@ -81,7 +81,12 @@ class AuditedParticipant:
         return position.model_copy(update={"stances": stances, "reservation": reservation})
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
-        """Return the twin's ballot with unsupported vetoes struck."""
+        """Return the twin's ballot with unsupported vetoes struck.
+
+        Args:
+            proposal: The room's question and its issues.
+            options: The complete answers to vote on. Each has one choice for every issue.
+        """
         ballot = await self._participant.vote(proposal, options)
         parts = {option.id: option.choices for option in options}
         stances = [await self._audit_stance(each, parts.get(each.option, ()), proposal) for each in ballot.stances]

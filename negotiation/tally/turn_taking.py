@@ -38,6 +38,11 @@ def take_turns_on_tie(
     """Narrow a random tie-break to the options whose supporters gave way most often.
 
     Each voter supports their favourites among the tied options. Only concessions above the voters' minimum count.
+
+    Args:
+        result: The rule's result. It is returned unchanged unless it was drawn at random.
+        concessions: In how many earlier rooms each person gave way, by person ID.
+        tie_breaker: Picks the winner among the options that remain.
     """
     if not result.drawn:
         return result

@@ -45,7 +45,11 @@ def remove(pattern: str, text: str) -> str:
 
 
 def split(separator: str, text: str, limit: int | None = None) -> list[str]:
-    """Split at most `limit` times, outside brackets, quotes, dates and numbers. Empty parts are dropped."""
+    """Split at most `limit` times, outside brackets, quotes, dates and numbers. Empty parts are dropped.
+
+    Args:
+        separator: A regular expression, which is matched ignoring case.
+    """
     masked = _PROTECTED.sub(lambda match: "_" * len(match[0]), text)
     matches = list(re.finditer(separator, masked, re.IGNORECASE))[:limit]
     edges = [0, *(edge for match in matches for edge in match.span()), len(text)]

@@ -45,7 +45,11 @@ DAYS = rf"\b(?<!in )(?<!next )({COUNT})[ -]days?\b"
 
 @lru_cache(maxsize=1024)
 def read_time(text: str, today: date, minutes: int | None = None) -> TimePattern:
-    """Read when something takes place. Clauses such as "closed on Mondays" are skipped."""
+    """Read when something takes place. Clauses such as "closed on Mondays" are skipped.
+
+    Args:
+        minutes: The duration to assume if the text states none. Defaults to `DEFAULT_MINUTES`.
+    """
     text = _unbracket(remove_cadence(remove_zones(text))).replace(" ,", ",")
     text = _BOUND_AFTER_CLOCK.sub(r"\1,", text)
     clauses = split("[,;]", _HALF_DAY.sub(lambda x: x[1] + ("morning" if x[2] in "aA" else "afternoon"), text))
@@ -88,7 +92,11 @@ def is_time(text: str, today: date) -> bool:
 
 
 def share_month(labels: Sequence[str], context: str) -> list[str]:
-    """Add the month to "7", "14", "21 March", from a later label, an earlier one or the context."""
+    """Add the month to "7", "14", "21 March", from a later label, an earlier one or the context.
+
+    Args:
+        context: Text from the question, which may name dates and times.
+    """
     months = [search(rf"\b{MONTH}\b(?: \d{{4}})?", label) if search(DATE, label) else None for label in labels]
     stated = search(rf"(?<=\bin ){MONTH}\b", context)
     completed = []
@@ -156,7 +164,11 @@ def place_items(items: Sequence[ListItem], context: str, request: ParseRequest) 
 
 
 def find_occasion(context: str, request: ParseRequest) -> When:
-    """Return the fixed time in "Dinner on Friday at 19:00". "In July" and "next week" fix none."""
+    """Return the fixed time in "Dinner on Friday at 19:00". "In July" and "next week" fix none.
+
+    Args:
+        context: Text from the question, which may name dates and times.
+    """
     pattern = read_time(context, request.today)
     if not _is_fixed(pattern, context) and (pattern.has_days or not search(CLOCK, context)):
         return None
@@ -167,7 +179,11 @@ def find_occasion(context: str, request: ParseRequest) -> When:
 
 
 def find_window(name: str, context: str, today: date) -> TimeWindow:
-    """Return where to look for the open time `name`, such as "evening" or "weekend"."""
+    """Return where to look for the open time `name`, such as "evening" or "weekend".
+
+    Args:
+        context: Text from the question, which may name dates and times.
+    """
     pattern = read_time(remove(r"\b(?:which|what) weekend\b", context), today)
     first = min((days.first for days in pattern.dates), default=date.min)
     last = max((days.last for days in pattern.dates), default=date.max)
