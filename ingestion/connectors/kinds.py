@@ -75,7 +75,11 @@ def validate_connection(
 
 
 def list_setup_steps(kind: str, settings: Settings) -> list[str]:
-    """List what the operator must do before a kind of source can be connected. No SDK is imported."""
+    """List what the operator must do before a kind of source can be connected. No SDK is imported.
+
+    Args:
+        kind: The connector's kind, such as "google_calendar" or "telegram".
+    """
     extra = kind.replace("_", "-")
     steps = [format_install_hint(extra)] if extra in EXTRAS and not has_extra(extra) else []
     if kind == "google_calendar" and not (settings.google.client_id and settings.google.client_secret):

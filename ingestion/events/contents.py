@@ -18,6 +18,10 @@ def summarize_contents(
     """Count a file's records and how many are the user's, and find its date range.
 
     Calendar events and profile fields are the user's. For continuous text, the chunks in `drafts` are counted.
+
+    Args:
+        items: Tells which of the document's messages or posts the user wrote.
+        drafts: The events from `build_document_drafts`.
     """
     fields = len(document.events) + len(document.stated)
     owned = fields + sum(map(items.is_own, document.items))

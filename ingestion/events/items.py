@@ -342,7 +342,12 @@ def _to_midnight(day: Any, upload: UploadContext) -> datetime | None:
 
 
 def build_event_id(uid: str, recurrence: str) -> str:
-    """Return the journal item ID of a calendar occurrence."""
+    """Return the journal item ID of a calendar occurrence.
+
+    Args:
+        uid: The iCalendar UID of the event or series.
+        recurrence: The occurrence's originally scheduled start in ISO 8601. Empty for a single event.
+    """
     return f"event:{uid}:{recurrence}"
 
 

@@ -56,6 +56,10 @@ def build_document_drafts(
     """Build the document event, followed by its chunks (unless it has items) and any calendar window.
 
     Statements are built by `events.statements`, and versioned items by `events.items`.
+
+    Args:
+        wordpieces: Returns the character ranges of the embedder's tokens in a text.
+        boundaries: How to choose where chunks end. It holds the ends from an earlier import, if any.
     """
     source = build_document_source(document, upload)
     drafts = [_build_document_event(document, upload, source.written_at)]

@@ -138,7 +138,13 @@ def _build_retraction(stream: str, key: str, item: str, active: Sequence[Episode
 
 
 def retract_missing(stream: str, stored: Sequence[Episode], present: set[str], at: datetime) -> list[Draft]:
-    """Build a retraction, dated `at`, for each active item in `stored` whose ID is not in `present`."""
+    """Build a retraction, dated `at`, for each active item in `stored` whose ID is not in `present`.
+
+    Args:
+        stream: The address of the person's journal stream, such as "twin/ana".
+        stored: The journal events of imported items, such as messages or calendar events.
+        present: The IDs of the items that still exist at the source.
+    """
     active: dict[str, list[Episode]] = {}
     for episode in _filter_active(stored):
         item = str(episode.payload["item"])

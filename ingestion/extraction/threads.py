@@ -39,7 +39,12 @@ class PostHeader(NamedTuple):
 
 
 def find_posts(text: str, is_author: Callable[[str], bool], is_name: Callable[[str], bool]) -> list[PostHeader]:
-    """Find the headers of all posts, in order. The result is empty if the text is not a thread."""
+    """Find the headers of all posts, in order. The result is empty if the text is not a thread.
+
+    Args:
+        is_author: Returns whether a name in a header is that of the person whose text is being read.
+        is_name: Returns whether a word or phrase in a header looks like a person's name.
+    """
     for lines in (_LINE, _STACKED_LINES):
         headers = list(_find_headers(text, lines))
         layouts = Counter(header.layout for header in headers if is_author(header.name))

@@ -66,7 +66,13 @@ class CalDavConnector:
         return await asyncio.to_thread(build_snapshot, self.kind, params.name, text, cursor, self._clock.now())
 
     async def write(self, config: Mapping[str, Any], person: str, events: Mapping[str, str]) -> None:
-        """Create, update and remove a person's decisions, if they opted in. See `CalendarWriter`."""
+        """Create, update and remove the calendar events of a person's decisions, if they opted in.
+
+        Args:
+            config: The connection's settings, with the fields of `CalDavConfig`.
+            events: iCalendar texts by UID. Events that were written for the person earlier and are not listed are
+                removed.
+        """
         params = parse_config(CalDavConfig, config)
         if params.write_back:
             await asyncio.to_thread(self._run, params, lambda calendars: _write_events(calendars, person, events))

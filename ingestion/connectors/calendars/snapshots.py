@@ -25,6 +25,12 @@ class LiveCalendarConfig(ConnectorConfig):
 def build_snapshot(kind: str, name: str, text: str, cursor: Mapping[str, Any], now: datetime) -> FetchResult:
     """Return the calendar as a file if it has changed, and once a week so that recurrences are expanded further.
 
+    Args:
+        kind: The connector's kind. With `name`, it identifies the calendar.
+        name: The connection's name.
+        text: The whole calendar in iCalendar format.
+        cursor: The cursor of the previous result, which holds the calendar's digest. Empty on the first fetch.
+
     Raises:
         RejectedInputError: If it cannot be parsed.
         IngestionError: If it is incomplete, since its missing events would count as deleted.

@@ -51,7 +51,13 @@ class OfflineExtractor:
     def extract_sync(
         self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
     ) -> Extraction:
-        """Find what the author states about themselves. See `PreferenceExtractor.extract`."""
+        """Find what the author states about themselves, without an LLM.
+
+        Args:
+            texts: Texts of any length, oldest first.
+            author: Whose statements to find.
+            known: The author's current entries, which new statements may supersede.
+        """
         earlier: list[Statement] = [*known]
         extracted: list[ExtractedStatement] = []
         unclear = 0

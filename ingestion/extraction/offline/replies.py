@@ -94,7 +94,12 @@ _PROPOSALS = ("how about", "what about", "shall we", "can we", "does", "would", 
 
 
 def read_open_reply(prompt: str, reply: str, context: ExtractionContext) -> list[Finding]:
-    """Read a fragment such as "nuts, shellfish" with the reader that its prompt selects."""
+    """Extract profile values from a fragment such as "nuts, shellfish".
+
+    Args:
+        prompt: The question, label or heading that the fragment answers, such as "Allergies". It selects how the
+            fragment is read.
+    """
     if not (readers := find_readers(prompt)):
         return []
     context = replace(context, clause=prompt[:MAX_PHRASE_CHARS], is_message=context.is_message and FREE in readers)
@@ -115,9 +120,12 @@ def read_open_reply(prompt: str, reply: str, context: ExtractionContext) -> list
 
 
 def read_yes_no_reply(question: str, reply: str, context: ExtractionContext, judge: YesNoJudge | None) -> list[Finding]:
-    """Read the reply to a question such as "Do you eat meat?" or "How about 14 January?".
+    """Extract profile values from the reply to a question such as "Do you eat meat?" or "How about 14 January?".
 
     An indirect reply goes to `judge`. Its estimate never ends a constraint.
+
+    Args:
+        judge: Takes the question and the reply. Returns whether the reply means yes, or None if that is unclear.
     """
     if (statement := _restate(question, context)) is None:
         return []

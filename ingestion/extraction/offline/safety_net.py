@@ -80,6 +80,10 @@ def question_unread_dates(
     """Treat dates in unparsed clauses as possible exceptions to a recurring constraint.
 
     They are excluded from the recurrence and covered by a text constraint, so that a room asks instead of vetoing.
+
+    Args:
+        unread: The clauses of `sentence` from which nothing was extracted.
+        findings: What was extracted from the other clauses. The result replaces this list.
     """
     result: list[Finding] = []
     for finding in findings:

@@ -40,7 +40,15 @@ class LayoutSegment(NamedTuple):
 
 
 def split_segments(source: SourceText, author: Author) -> Iterator[LayoutSegment]:
-    """Yield the segments in order. Other people's words and sections about other people are left out."""
+    """Split a text into the author's own sentences, table cells and checkbox answers, in order.
+
+    Each of these segments has the character range to quote for it, and the question, label or heading that it answers.
+    Other people's words and sections about other people are left out.
+
+    Args:
+        source: The document or message, with the question that it replies to, if any.
+        author: The person whose words to keep.
+    """
     whole = flatten(source.text)
     unasserted = (match.span() for match in _NOT_ASSERTED.finditer(whole))
     flat = blank_spans(whole, [*find_foreign_spans(source.text, author), *unasserted])

@@ -98,7 +98,13 @@ class GeminiPageParser:
 
 
 def add_gemini_activity(turns: AssistantTurns, title: str, answer: str, time: object) -> None:
-    """Add an entry of Google's activity log if its `title` is a prompt, and not feedback or a generated document."""
+    """Add an entry of Google's activity log if its `title` is a prompt, and not feedback or a generated document.
+
+    Args:
+        turns: The conversation to add the prompt and the answer to.
+        answer: Gemini's response, as plain text.
+        time: ISO 8601, or Unix time in seconds or milliseconds.
+    """
     if prefix := _GEMINI_PROMPT.match(title):
         turns.title = f"Gemini, {time}"  # The log does not say which prompts belong together.
         turns.add("user", title[prefix.end() :], time)

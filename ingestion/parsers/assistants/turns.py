@@ -44,7 +44,11 @@ class AssistantTurns:
             self._collector.add(ExportedMessage(author, text, at, own=is_own, thread=thread, fallback_name="me"))
 
     def build_document(self, name: str, media_type: str) -> ParsedDocument:
-        """Return the document, or raise `RejectedInputError` if there are no turns."""
+        """Return the document, or raise `RejectedInputError` if there are no turns.
+
+        Args:
+            name: The name of the uploaded file.
+        """
         document = build_chat_document(name, media_type, "assistant", self._collector, self._options)
         return document.with_skipped(self.skipped)
 

@@ -63,7 +63,12 @@ class CancellationIndex:
         self._by_name[name] = max((self._by_name.get(name, cancellation), cancellation), key=_recency_key)
 
     def find(self, uid: str, recurrence: str, day: str) -> Iterator[Cancellation]:
-        """Yield the cancellations that cover an occurrence. `day` comes from `get_occurrence_date`."""
+        """Yield the cancellations that cover an occurrence. `day` comes from `get_occurrence_date`.
+
+        Args:
+            uid: The iCalendar UID of the event or series.
+            recurrence: The occurrence's originally scheduled start in ISO 8601. Empty for a single event.
+        """
         for name in dict.fromkeys((recurrence, day, "")):
             if (found := self._by_name.get((uid, name))) is not None:
                 yield found
@@ -82,7 +87,12 @@ def _is_date_only(name: str) -> bool:
 
 
 def get_occurrence_date(recurrence: str, start: datetime, zone: ZoneInfo) -> str:
-    """Return an occurrence's original ISO date in the event's zone, or in `zone` for a UTC event."""
+    """Return an occurrence's original ISO date in the event's zone, or in `zone` for a UTC event.
+
+    Args:
+        recurrence: The occurrence's originally scheduled start, as an ISO 8601 date or time.
+        start: The event's start, which gives its zone.
+    """
     if _is_date_only(recurrence):
         return recurrence
     event_zone = zone if start.tzname() in (None, "UTC") else start.tzinfo

@@ -64,6 +64,10 @@ class IcsParser:
 def parse_calendar_text(name: str, text: str, options: ParseOptions, identity: CalendarIdentity) -> ParsedDocument:
     """Parse iCalendar text, in the sandbox if it is large or expensive to expand.
 
+    Args:
+        name: The name of the uploaded file.
+        identity: The calendar's ID, whether the text is a full snapshot of it, and the connection that it came from.
+
     Raises:
         RejectedInputError: If it has no readable event or exceeds a limit.
     """

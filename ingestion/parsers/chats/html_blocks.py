@@ -37,7 +37,13 @@ class HtmlBlock:
 
 
 def split_blocks(name: str, page: str, opening: re.Pattern[str]) -> Iterator[tuple[re.Match[str], HtmlBlock]]:
-    """Yield each match of `opening` with the HTML up to the next match, skipping empty or broken blocks."""
+    """Yield each match of `opening` with the HTML up to the next match, skipping empty or broken blocks.
+
+    Args:
+        name: The name of the uploaded file.
+        page: The HTML of the exported page.
+        opening: Matches the start of each block.
+    """
     matches = list(opening.finditer(page))
     for current, following in pairwise([*matches, None]):
         if current is None:

@@ -49,6 +49,11 @@ def build_chat_document(
 ) -> ParsedDocument:
     """Render messages as "2024-05-01 10:32 Ana: text" in the user's zone, under thread headings.
 
+    Args:
+        name: The name of the uploaded file.
+        source: The format label to store in the document, such as "slack" or "telegram".
+        collector: Holds the parsed messages, and the counts of those that were skipped.
+
     Raises:
         RejectedInputError: If there are no messages or too many.
     """
@@ -86,7 +91,11 @@ class MessageCollector:
             self.skip(SkipReason.NO_TEXT)
 
     def skip(self, reason: str, count: int = 1) -> None:
-        """Count records that are not imported."""
+        """Count records that are not imported.
+
+        Args:
+            reason: A `SkipReason`, or another plural noun phrase that describes the records.
+        """
         self.skipped[reason] += count
 
 

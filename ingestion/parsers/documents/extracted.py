@@ -12,7 +12,16 @@ from parley.text.temporal.written_dates import find_header_date
 def build_extracted_document(
     name: str, media_type: str, source: str, text: str, options: ParseOptions
 ) -> ParsedDocument:
-    """Treat the text like a text file, so that a conversation in it keeps its speakers.
+    """Build a document from text that was extracted from an office file, a picture or a recording.
+
+    The text is treated like a text file, so that a conversation in it keeps its speakers.
+
+    Args:
+        name: The name of the uploaded file.
+        media_type: The media type of that file, not of the extracted text.
+        source: The format label to store in the document: "office", "picture" or "voice". A conversation gets its own
+            parser's label instead.
+        options: The user's time zone and names, and the size limits.
 
     Raises:
         RejectedInputError: If it is empty, too long, or a chat whose authors cannot be identified.
@@ -34,7 +43,12 @@ def build_extracted_document(
 def parse_conversation(
     name: str, media_type: str, text: bytes, options: ParseOptions, *others: Parser
 ) -> ParsedDocument | None:
-    """Parse UTF-8 text if it is a meeting or a talk with an assistant, or if one of the `others` accepts it."""
+    """Parse UTF-8 text if it is a meeting or a talk with an assistant, or if one of the `others` accepts it.
+
+    Args:
+        name: The name of the uploaded file.
+        media_type: The media type of the file from which `text` was extracted.
+    """
     for parser in (AssistantTextParser(), MeetingTextParser(), *others):
         if parser.can_parse("extracted.txt", text):
             document = parser.parse(name, text, options)

@@ -53,6 +53,10 @@ def build_table_document(
 ) -> ParsedDocument:
     """Render tables, each given with its title, and find the user's ratings and form responses in them.
 
+    Args:
+        name: The name of the uploaded file.
+        sheets: A (title, rows) pair for each table. The first row is the header, and the title may be empty.
+
     Raises:
         RejectedInputError: If no table has rows below its header.
     """

@@ -16,6 +16,9 @@ REPLY_SEPARATOR = "//*[contains(@id, 'divRplyFwdMsg') or contains(@id, 'appendon
 def html_to_text(name: str, markup: str) -> str:
     """Convert HTML to text, replacing each quotation with a line that holds only ">".
 
+    Args:
+        name: The name of the uploaded file.
+
     Raises:
         RejectedInputError: If the HTML exceeds the limits of `parse_html`.
     """

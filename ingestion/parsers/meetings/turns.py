@@ -23,6 +23,10 @@ def build_meeting_document(
 ) -> ParsedDocument:
     """Join each speaker's consecutive turns into one item, because captions break in mid-sentence.
 
+    Args:
+        name: The name of the uploaded file.
+        turns: What was said and by whom, in order.
+
     Raises:
         RejectedInputError: If nothing was said.
     """

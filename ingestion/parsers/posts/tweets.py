@@ -91,6 +91,10 @@ def build_tweet_document(
 ) -> ParsedDocument:
     """Render the latest version of each tweet, oldest first. None counts as an unreadable tweet.
 
+    Args:
+        name: The name of the uploaded file.
+        title: The heading on the document's first line.
+
     Raises:
         RejectedInputError: If there are no tweets or too much text.
     """

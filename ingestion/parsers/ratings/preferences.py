@@ -40,6 +40,11 @@ def add_ratings(
     """Write a line for every record, rated or not, and return a preference for each of the user's ratings.
 
     If the records name who rated, as on a shared Netflix account, only those with the user's name are theirs.
+
+    Args:
+        builder: The document text to append the lines to.
+        records: The rows of a ratings export, each as values by field name.
+        layouts: The export formats that the rows may have. Each names the fields with the rated thing and the rating.
     """
     things = [_read_rating(record, layouts) for record in records]
     rated = [thing for thing in things if thing]
