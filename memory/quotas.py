@@ -53,7 +53,12 @@ class Quotas:
         return None if wait_ms is None else wait_ms / 1000
 
     async def acquire_slot(self, name: str, holder: str, limit: int) -> bool | None:
-        """Acquire or renew one of `limit` slots. Return False if all are taken, None without Redis."""
+        """Acquire or renew one of `limit` slots. Return False if all are taken, None without Redis.
+
+        Args:
+            name: Identifies the quota whose slots are counted.
+            holder: Identifies the slot's user. Calling again with the same holder renews its slot.
+        """
         acquired = await self._run_script(_ACQUIRE, name, holder, limit, int(SLOT_TTL_S * 1000))
         return None if acquired is None else bool(acquired)
 

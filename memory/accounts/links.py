@@ -28,7 +28,12 @@ class LinkStore:
         self._postgres, self._clock = postgres, clock
 
     async def create(self, project: str, room: str | None, person: str | None, lifetime: timedelta) -> InvitationLink:
-        """Create a link with a random 128-bit secret."""
+        """Create an invitation link to a project, with a random 128-bit secret.
+
+        Args:
+            room: The ID of the room that the link is for, if any.
+            person: Who creates the link. None for the local owner.
+        """
         id, secret, expires_at = secrets.token_hex(8), secrets.token_hex(16), self._clock.now() + lifetime
         link = InvitationLink(id=id, secret=secret, project=project, room=room, person=person, expires_at=expires_at)
         await self._postgres.execute("put_invitation_link", **link.model_dump(), transaction_id=new_transaction())

@@ -48,13 +48,25 @@ class BacklogStore:
         self._postgres = postgres
 
     async def report_size(self, file: FileKey, source: str, items: int, chars: int) -> None:
-        """Record a parsed file's source type, its number of items, and how much new text it has to extract from."""
+        """Record a parsed file's source type, its number of items, and how much new text it has to extract from.
+
+        Args:
+            source: The format label, such as "whatsapp" or "pdf".
+            items: The number of chunks, messages, facts and calendar events in the file.
+            chars: The length of the new text, in characters.
+        """
         await self._postgres.execute("file_size", **dict(file), source=source, items=items, chars=chars)
 
     async def add(
         self, file: FileJob, tier: Tier, sizes: Mapping[str, int], connection: Connection, events: Sequence[Episode]
     ) -> None:
-        """Queue the events whose item has a size, in characters, in the transaction that journals them."""
+        """Queue a file's deferred messages for later extraction, in the transaction that journals them.
+
+        Args:
+            tier: The stage of the backlog in which they wait, such as "recent".
+            sizes: Lengths in characters by item ID. Events whose item is not listed are not queued.
+            events: The events that were just appended.
+        """
         waiting = [each for each in events if each.payload.get("deferred") and each.payload["item"] in sizes]
         columns = {
             "versions": [each.version for each in waiting],
@@ -113,7 +125,12 @@ class BacklogStore:
         connection: Connection,
         events: Sequence[Episode],
     ) -> None:
-        """Record that a batch was read in `seconds`, in the transaction that journals the resulting `events`."""
+        """Record that a batch was read in `seconds`, in the transaction that journals the resulting `events`.
+
+        Args:
+            versions: The versions of the batch's messages in the person's stream.
+            outcome: Who read them: "llm", "offline", or "skipped" if there is an LLM but they were not sent to it.
+        """
         head = max((each.version for each in events if each.stream == twin_address(person)), default=0)
         result = {"outcome": outcome, "seconds": seconds / max(1, len(versions)), "head": head}
         await connection.execute(

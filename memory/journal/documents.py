@@ -122,7 +122,11 @@ class DocumentStore:
         return len(places)
 
     async def report_progress(self, file: FileKey, source: str, items: int, done: int) -> None:
-        """Record a file's source type, and that `done` of its `items` are in the journal."""
+        """Record a file's source type, and that `done` of its `items` are in the journal.
+
+        Args:
+            source: The format label, such as "whatsapp" or "pdf".
+        """
         await self._update_file("file_progress", file, source=source, items=items, done=done)
 
     async def report_contents(self, file: FileKey, contents: FileContents) -> None:
@@ -137,7 +141,12 @@ class DocumentStore:
         await self._update_file("file_extraction", file, rejected=to_json(rejected).decode(), fallbacks=fallbacks)
 
     async def requeue_file(self, file: FileKey, code: str, reason: str) -> bool:
-        """Mark a file as queued after a transient error. Return False if it was not being read."""
+        """Mark a file as queued after a transient error. Return False if it was not being read.
+
+        Args:
+            code: The error code to store with the file.
+            reason: The error message.
+        """
         return await self._update_file("return_file", file, code=code, reason=_sanitise_reason(reason))
 
     async def mark_read(self, file: FileKey, version: int) -> bool:
@@ -178,7 +187,12 @@ class DocumentStore:
         return await self._postgres.run(work)
 
     async def dead_letter_file(self, file: FileJob, code: str, reason: str) -> bool:
-        """Give up on one file, with an error code and reason. Return False if it was already finished."""
+        """Give up on one file, with an error code and reason. Return False if it was already finished.
+
+        Args:
+            code: The error code to store with the file.
+            reason: The error message.
+        """
         where = {"upload": file.upload, "place": file.place}
 
         async def work(connection: Connection) -> bool:

@@ -34,7 +34,12 @@ class EntityProgress:
         return row[0] if row else 0
 
     async def advance(self, person: str, before: int, after: int) -> bool:
-        """Move the position and enqueue the next job, atomically. Return False if it was not at `before`."""
+        """Move the position and enqueue the next job, atomically. Return False if it was not at `before`.
+
+        Args:
+            before: The expected current position: the version of the last event that was searched for entities.
+            after: The new position.
+        """
 
         async def work(connection: Connection) -> bool:
             values = {"person": person, "before": before, "after": after, "transaction_id": str(new_transaction())}

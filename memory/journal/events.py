@@ -168,7 +168,15 @@ class PostgresJournal:
         transaction_id: str,
         after: AfterAppend | None = None,
     ) -> None:
-        """Like `reconcile`, but `decide` gets the result of `read_selection`."""
+        """Read some of a stream's events and append updates, with the stream locked in between.
+
+        Args:
+            stream: The address of a journal stream, such as "twin/ana".
+            kinds: Read the events of these kinds.
+            keys: Also read the events with these natural keys.
+            decide: Takes those events, oldest first, and returns the events to append.
+            after: A further write that takes the appended events and commits with them.
+        """
         writer = _EventWriter(transaction_id, self._clock.now())
 
         async def work(connection: Connection) -> None:
@@ -178,20 +186,37 @@ class PostgresJournal:
         await self._postgres.run(work)
 
     async def read_selection(self, stream: str, kinds: Sequence[EpisodeKind], keys: Sequence[str]) -> list[Episode]:
-        """Return the events that have one of these kinds or keys, oldest first."""
+        """Return the events that have one of these kinds or keys, oldest first.
+
+        Args:
+            stream: The address of a journal stream, such as "twin/ana".
+        """
         return await self._postgres.run_autocommit(partial(_fetch_selection, stream, kinds, keys))
 
     async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[Episode]:
-        """Return up to `limit` events with a version above `after`, oldest first."""
+        """Return up to `limit` events with a version above `after`, oldest first.
+
+        Args:
+            stream: The address of a journal stream, such as "twin/ana".
+        """
         rows = await self._postgres.fetch_batched("events_after", stream=stream, after=after, limit=limit)
         return list(map(parse_event, rows))
 
     async def read_kinds(self, stream: str, kinds: Sequence[EpisodeKind]) -> list[Episode]:
-        """Return all events of these kinds, oldest first."""
+        """Return all events of these kinds, oldest first.
+
+        Args:
+            stream: The address of a journal stream, such as "twin/ana".
+        """
         return await self._query_events("events_of_kinds", stream=stream, kinds=[kind.value for kind in kinds])
 
     async def read_items(self, stream: str, items: Sequence[str]) -> list[Episode]:
-        """Return all events that belong to these items, oldest first."""
+        """Return all events that belong to these items, oldest first.
+
+        Args:
+            stream: The address of a journal stream, such as "twin/ana".
+            items: The IDs of imported items, such as messages or calendar events.
+        """
         return await self._query_events("events_of_items", stream=stream, items=list(items))
 
     async def head(self, stream: str) -> int:
@@ -200,7 +225,11 @@ class PostgresJournal:
         return row[0] if row else 0
 
     async def find(self, stream: str, key: str) -> Episode | None:
-        """Return the stream's event with this natural key, or None."""
+        """Return the stream's event with this natural key, or None.
+
+        Args:
+            stream: The address of a journal stream, such as "twin/ana".
+        """
         events = await self._query_events("events_by_key", streams=[stream], keys=[key])
         return events[0] if events else None
 

@@ -21,7 +21,15 @@ class PostgresLeases:
         self._placers: dict[tuple[str, ...], Batcher[str, str]] = {}
 
     async def claim(self, address: str, owner: str) -> tuple[int, int]:
-        """Take over an address, fencing its previous owner. Return the new epoch and the position."""
+        """Take the lease on an address, so that its previous owner can no longer write.
+
+        Args:
+            address: The address of a twin or room, such as "twin/ana".
+            owner: Identifies the process that takes the lease.
+
+        Returns:
+            The lease's new epoch, and the journal position that is stored with it.
+        """
         [(epoch, position)] = await self._postgres.fetch_batched(
             "claim_lease", address=address, owner=owner, transaction_id=str(new_transaction())
         )

@@ -20,14 +20,25 @@ class ReceiptStore:
         self._postgres = postgres
 
     async def claim(self, key: str, digest: str) -> MessageReceipt:
-        """Return a message's receipt, creating it if needed. Raises RequestError (409) if its content differs."""
+        """Return a message's receipt, creating it if needed. Raises RequestError (409) if its content differs.
+
+        Args:
+            key: Identifies the message and its sender.
+            digest: A hash of the message's content.
+        """
         [(stored, done, task)] = await self._postgres.fetch_all("claim_message", key=key, digest=digest)
         if stored != digest:
             raise RequestError("This message ID was used for other content.", 409, "Give a new message its own ID.")
         return MessageReceipt(done, task)
 
     async def complete(self, key: str, task: str, context: str) -> None:
-        """Record that a message has been acted on. `task` and `context` may be empty."""
+        """Record that an A2A message has been acted on.
+
+        Args:
+            key: The key that was passed to `claim`.
+            task: The ID of the room that the message opened or concerns. May be empty.
+            context: The ID of the A2A conversation in which it opened the room. May be empty.
+        """
         await self._postgres.execute("complete_message", key=key, task=task, context=context)
 
     async def find_context(self, task: str) -> str | None:

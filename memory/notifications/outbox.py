@@ -101,7 +101,13 @@ class NotificationOutbox:
     async def record_mailed_event(
         self, notification: Notification, uid: str, sequence: int | None, cancellation: EventCancellation | None
     ) -> None:
-        """Record the delivery of a calendar event. No `sequence` means that it may or may not have arrived."""
+        """Record the delivery of a calendar event. No `sequence` means that it may or may not have arrived.
+
+        Args:
+            uid: The event's iCalendar UID.
+            sequence: The iCalendar SEQUENCE number that was delivered.
+            cancellation: What is needed to cancel the event once its room is gone, or None if it is already cancelled.
+        """
         recipient = notification.model_dump(include={"person", "stream", "project"})
         await self._postgres.execute(
             "put_mailed_event",

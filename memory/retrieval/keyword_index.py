@@ -92,14 +92,14 @@ class KeywordIndex:
         return {id: -score for score, id in best[:limit]}
 
     def find_containing(self, phrase: str) -> Iterator[str]:
-        """Yield the IDs of the texts that contain every term of the phrase, in any order."""
+        """Yield the IDs of the texts that contain the stem of every word of the phrase, except stop words."""
         postings = sorted((self._postings.get(term, {}) for term in extract_terms(phrase)), key=len)
         for id in postings[0] if postings else ():
             if all(id in posting for posting in postings):
                 yield id
 
     def weigh_terms(self, query: str) -> list[tuple[float, Mapping[str, int]]]:
-        """Return each distinct query term's share of the total IDF, with its counts by text ID."""
+        """Return, for each distinct word stem of the query, its share of the total IDF and its counts by text ID."""
         postings = [self._postings.get(term, {}) for term in dict.fromkeys(extract_terms(query))]
         total = sum(map(self._idf, postings))
         return [(self._idf(posting) / total, posting) for posting in postings]

@@ -81,6 +81,9 @@ class Namespace:
         """Find the other person's message that directly precedes an own message, on the same day or the day before.
 
         It is looked up instead of stored with the reply, so that erasing or hiding it leaves no copy.
+
+        Args:
+            allowed: Returns whether the caller may see a message. If it rejects the one found, the result is None.
         """
         session = find_session(reply)
         if session is None or reply.metadata.get("sender") != self._person:
