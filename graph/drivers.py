@@ -67,11 +67,19 @@ class GraphBackend(Protocol):
         ...
 
     async def read(self, group: str, query: str, params: Mapping[str, Any]) -> Rows:
-        """Run a query in read-only mode and return its rows. An unknown group has none."""
+        """Run a query in read-only mode and return its rows. An unknown group has none.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+        """
         ...
 
     async def write(self, group: str, query: str, params: Mapping[str, Any]) -> Rows:
-        """Run a query that may write and return its rows."""
+        """Run a query that may write and return its rows.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+        """
         ...
 
     async def build_indices(self, group: str) -> None:
@@ -119,7 +127,11 @@ class FalkorBackend:
         return (await self._connect()).with_database(group)
 
     async def read(self, group: str, query: str, params: Mapping[str, Any]) -> Rows:
-        """Run a query with GRAPH.RO_QUERY and return its rows. An unknown group has none."""
+        """Run a query with GRAPH.RO_QUERY and return its rows. An unknown group has none.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+        """
         prepared: dict[str, Any] = FalkorDriver.convert_datetimes_to_strings({**params, "group": group})
         try:
             result = await (await self._connect()).client.select_graph(group).ro_query(query, prepared)
@@ -131,7 +143,11 @@ class FalkorBackend:
         return [dict(zip(names, row, strict=True)) for row in result.result_set]
 
     async def write(self, group: str, query: str, params: Mapping[str, Any]) -> Rows:
-        """Run a query that may write and return its rows. The graph is created if necessary."""
+        """Run a query that may write and return its rows. The graph is created if necessary.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+        """
         result = await (await self.get_driver(group)).execute_query(query, **params, group=group)
         return result[0] if result else []  # None for an index that exists
 
@@ -227,11 +243,19 @@ class Neo4jBackend:
             return self._driver
 
     async def read(self, group: str, query: str, params: Mapping[str, Any]) -> Rows:
-        """Run a query in a read transaction and return its rows."""
+        """Run a query in a read transaction and return its rows.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+        """
         return await self._execute(query, {**params, "group": group}, routing="r")
 
     async def write(self, group: str, query: str, params: Mapping[str, Any]) -> Rows:
-        """Run a query in a write transaction and return its rows."""
+        """Run a query in a write transaction and return its rows.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+        """
         return await self._execute(query, {**params, "group": group}, routing="w")
 
     async def _execute(self, query: str, params: Mapping[str, Any], routing: str) -> Rows:

@@ -69,7 +69,12 @@ class GraphitiGraph:
     def falkordb(
         cls, socket_or_url: str, embedder: Embedder, clock: Clock, restart: Callable[[], object] | None = None
     ) -> Self:
-        """Open a graph on FalkorDB, at a Unix socket path or a URL such as `falkor://host:6379`."""
+        """Open a graph on FalkorDB, at a Unix socket path or a URL such as `falkor://host:6379`.
+
+        Args:
+            restart: A blocking function that starts the server. If given, a call that cannot connect runs it and
+                retries once.
+        """
         return cls(FalkorBackend(socket_or_url), embedder, clock, restart)
 
     @classmethod
@@ -91,14 +96,23 @@ class GraphitiGraph:
             await self._run(lambda group=group, members=members: self._put(group, members))
 
     async def put_entities(self, group: str, entities: Sequence[Entity]) -> None:
-        """Store entities, merging their attributes with stored ones. The later `as_of` attribute wins."""
+        """Store entities, merging their attributes with stored ones. The later `as_of` attribute wins.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+        """
         for entity in entities:
             ontology.validate_label(entity)
         if entities:
             await self._run(lambda: self._put(validate_group(group), [], entities))
 
     async def retract(self, group: str, evidence_ids: Sequence[str]) -> int:
-        """Delete the facts of these events and return their number. Facts they superseded hold again."""
+        """Delete the facts of these events and return their number. Facts they superseded hold again.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+            evidence_ids: The journal IDs of the events.
+        """
         if not evidence_ids:
             return 0
         return await self._run(lambda: self._retract(validate_group(group), list(evidence_ids)))
@@ -106,7 +120,13 @@ class GraphitiGraph:
     async def list_facts(
         self, group: str, at: datetime, *, source: Entity | None = None, relation: str | None = None
     ) -> list[Fact]:
-        """List the facts with `valid_at <= at < invalid_at`, ordered by `valid_at`, then ID."""
+        """List the facts with `valid_at <= at < invalid_at`, ordered by `valid_at`, then ID.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+            source: Keep only the facts that start at this node.
+            relation: Keep only the facts with this relation, such as "MENTIONS".
+        """
         query = queries.build_listing_query(by_source=source is not None, by_relation=relation is not None)
         params: dict[str, Any] = {"at": at.astimezone(UTC), "relation": relation}
         if source is not None:
@@ -122,6 +142,9 @@ class GraphitiGraph:
 
         The facts are valid at `at` or ended within `grace_days` before it, and have `anchor` as their source if one is
         given. A blank query finds nothing.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
         """
         if not query.strip():
             return []
@@ -131,13 +154,21 @@ class GraphitiGraph:
         )
 
     async def search_entities(self, group: str, text: str, *, by_name: bool = False, limit: int = 10) -> list[Entity]:
-        """Search named entities by meaning, or by the words of their names, best first."""
+        """Search the named entities that texts mention, such as people and places, best first.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+            by_name: Match the words of `text` against the entities' names. If False, search by similarity of meaning.
+        """
         return await self._read(
             group, lambda graphiti: search_entities(graphiti, group, text, by_name=by_name, limit=limit)
         )
 
     async def cypher(self, group: str, query: str, **params: Any) -> list[dict[str, Any]]:
         """Run a read-only Cypher query and return its rows, with times as ISO strings in UTC.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
 
         Raises:
             RequestError: The query does not use `$group`. On Neo4j it would read every group.

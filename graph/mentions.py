@@ -7,7 +7,11 @@ from parley.records import Episode, Fact
 
 
 def build_mention_facts(group: str, episode: Episode) -> list[Fact]:
-    """Build one `MENTIONS` fact for each distinct name in a `mentions` event."""
+    """Build one `MENTIONS` fact for each distinct name in a `mentions` event.
+
+    Args:
+        group: The graph partition of a person or project, such as "person-ana".
+    """
     payload = episode.payload
     source = document(payload["sha256"], payload["name"])
     entities = [named_entity(each["text"], each["type"]) for each in payload["mentions"] if _is_name(each)]

@@ -129,7 +129,11 @@ def parse_entity(row: Row, prefix: str = "") -> Entity:
 
 
 def parse_fact(group: str, row: Row) -> Fact:
-    """Parse a row with the columns of `queries.FACT_COLUMNS`."""
+    """Parse a row with the columns of `queries.FACT_COLUMNS`.
+
+    Args:
+        group: The graph partition of a person or project, such as "person-ana".
+    """
     valid_at = parse_time(row["valid_at"])
     assert valid_at is not None, "a stored fact always has valid_at"
     return Fact(

@@ -63,7 +63,13 @@ async def search_facts(
 
 
 async def search_entities(graphiti: Graphiti, group: str, text: str, *, by_name: bool, limit: int) -> list[Entity]:
-    """Search named entities, best first: by the words of their names, or else by a cosine above 0.2."""
+    """Search the named entities that texts mention, such as people and places, best first.
+
+    Args:
+        group: The graph partition of a person or project, such as "person-ana".
+        by_name: Match the words of `text` against the entities' names (BM25). If False, search by embedding, with a
+            cosine above 0.2.
+    """
     method = NodeSearchMethod.bm25 if by_name else NodeSearchMethod.cosine_similarity
     results = await graphiti.search_(
         _extract_keywords(text) if by_name else text,
