@@ -259,7 +259,15 @@ class Proposal(Value):
         return next((each for each in listed if each.id == candidate), None)
 
     def find_target(self, term: Term) -> Candidate | None:
-        """Return the candidate or yes/no plan that a term is about. None for a person, a "no" or an unknown ID."""
+        """Return what a claim, a need for help or a commitment from the debate is about.
+
+        Args:
+            term: The `Claim`, `Need` or `Commitment`. It names an issue and the ID of one of its candidates.
+
+        Returns:
+            The candidate, or the plan that a yes/no issue asks about. None if the term names an unknown issue or
+            candidate, a person in an assignment, or the "no" of a yes/no issue.
+        """
         issue, candidate = (
             next((x for x in self.issues if x.name == term.issue), None),
             self.find_candidate(*term.target),
@@ -468,6 +476,11 @@ def merge_stances(option: str, parts: Sequence[Stance], score: float) -> Stance:
     """Combine the stances on the parts of an option, which is worth `score` unless a part is vetoed.
 
     An undisputed veto takes precedence. Only the reasons of parts that lean the same way as the whole are kept.
+
+    Args:
+        option: The option's ID.
+        parts: The stances on the candidates that make up the option.
+        score: From 0 to 5.
     """
     ranked = sorted(parts, key=lambda each: (not each.veto, each.is_disputed, -abs(each.score - NO_OPINION)))
     veto = ranked[0].veto if ranked else None

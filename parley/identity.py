@@ -132,7 +132,11 @@ def make_message_key(session_id: str, message_id: str) -> str:
 
 
 def make_chat_key(session_id: str, message_id: str, role: str) -> str:
-    """Build the journal key of a chat turn. Long IDs are hashed to fit the limit of 512 characters."""
+    """Build the journal key of a chat turn. Long IDs are hashed to fit the limit of 512 characters.
+
+    Args:
+        role: Who speaks: "person" (the twin's owner), "guest" or "twin".
+    """
     key = make_message_key(session_id, message_id)
     return f"chat:{key if len(key) <= 480 else derive_id('chat', session_id, message_id).hex}:{role}"
 

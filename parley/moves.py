@@ -79,7 +79,13 @@ def redact_fact(fact: Knowledge, candidate: Candidate) -> Knowledge | None:
 
 
 def describe_move(move: Move, proposal: Proposal, options: Iterable[Option], reason: str = "") -> str:
-    """Word a move from its typed fields. `reason` is a sentence that follows an objection or an acceptance."""
+    """Write the sentence that expresses a debate move, from its typed fields.
+
+    Args:
+        proposal: The room's question, which supplies the candidates' labels.
+        options: The complete answers under debate, in which `move.option` is looked up.
+        reason: A sentence that follows an objection or an acceptance.
+    """
     if term := move.term:
         candidate = proposal.find_target(term)
         text = _describe_term(move, escape_label(candidate.label) if candidate else "an option", proposal.timezone)

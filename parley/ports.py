@@ -41,7 +41,11 @@ class Journal(Protocol):
         ...
 
     async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[Episode]:
-        """Return up to `limit` events with a version above `after`, oldest first."""
+        """Return up to `limit` events with a version above `after`, oldest first.
+
+        Args:
+            stream: The address of a journal stream, such as "twin/ana".
+        """
         ...
 
     async def head(self, stream: str) -> int:
@@ -49,7 +53,11 @@ class Journal(Protocol):
         ...
 
     async def find(self, stream: str, key: str) -> Episode | None:
-        """Return the stream's event with this natural key, or None."""
+        """Return the stream's event with this natural key, or None.
+
+        Args:
+            stream: The address of a journal stream, such as "twin/ana".
+        """
         ...
 
 
@@ -57,7 +65,15 @@ class Leases(Protocol):
     """Ownership of stream addresses. Methods that take a fence raise `Fenced` if it is stale."""
 
     async def claim(self, address: str, owner: str) -> tuple[int, int]:
-        """Take over an address, fencing its previous owner. Return the new epoch and the position."""
+        """Take the lease on an address, so that its previous owner can no longer write.
+
+        Args:
+            address: The address of a twin or room, such as "twin/ana".
+            owner: Identifies the process that takes the lease.
+
+        Returns:
+            The lease's new epoch, and the journal position that is stored with it.
+        """
         ...
 
     async def advance(self, fence: Fence, before: int, after: int) -> None:
@@ -69,7 +85,12 @@ class Leases(Protocol):
         ...
 
     async def alarm(self, fence: Fence, name: str, in_s: float) -> float:
-        """Schedule a wake-up that survives `release`, once per `name`, and return the seconds left."""
+        """Schedule a wake-up that survives `release`, once per `name`, and return the seconds left.
+
+        Args:
+            fence: The token of the caller's lease.
+            in_s: The delay in seconds.
+        """
         ...
 
     async def release(self, fence: Fence) -> None:
@@ -81,11 +102,22 @@ class Snapshots(Protocol):
     """Saved state of a stream's owner. Without a snapshot, the stream is replayed from its start."""
 
     async def load(self, address: str, schema: str) -> tuple[int, dict[str, Any]] | None:
-        """Return the stream version and state last saved with this schema ID, or None."""
+        """Return the stream version and state last saved with this schema ID, or None.
+
+        Args:
+            address: The address of a journal stream, such as "twin/ana".
+            schema: The ID of the state's format, such as "profile-2".
+        """
         ...
 
     async def save(self, fence: Fence, version: int, schema: str, state: dict[str, Any]) -> bool:
-        """Save the state at `version`. Return False if the fence is stale or the stored state is as new."""
+        """Save the state at `version`. Return False if the fence is stale or the stored state is as new.
+
+        Args:
+            fence: The token of the caller's lease. Its address says whose state this is.
+            version: The version of the last journal event that the state includes.
+            schema: The ID of the state's format, such as "profile-2". `load` must ask for the same one.
+        """
         ...
 
 
@@ -167,21 +199,40 @@ class FactGraph(Protocol):
         ...
 
     async def put_entities(self, group: str, entities: Sequence[Entity]) -> None:
-        """Store entities, merging their attributes with stored ones. Idempotent."""
+        """Store entities, merging their attributes with stored ones. Idempotent.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+        """
         ...
 
     async def retract(self, group: str, evidence_ids: Sequence[str]) -> int:
-        """Delete the facts of these events and return their number. Facts they superseded hold again."""
+        """Delete the facts of these events and return their number. Facts they superseded hold again.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+            evidence_ids: The journal IDs of the events.
+        """
         ...
 
     async def cypher(self, group: str, query: str) -> list[dict[str, Any]]:
-        """Run a read-only Cypher query, which must filter by `$group`, and return its rows."""
+        """Run a read-only Cypher query, which must filter by `$group`, and return its rows.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+        """
         ...
 
     async def list_facts(
         self, group: str, at: datetime, *, source: Entity | None = None, relation: str | None = None
     ) -> list[Fact]:
-        """List the facts with `valid_at <= at < invalid_at`, ordered by `valid_at`, then ID."""
+        """List the facts with `valid_at <= at < invalid_at`, ordered by `valid_at`, then ID.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+            source: Keep only the facts that start at this node.
+            relation: Keep only the facts with this relation, such as "MENTIONS".
+        """
         ...
 
     async def search(
@@ -200,7 +251,12 @@ class FactGraph(Protocol):
         ...
 
     async def search_entities(self, group: str, text: str, *, by_name: bool = False, limit: int = 10) -> list[Entity]:
-        """Search named entities, best first: by similarity to `text`, or `by_name` for a shared word."""
+        """Search the named entities that texts mention, such as people and places, best first.
+
+        Args:
+            group: The graph partition of a person or project, such as "person-ana".
+            by_name: Match the words of `text` against the entities' names. If False, search by similarity of meaning.
+        """
         ...
 
     async def clear(self, group: str) -> int:
@@ -289,7 +345,12 @@ class Participant(Protocol):
         ...
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
-        """Return a sealed ballot with one stance per option."""
+        """Return a sealed ballot with one stance per option.
+
+        Args:
+            proposal: The room's question and its issues.
+            options: The complete answers to vote on. Each has one choice for every issue.
+        """
         ...
 
     async def speak(self, turn: Turn) -> Speech:

@@ -15,7 +15,13 @@ _UNIT_DAYS: dict[PriceUnit | None, int] = {"night": 1, "day": 1, "week": 7, "mon
 
 
 def convert_price(price: Price, unit: PriceUnit, candidate: Candidate, people: int) -> tuple[Decimal, Decimal]:
-    """Return the lowest and the highest amount that a price can come to in another unit."""
+    """Return the lowest and the highest amount that a price can come to in another unit.
+
+    Args:
+        unit: The unit to convert to, such as "person" or "group".
+        candidate: What the price is for. Its duration is used to convert prices per unit of time.
+        people: The size of the group, at least 1.
+    """
     wants_total, is_total = unit in ("person", "group"), price.per in ("person", "group", None)
     if price.per == unit or not price.amount or (price.per is None and wants_total):
         return price.amount, price.amount

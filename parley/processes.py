@@ -287,7 +287,11 @@ def is_alive(server: SharedServer) -> bool:
 
 
 def create_socket_folder(server: SharedServer, owner: int | None = None) -> Path:
-    """Create the server's socket folder with `create_short_folder`, and record it as `server.sockets`."""
+    """Create the server's socket folder with `create_short_folder`, and record it as `server.sockets`.
+
+    Args:
+        owner: The ID of the only system user who may enter it. None means the current user.
+    """
     sockets = create_short_folder(server.folder, owner)
     link = server.folder / "sockets"
     link.unlink(missing_ok=True)

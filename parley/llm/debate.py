@@ -104,7 +104,11 @@ class DebatePrompt:
         return Speech(moves=tuple(moves), rejected=dict(rejected))
 
     def get_candidate(self, number: int) -> tuple[Issue, Candidate]:
-        """Return a candidate with its issue, or raise `MoveRejected`."""
+        """Return a candidate with its issue, or raise `MoveRejected`.
+
+        Args:
+            number: The candidate's number in the prompt.
+        """
         return get_numbered(self._candidates, number, "move_invalid")
 
     def build_choices(self, draft: DraftTool) -> tuple[Choice, ...]:

@@ -48,7 +48,14 @@ class Dialect:
         *,
         stream: bool = False,
     ) -> dict[str, Any]:
-        """Build the parameters of a chat completion, except `model` and `stream`."""
+        """Build the parameters of a chat completion, except `model` and `stream`.
+
+        Args:
+            max_tokens: The limit on the answer. A model that reasons gets `REASONING_TOKENS` more.
+            schema: The model that the answer must match, or a `ToolReply` that lists the tools to offer. None for free
+                text.
+            stream: The response will be streamed, so ask for token usage in the stream.
+        """
         limit = "max_completion_tokens" if "max_tokens" in self.refused else "max_tokens"
         request: dict[str, Any] = {limit: max_tokens + (REASONING_TOKENS if self.reasons else 0)}
         if schema is not None and issubclass(schema, ToolReply) and "tools" not in self.refused:

@@ -52,5 +52,10 @@ class CalendarSpan(Value):
 
 
 def derive_live_id(kind: str, name: str) -> str:
-    """Return the calendar ID of a connection, which is unique for its person."""
+    """Return the calendar ID of a connection, which is unique for its person.
+
+    Args:
+        kind: The connector's kind, such as "google_calendar".
+        name: The name of the connection's calendar.
+    """
     return "live-" + derive_id("live-calendar", kind, name).hex

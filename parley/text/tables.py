@@ -85,7 +85,13 @@ class Tables:
         self.roles = {normalise(word): role for role, row in roles.items() for word in row}
 
     def expand(self, term: str, absent: Terms = frozenset(), *, defaults: bool = True) -> TermContents:
-        """Follow a term's links, leaving out what is `absent` and, unless `defaults`, the default ingredients."""
+        """Return what a term is or contains, by following its links in the tables.
+
+        Args:
+            term: A canonical name from the tables, such as "walnut".
+            absent: Terms that are said to be absent. They and the terms that they cover are left out.
+            defaults: Also follow the links to default ingredients.
+        """
         reached: set[tuple[str, bool]] = set()
         unspecified: set[tuple[str, bool]] = set()
         pending = [(term, True, True)]
@@ -106,7 +112,12 @@ class Tables:
         return TermContents(certain_terms, frozenset(each for each, _ in reached), frozenset(unspecified))
 
     def is_covered(self, term: str, absent: Terms) -> bool:
-        """Whether a claim covers a term. "Nut-free" covers walnut, but "lactose-free" does not cover milk."""
+        """Whether a claim covers a term. "Nut-free" covers walnut, but "lactose-free" does not cover milk.
+
+        Args:
+            term: A canonical name from the tables, such as "walnut".
+            absent: The terms that the claim says are absent.
+        """
         if term in absent or self.sections.get(term) not in INGREDIENT_SECTIONS:
             return term in absent or (term == "lactose" and "milk" in absent)
         return any(self.sections[each] in INGREDIENT_SECTIONS for each in self.expand(term).certain & absent)

@@ -108,7 +108,13 @@ def parse_times(text: str, today: date, zone: ZoneInfo) -> ParsedTimes:
 def parse_time_pattern(
     text: str, today: date, missing_year: MissingYear = "near", minutes: int = DEFAULT_MINUTES
 ) -> TimePattern:
-    """Read a text as one time. `minutes` is the length of an event for which only the start is given."""
+    """Read a text as one time. `minutes` is the length of an event for which only the start is given.
+
+    Args:
+        today: The day from which relative dates count.
+        missing_year: Which year a date without one gets: that of its "next" occurrence, its "latest" past one, or the
+            next unless one is in the recent past ("near").
+    """
     plain, *exception = _EXCEPTION.split(_normalise(text), maxsplit=1)
     plain = _HOLIDAY.sub(lambda match: str(_find_holiday(match[0], today)), plain)
     monthly = _MONTHLY.search(plain)
