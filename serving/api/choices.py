@@ -27,12 +27,17 @@ _RECENT_EVENTS = 100  # Searched for the latest message or choice.
 async def build_vote_drafts(
     replica: Replica, submission: Submission, proposal: Proposal, options: Sequence[Option], why: str = ""
 ) -> list[Draft]:
-    """Build a choice event for each issue that a submission scores, with the twin's prediction.
+    """Build the `choice` events from which a twin learns its person's vote, one for each issue that the vote scores.
 
-    A twin ignores a room's own votes when predicting for it, so its accuracy is measured the same way whether it voted
-    before or after its person.
+    Each holds the twin's prediction beside the person's scores. A twin ignores a room's own votes when predicting for
+    it, so its accuracy is measured the same way whether it voted before or after its person. An earlier choice on the
+    same issue is retracted.
 
     Args:
+        submission: The person's vote, with marks on candidates or scores by option ID.
+        proposal: The room's question, with the issues and their candidates.
+        options: The complete answers on the ballot, each with one choice per issue. They map the option IDs in
+            `submission.scores` to candidates.
         why: The person's reason, stored with the first event only.
     """
     uid, room = submission.person or "", room_address(proposal.room)
@@ -104,7 +109,13 @@ async def build_plan_answer_drafts(replica: Replica, answer: Submission, history
 async def build_withdrawal_drafts(
     replica: Replica, before: Submission, submission: Submission, proposal: Proposal, options: Sequence[Option]
 ) -> list[Draft]:
-    """Build retractions for the issues that the vote `before` scored and its replacement omits."""
+    """Build retractions for the issues that the vote `before` scored and its replacement omits.
+
+    Args:
+        submission: The vote that replaces `before`.
+        proposal: The room's question, with the issues and their candidates.
+        options: The complete answers on the ballot, which map the option IDs in both votes to candidates.
+    """
     omitted = {
         f"{room_address(proposal.room)}#{issue.name}"
         for issue in proposal.issues

@@ -41,7 +41,14 @@ async def configure_room(room: str, request: RoomRequest, replica: Replica) -> R
 async def configure_plan(
     room: str, request: RoomRequest, plan: PlanRequest, previous: Proposal | None, replica: Replica
 ) -> RoomConfig:
-    """Read a plan that may revise `previous`. Raises RequestError (400, 404, 422)."""
+    """Parse a plan, and build the configuration of the room in which the twins review it.
+
+    Raises RequestError (400, 404, 422).
+
+    Args:
+        room: The room's ID.
+        previous: The proposal of the plan that this one revises, if any.
+    """
     environment = await _load_environment(room, request, replica)
     parsed = await parse_plan(
         plan, make_parse_request(request, environment), replica.adapters.model_for("parse"), previous

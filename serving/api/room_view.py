@@ -87,6 +87,11 @@ class RoomView:
         """Build the view with each participant's current permissions, fetched from their twin.
 
         An unavailable twin permits nothing.
+
+        Args:
+            episodes: The room's events, oldest first.
+            reader: Who is looking at the room.
+            find_twin: Returns the twin of a person ID.
         """
         history = RoomHistory(episodes)
         proposal = history.get_config().proposal
@@ -112,7 +117,11 @@ class RoomView:
         return cls(episodes, reader, permissions)
 
     def rewind_to(self, version: int) -> "RoomView":
-        """Return the room as it stood after an event, under today's permissions."""
+        """Return the room as it stood after an event, under today's permissions.
+
+        Args:
+            version: The version of that event in the room's stream.
+        """
         view = RoomView(self.episodes[:1], self._reader, self._permissions)
         view.episodes = [episode for episode in self.episodes if episode.version <= version]
         view.history = RoomHistory(view.episodes)

@@ -63,7 +63,12 @@ def new_session_id() -> str:
 
 
 def issue_sign_in_link(settings: Settings, base_url: str, person: str | None, issued_by: str | None = None) -> str:
-    """Build a one-time link. Without `person` it is a set-up link, whose holder picks a twin and becomes operator."""
+    """Build a one-time link. Without `person` it is a set-up link, whose holder picks a twin and becomes operator.
+
+    Args:
+        base_url: The server's address as the link's holder reaches it, without a trailing slash.
+        issued_by: The ID of the session that asked for the link, if any. The link ends with that session.
+    """
     token = URLSafeTimedSerializer(_derive_key(settings, "link")).dumps(
         SignInToken(new_session_id(), person, issued_by)
     )

@@ -129,7 +129,13 @@ async def redact_room_notes(rewrite: JournalRewrite, openings: Sequence[Episode]
 async def replace_room_event(
     rewrite: JournalRewrite, episode: Episode, payload: Payload, key: str | None = None
 ) -> None:
-    """Overwrite an event. A room's configuration keeps its original hash."""
+    """Overwrite an event. A room's configuration keeps its original hash.
+
+    Args:
+        rewrite: The rewrite of the journal that is in progress.
+        episode: The event as it is stored.
+        key: A new natural key for the event. None keeps the old one.
+    """
     if episode.kind is EpisodeKind.CHARTER and payload != episode.payload:
         payload = payload | {"redacted_from": episode.payload["hash"]}
     await rewrite.replace(episode, payload, key)

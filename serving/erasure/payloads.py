@@ -17,7 +17,11 @@ def walk_objects(value: object) -> Iterator[Payload]:
 
 
 def map_strings(value: object, transform: Callable[[str, str], str], field: str = "") -> Any:
-    """Copy a JSON tree, replacing each string value with `transform(field name, string)`."""
+    """Copy a JSON tree, replacing each string value with `transform(field name, string)`.
+
+    Args:
+        field: The field name to pass for `value` itself. Items of a list get the name of the list's field.
+    """
     if isinstance(value, dict):
         return {name: map_strings(each, transform, name) for name, each in cast(Payload, value).items()}
     if isinstance(value, list):

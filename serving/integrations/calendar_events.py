@@ -148,7 +148,11 @@ def _convert_interval(start: datetime, end: datetime | None, zone: ZoneInfo) -> 
 
 
 def render_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -> bytes:
-    """Serialise events as an iCalendar file. See `build_icalendar`."""
+    """Serialise events as an iCalendar file.
+
+    Args:
+        feed_name: Set this only for a subscription. Some programs import a named file as a separate calendar.
+    """
     return build_icalendar(events, feed_name).to_ical()
 
 

@@ -118,7 +118,12 @@ OPERATIONS: dict[str, AgentOperation] = {}
 
 
 def register[F: Callable[..., Any]](route: str, effect: Effect) -> Callable[[F], F]:
-    """Add the decorated function to `OPERATIONS`, under its own name."""
+    """Add the decorated function to `OPERATIONS`, under its own name.
+
+    Args:
+        route: The key in `ACCESS_POLICY` whose rule applies to the operation.
+        effect: Whether the operation only reads, adds data or replaces data.
+    """
 
     def decorate(function: F) -> F:
         OPERATIONS[function.__name__] = AgentOperation(function, route, effect)

@@ -23,7 +23,12 @@ from serving.workers.recounts import read_stream
 
 
 async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle], uid: str, file: IO[bytes]) -> None:
-    """Write a person's export to `file`. Raises SyncError, and OSError when the disk is full."""
+    """Write a person's export to `file`. Raises SyncError, and OSError when the disk is full.
+
+    Args:
+        get_twin: Returns the twin of a person ID.
+        file: Receives the export as a ZIP archive.
+    """
     person, profile = await adapters.registry.get_person(uid), await get_twin(uid).profile()
     tables = await adapters.postgres.run(
         partial(export_rows, person.uid)

@@ -24,7 +24,11 @@ def estimate_tokens(files: Sequence[OfflineFile]) -> tuple[int, int]:
 def estimate_request_tokens(
     sizes: Sequence[int], own_chars: int, batch_chars: int = MAX_BATCH_CHARS
 ) -> tuple[int, int]:
-    """Return the input and output tokens for files of `sizes` characters, of which the person wrote `own_chars`."""
+    """Return the input and output tokens for files of `sizes` characters, of which the person wrote `own_chars`.
+
+    Args:
+        batch_chars: The most characters of text in one LLM request.
+    """
     requests = sum(math.ceil(size / batch_chars) for size in sizes)
     overhead = len(SYSTEM_PROMPT) + len(json.dumps(ExtractionResponse.model_json_schema())) + _PROFILE_CHARS
     output = own_chars * _OUTPUT_PER_TEXT_CHAR + requests * _OUTPUT_CHARS_PER_REQUEST

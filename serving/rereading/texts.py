@@ -70,7 +70,11 @@ class StoredText:
 def rebuild_texts(
     events: Sequence[Episode], file: QueuedFile, upload: UploadContext, fold: ProfileFold
 ) -> list[StoredText]:
-    """Return the person's unread texts among `events`, oldest first. Retracted ones are left out."""
+    """Rebuild the person's unread texts from a file's journal `events`, oldest first. Retracted ones are left out.
+
+    Args:
+        fold: The person's folded journal.
+    """
     retracted = {id for each in events if each.kind is EpisodeKind.RETRACTED for id in each.payload["ids"]}
     active = [
         each for each in events if not (retracted and str(each.id) in retracted) and not each.payload.get("overtaken")

@@ -52,7 +52,11 @@ async def chat(
 
 
 async def store_message(uid: str, body: ChatIn, replica: Replica, replaces: Sequence[str] = ()) -> str:
-    """Store a signed message and return its ID. An edited message retracts the events that it `replaces`."""
+    """Store a signed message and return its ID. An edited message retracts the events that it `replaces`.
+
+    Args:
+        replaces: The journal IDs of those events.
+    """
     message_id = body.message_id or uuid.uuid4().hex
     with bind_scope(transaction=(transaction := new_transaction()), twin=uid):
         await _append_turn(uid, body, message_id, transaction, replica, replaces)

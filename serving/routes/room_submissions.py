@@ -149,7 +149,12 @@ async def load_room_to_vote(person: str, id: str, replica: Replica) -> RoomHisto
 
 
 async def seat_member(person: str, history: RoomHistory, replica: Replica, *, optional: bool = False) -> None:
-    """Add a member of the project to a room, unless they are in it. Raises RequestError (403, 409)."""
+    """Add a member of the project to a room, unless they are in it. Raises RequestError (403, 409).
+
+    Args:
+        history: The room's events so far.
+        optional: The person need not attend.
+    """
     config = history.get_config()
     if person not in config.proposal.participants:
         await require_member(replica, person, config.proposal.project)
@@ -285,7 +290,13 @@ async def submit(
 ) -> SubmissionOut:
     """Store a submission and what the twin learns from it, then start the room. Safe to retry.
 
-    One with a `name` is stored only once, even if the person has submitted something else since.
+    Args:
+        submission: A vote, an answer or another input to the room.
+        history: The room's events so far.
+        why: The person's reason for a vote.
+        paper: The issues and options that the submission refers to. By default it is built from `history`.
+        name: An idempotency key. A submission with one is stored only once, even if the person has submitted something
+            else since.
     """
     if name:
         named = str(build_submission_draft(submission, name, history, replica.adapters.clock).id)

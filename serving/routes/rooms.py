@@ -84,7 +84,13 @@ async def create_room(
     access: Access,
     key: str | None,
 ) -> RoomConfig:
-    """Journal and start a room, once per idempotency key and body. `configure` takes the room's ID."""
+    """Journal and start a room, once per idempotency key and body.
+
+    Args:
+        body: The request's body. With `key` and the caller, it determines the room's ID.
+        configure: Takes the room's ID and returns its configuration. It is not called if the room exists.
+        key: The idempotency key. None always opens a new room.
+    """
     room = derive_id("room", key or uuid.uuid4(), access.caller.person, body.model_dump_json()).hex[:16]
     with bind_scope(transaction=(transaction := new_transaction()), room=room):
         stored = await replica.adapters.journal.read(room_address(room), limit=1) if key else []
@@ -206,7 +212,12 @@ async def _wait_for_result(history: RoomHistory, seconds: float, replica: Replic
 async def wait_for_room(
     id: str, seconds: float, replica: Replica, access: Access, *, or_suspended: bool = False
 ) -> None:
-    """Wait until a room has counted everything, for about `seconds` at most. `or_suspended`: or waits for people.
+    """Wait until a room has counted every submission, for about `seconds` at most.
+
+    Args:
+        id: The room's ID.
+        access: The caller's rights, which are checked again after waiting.
+        or_suspended: Also return when the room is waiting for people.
 
     Raises:
         RequestError: There is no such room (404), or the caller has lost access meanwhile (403).
@@ -226,7 +237,11 @@ async def wait_for_room(
 
 
 async def load_room(id: str, replica: Replica, access: Access, person: str | None = None) -> RoomView:
-    """Return a room as the caller may see it. Raises RequestError (403, 404)."""
+    """Return a room as the caller may see it. Raises RequestError (403, 404).
+
+    Args:
+        person: Read the room as this person. Only the owner of a server without sign-in may name somebody else.
+    """
     episodes = await load_room_events(id, replica)
     reader = identify_reader(RoomHistory(episodes).get_config(), access.caller, person)
     return await RoomView.load(episodes, reader, replica.twin)

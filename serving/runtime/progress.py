@@ -38,7 +38,12 @@ class StartProgress:
         self._total = 0
 
     def check(self, now: float, memory: Mapping[int, int]) -> str | None:
-        """Record a sample from `measure_memory`; return why to stop waiting, or None to go on."""
+        """Record a sample from `measure_memory`; return why to stop waiting, or None to go on.
+
+        Args:
+            now: The current time, in seconds of a monotonic clock.
+            memory: Memory use in bytes, by process ID.
+        """
         for pid, size in memory.items():
             self._peaks[pid] = max(size, self._peaks.get(pid, 0))
         if (total := sum(self._peaks.values())) >= self._total + _STEP_BYTES:

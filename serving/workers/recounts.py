@@ -74,7 +74,11 @@ class _SoftPreferences(NamedTuple):
 
 
 async def read_stream(journal: Journal, stream: str) -> list[Episode]:
-    """Read all events of a journal stream, oldest first."""
+    """Read all events of a journal stream, oldest first.
+
+    Args:
+        stream: The address of a journal stream, such as "twin/ana".
+    """
     episodes: list[Episode] = []
     while page := await journal.read(stream, after=episodes[-1].version if episodes else 0):
         episodes += page
@@ -94,7 +98,12 @@ def build_submission_draft(submission: Submission, name: str, history: RoomHisto
 
 
 async def build_context_recounts(rooms: Sequence[str], change_id: str, journal: Journal, clock: Clock) -> list[Draft]:
-    """Build the submissions that tell these rooms, unless they are final, that their project's context changed."""
+    """Build the submissions that tell these rooms, unless they are final, that their project's context changed.
+
+    Args:
+        rooms: The rooms' stream addresses, such as "room/4f2a".
+        change_id: Identifies the change. It is the submissions' idempotency key.
+    """
     histories = [RoomHistory(await read_stream(journal, room)) for room in rooms]
     return [
         build_submission_draft(Submission(kind="context"), change_id, history, clock)
@@ -148,7 +157,11 @@ class RecountScheduler:
         )
 
     async def follow_imports(self, is_importing: Callable[[str], Awaitable[bool]]) -> None:
-        """Recount the rooms that were counted during an import which has now ended. Safe to repeat."""
+        """Recount the rooms that were counted during an import which has now ended. Safe to repeat.
+
+        Args:
+            is_importing: Takes a person's ID and returns whether their import is still running.
+        """
         visited = set[str]()
         for position in await self.journal.list_positions_awaiting_import():
             person = position.payload["person"]

@@ -83,7 +83,12 @@ class CompletionBuilder:
 
 
 def find_unsent(answer: str, sent: str) -> str:
-    """Return the rest of an answer. An answer that replaces a broken-off one starts a new paragraph."""
+    """Return the rest of an answer. An answer that replaces a broken-off one starts a new paragraph.
+
+    Args:
+        answer: The complete answer.
+        sent: The text that has already been streamed to the client.
+    """
     return answer.removeprefix(sent) if answer.startswith(sent) else f"\n\n{answer}"
 
 
