@@ -21,7 +21,15 @@ class VolatileLeases:
         self._alarms: dict[tuple[str, str], float] = {}
 
     async def claim(self, address: str, owner: str) -> tuple[int, int]:
-        """Take over an address. Return the new epoch and the stored journal position."""
+        """Take the lease on an address, so that its previous owner can no longer write.
+
+        Args:
+            address: The address of a twin or room, such as "twin/ana".
+            owner: Identifies the process that takes the lease.
+
+        Returns:
+            The lease's new epoch, and the journal position that is stored with it.
+        """
         epoch, _, position = self._held.get(address, (0, "", 0))
         self._held[address] = (epoch + 1, owner, position)
         return epoch + 1, position
@@ -88,7 +96,11 @@ class VolatileJournal:
         return episode
 
     async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[Episode]:
-        """Return up to `limit` events with a version above `after`, oldest first."""
+        """Return up to `limit` events with a version above `after`, oldest first.
+
+        Args:
+            stream: The address of a journal stream, such as "twin/ana".
+        """
         return self._streams.get(stream, [])[after : after + limit]
 
     async def head(self, stream: str) -> int:
@@ -100,5 +112,9 @@ class VolatileJournal:
         return next((each for each in self._by_key.values() if str(each.id) == id), None)
 
     async def find(self, stream: str, key: str) -> Episode | None:
-        """Return the stream's event with this natural key, or None."""
+        """Return the stream's event with this natural key, or None.
+
+        Args:
+            stream: The address of a journal stream, such as "twin/ana".
+        """
         return self._by_key.get((stream, key))

@@ -41,7 +41,13 @@ class Kill(NamedTuple):
 
 
 def run(kinds: Sequence[str], minutes: float, seed: int) -> tuple[list[Kill], list[str]]:
-    """Run and print a chaos test. Return the kills and the audit's problems; logs are kept if there are any."""
+    """Run and print a chaos test. Return the kills and the audit's problems; logs are kept if there are any.
+
+    Args:
+        kinds: The kinds of process to kill, as keys of `VICTIMS`.
+        minutes: How long to continue. With 0, each kind is killed once.
+        seed: Seeds the workload and the order of the kills.
+    """
     with chaos_server() as server:
         workload, kills = ChaosWorkload(server.api, seed), list[Kill]()
         try:

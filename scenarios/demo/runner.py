@@ -35,6 +35,9 @@ _MESSAGE_ID = "first-question"  # Fixed, so that a repeated run does not store t
 def run_story(story: Story, base_url: str, out: Path, console: Console, timeouts: Timeouts | None = None) -> int:
     """Run a story, print its progress, and write report.html and run.json into `out`.
 
+    Args:
+        base_url: The address of the Parley server to run it on.
+
     Returns:
         The exit code: 0 if every check passed, 1 if a check or a request failed.
     """

@@ -76,7 +76,12 @@ class Delegate:
         self._threshold_veto = self._record_veto(_BELOW_THRESHOLD, "a limit") if threshold else None
 
     def rule_out(self, issue: str, candidate: str, busy: Busy | None = None) -> None:
-        """Veto a candidate, citing the appointment `busy` if given, or else a new dealbreaker."""
+        """Veto a candidate, citing the appointment `busy` if given, or else a new dealbreaker.
+
+        Args:
+            issue: The issue's name.
+            candidate: The candidate's ID.
+        """
         reason = "not free at that time" if busy else "a dealbreaker"
         self.vetoes[issue, candidate] = self._record_veto(busy or f"{issue} {candidate}", reason)
 
@@ -113,7 +118,13 @@ class Delegate:
         return [picks for _, picks in best]
 
     def build_stance(self, option: str, points: float, max_points: float, veto: Veto | None) -> Stance:
-        """Scale points to a score from 0 to 5. A veto scores 0; a `max_points` of 0 gives the neutral 2.5."""
+        """Scale points to a score from 0 to 5. A veto scores 0; a `max_points` of 0 gives the neutral 2.5.
+
+        Args:
+            option: The ID of the option or candidate.
+            points: Its utility to the person.
+            max_points: The utility that scores 5.
+        """
         score = 0.0 if veto else _MAX_SCORE * points / max_points if max_points else _MAX_SCORE / 2
         return Stance(option=option, score=round(score * 1e9) / 1e9, confidence=1, veto=veto)  # as NumPy rounds
 
@@ -144,7 +155,12 @@ class Delegate:
         return IssueStance(issue=issue, stances=tuple(stances))
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
-        """Score the options from the table."""
+        """Score the options from the table.
+
+        Args:
+            proposal: The room's question and its issues.
+            options: The complete answers to vote on. Each has one choice for every issue.
+        """
         return Ballot(person=self.person, round="sealed", stances=tuple(map(self._score_option, options)))
 
     def _score_option(self, option: Option) -> Stance:

@@ -32,7 +32,12 @@ class TwinPolicy:
         return position.model_copy(update={"stances": tuple(reported)})
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
-        """Return a sealed ballot with one stance per option."""
+        """Return a sealed ballot with one stance per option.
+
+        Args:
+            proposal: The room's question and its issues.
+            options: The complete answers to vote on. Each has one choice for every issue.
+        """
         ballot = await self.twin.vote(proposal, options)
         return ballot.model_copy(update={"stances": tuple(self.report(ballot.stances))})
 

@@ -166,7 +166,14 @@ def _scale_points(points: FloatArray, maxima: FloatArray, vetoes: BoolArray) -> 
 
 
 def apply_lies(lies: Sequence[Lie | None], scores: FloatArray, vetoes: BoolArray, spans: Sequence[slice]) -> None:
-    """Change the liars' rows of one room's scores in place, span by span. The audit would strike any added veto."""
+    """Change the liars' rows of one room's scores in place, span by span. The audit would strike any added veto.
+
+    Args:
+        lies: For each person, a function from honest stances to reported ones, or None if they are honest.
+        scores: Scores from 0 to 5, with one row per person.
+        vetoes: The honest vetoes, in the shape of `scores`.
+        spans: The ranges of columns to which a lie is applied separately, such as one per issue.
+    """
     for row, lie in enumerate(lies):
         if lie is not None:
             honest = [

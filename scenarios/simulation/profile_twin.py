@@ -114,7 +114,12 @@ class ProfileTwin:
         return (await self._voter.take_position(self._context, proposal))[0]
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
-        """Score the options against the profile."""
+        """Score the options against the profile.
+
+        Args:
+            proposal: The room's question and its issues.
+            options: The complete answers to vote on. Each has one choice for every issue.
+        """
         return await self._voter.vote(self._context, proposal, options)
 
     async def speak(self, turn: Turn) -> Speech:

@@ -51,7 +51,14 @@ class Plugin(Value):
         return target
 
     def check(self, usage: str, arguments: int, methods: Iterable[str] = (), offered: Iterable[str] = ()) -> None:
-        """Raise `PluginError` with `usage` unless `call` fits the signature, and a class has these async methods."""
+        """Raise `PluginError` unless the plugin can be called as the study will call it.
+
+        Args:
+            usage: Says what is expected. It is added to the error message.
+            arguments: The number of positional arguments that the plugin must accept.
+            methods: The async methods that it must have if it is a class.
+            offered: The names of keyword arguments that are passed only if it declares them.
+        """
         target = self.load()
         try:
             inspect.signature(target).bind(*range(arguments), **self._select_keywords(dict.fromkeys(offered)))
@@ -72,7 +79,11 @@ class Plugin(Value):
 
     @contextmanager
     def explain_errors(self, problem: str = "failed.") -> Generator[None]:
-        """Turn any exception into a `PluginError` that names the plugin and the line in its module."""
+        """Turn any exception into a `PluginError` that names the plugin and the line in its module.
+
+        Args:
+            problem: The words that follow the plugin's name in the message.
+        """
         try:
             yield
         except PluginError:
