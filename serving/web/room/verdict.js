@@ -37,7 +37,6 @@ export function renderVerdict(state) {
   if (isLow(state.verdict.turnout) && !state.verdict.winner) return [renderTurnout(state.verdict.turnout, correctButton(state)), renderFallbacks(state.verdict)];
   const { winner, summary: { why, tasks }, subgroups, changed, turnout, pending = [] } = state.verdict;
   const { action, history } = state;
-  const [before, now] = history.slice(-2).map((round) => round.winner ?? round.outcome);
   const [title, tone] = describeOutcome(state.verdict);
   const assigned = tasks.flatMap((share) => share.tasks);
   const subjectOf = (issue) => state.issues.find(({ name, plan }) => name === issue && !plan)?.subject;
@@ -59,7 +58,7 @@ export function renderVerdict(state) {
     renderCommitments(state),
     renderFallbacks(state.verdict),
     action && h("p", tag(capitalise(action.status), action.status === "cancelled" ? "bad" : "good"), " ", action.note),
-    changed && !isCancelled(state) && h("details", h("summary", `Recounted: the result ${before === now ? "is unchanged" : "has changed"}`), h("p", changed)),
+    changed && !isCancelled(state) && h("details", h("summary", `Recounted: ${describeChange(history)}`), h("p", changed)),
     actions(
       hasTime && button("Add to my calendar", () => download(path`rooms/${state.room_id}.ics`, "decision.ics"), { class: "primary" }),
       !state.charter.expected && voteButton(state),
@@ -68,6 +67,12 @@ export function renderVerdict(state) {
       acceptButton(state),
       correctButton(state)),
   ];
+}
+
+function describeChange(history) {
+  const [before, now] = history.slice(-2).map((round) => round.winner ?? round.outcome);
+  if (before === now) return "the result is unchanged";
+  return history.findIndex((round) => round.winner) === history.length - 1 ? "there is now a result" : "the result has changed";
 }
 
 function renderTasks({ participants }, shares) {

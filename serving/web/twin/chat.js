@@ -91,13 +91,14 @@ async function streamAnswer(conversation, body, reply) {
   }
 }
 
-function renderAnswer({ me, session, runTool }, { message_id, content, evidence, proposed, links, missing_sources = [], fallbacks, rejected }) {
+function renderAnswer({ me, session, runTool }, { message_id, kind, content, evidence, proposed, links, missing_sources = [], fallbacks, rejected }) {
   const rate = async (rating) => {
     await post(path`twin/${me.uid}/ratings`, { session_id: session, message_id, ...rating });
     toast("Thank you. Your twin learns from that.");
   };
   return [
     renderText(content),
+    kind === "unknown" && h("small", "The buttons below show what else I can do."),
     proposed && renderConfirmation(proposed, runTool),
     links.map(({ label, fragment }) => h("a", { href: fragment }, `Open “${label}”`)),
     missing_sources.length > 0 && h("small", `Answered without ${formatList(missing_sources)}, which could not be reached.`),

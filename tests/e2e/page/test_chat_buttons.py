@@ -34,6 +34,8 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
         use(suggestion, gives=text)
     use("What is waiting?", gives="Nothing is waiting")
     use("Search", "Find", fields={"Search for": "sister Clare"}, gives="Bristol")
+    use("Search", "Find", fields={"Search for": "zeppelin"}, gives="I don't know")
+    tab.expect_text("The buttons below show what else I can do.")
     use("Check my calendar", "Check", fields={"Day": "2027-01-02"}, gives="Dentist")
     use("Recommend", "Ask for advice", fields={"What are you choosing?": "What should I cook tonight?"}, gives="Thai")
     use("Ask a group", "Continue", fields={"Question": "Thai curry or walnut salad?"}, gives="Shall I open")
