@@ -2,7 +2,7 @@
 #
 #   echo PARLEY_PUBLIC_URL=https://parley.example >> .env
 #   docker compose -f docker-compose.yml -f deploy/compose/tls.yml up -d
-#   docker compose exec app python -m serving sign-in
+#   docker compose exec app parley sign-in
 services:
   app:
     environment:

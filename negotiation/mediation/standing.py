@@ -23,7 +23,8 @@ class Standing:
         ballots: The ballots by person ID.
         leader: The option that the room's rule elects, if any.
         is_agreed: Everybody is content with the leader, and those with an opinion like it on average.
-        is_deadlocked: There is no leader, or it is lukewarm, won by lot, or leaves somebody with nothing they like.
+        is_deadlocked: There is no leader, or it is lukewarm, was picked at random, or leaves somebody with nothing
+            they like.
     """
 
     def __init__(self, config: RoomConfig, options: Sequence[Option], ballots: Mapping[str, Ballot]) -> None:

@@ -43,7 +43,7 @@ def build_extracted_document(
 def parse_conversation(
     name: str, media_type: str, text: bytes, options: ParseOptions, *others: Parser
 ) -> ParsedDocument | None:
-    """Parse UTF-8 text if it is a meeting or a talk with an assistant, or if one of the `others` accepts it.
+    """Parse UTF-8 text if it is a meeting or a chat with an assistant, or if one of the `others` accepts it.
 
     Args:
         name: The name of the uploaded file.
