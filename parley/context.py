@@ -145,7 +145,7 @@ class ContextCheck(ContextCitation):
 
     @classmethod
     def cite(cls, citation: ContextCitation, status: ContextStatus, label: str = "") -> Self:
-        """Build the check that cites a rule or a note."""
+        """Record what a cited rule or note means for the option named `label`, or for none if that is empty."""
         return cls(**citation.model_dump(include=set(ContextCitation.model_fields)), status=status, label=label)
 
 

@@ -354,5 +354,5 @@ class Participant(Protocol):
         ...
 
     async def speak(self, turn: Turn) -> Speech:
-        """Return the moves of one turn in the debate, or none if there is nothing to add."""
+        """Return the moves of one turn in the debate. There are none if there is nothing to add."""
         ...

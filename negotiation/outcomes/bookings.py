@@ -20,7 +20,10 @@ _LONGEST_DAY = timedelta(hours=25)
 
 
 def book_verdict(history: RoomHistory, verdict: Verdict, members: Collection[str]) -> list[Draft]:
-    """Build the events to append with the current round's verdict. Only the project's `members` are booked."""
+    """Build a booking event for each person whose times the current round's verdict reserves, changes or releases.
+
+    Append them with the verdict. Only `members`, the IDs of the project's members, are booked.
+    """
     return _build_changes(
         history, _Decision(history, history.current, verdict, history.status).book(), members, "verdict"
     )

@@ -17,7 +17,10 @@ YEARS = range(1970, 2200)
 
 
 def get_given_kind(given: IssueRequest, request: ParseRequest) -> IssueKind | None:
-    """Return the kind that follows from the planner's fields, or None if it depends on the words."""
+    """Return the kind that an issue's fields state or imply, or None if it depends on the words.
+
+    Seats imply a subset, options that are all participants of `request` a task, and options with a start a day.
+    """
     if given.kind or given.seats:
         return given.kind or IssueKind.SUBSET
     if given.options and all(_get_id(option) in request.participants for option in given.options):

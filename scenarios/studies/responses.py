@@ -49,7 +49,7 @@ class ResponseFolder:
     folder: Path
 
     async def get(self, key: str) -> SavedResponse | None:
-        """Return the saved response, if any."""
+        """Return the response that is saved under a request's hash, if any."""
         file = self.folder / f"{key}.json"
         return SavedResponse.model_validate_json(file.read_bytes()) if file.exists() else None
 

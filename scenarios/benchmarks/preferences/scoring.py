@@ -64,7 +64,10 @@ def count_matches(case: Case, statements: Sequence[Statement]) -> Counter[str]:
 
 
 def compute_figures(count: Counter[str]) -> Figures:
-    """Compute precision and recall. Each is None if its denominator is zero."""
+    """Return precision, recall and the numbers of labels and untyped entries, from the totals of `count_matches`.
+
+    A ratio is None if its denominator is zero.
+    """
     judged = count["right"] + count["wrong"]
     return {
         "labels": count["expected"],
