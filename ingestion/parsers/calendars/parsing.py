@@ -14,6 +14,7 @@ from ingestion.parsers.calendars.zones import ZoneResolver
 
 _LINE = re.compile(r'(?P<name>[A-Za-z0-9-]+)(?:;(?:[^":]|"[^"]*")*)?:(?P<value>.*)', re.DOTALL)
 _HEADERS = frozenset({"METHOD", "PRODID", "X-WR-CALNAME", "X-WR-RELCALID", "X-WR-TIMEZONE", "X-CLIPSTART", "X-CLIPEND"})
+_FREE_BUSY_RANGE = {"DTSTART": "X-CLIPSTART", "DTEND": "X-CLIPEND"}  # Outlook's headers for the same thing
 _RULE = re.compile(r"RRULE[^:]*:.", re.IGNORECASE)
 _RULE_PROPERTIES = frozenset({"RRULE", "EXRULE"})
 _TIME_PROPERTIES = frozenset({"DTSTART", "DTEND", "RECURRENCE-ID", "RDATE", "EXDATE"})
@@ -140,6 +141,19 @@ def _add_property(part: _CalendarLines, within: str, name: str, line: str) -> No
         part.events[-1].append(_repair_property(name, line))
     elif within == "VCALENDAR" and name in _HEADERS:
         part.headers.setdefault(name, line.strip())
+    elif within == "VFREEBUSY" and name == "FREEBUSY":
+        part.events += _convert_busy_periods(line)
+    elif within == "VFREEBUSY" and (header := _FREE_BUSY_RANGE.get(name)):
+        part.headers.setdefault(header, f"{header}:{line.rpartition(':')[2].strip()}")
+
+
+def _convert_busy_periods(line: str) -> Iterator[list[str]]:
+    """Yield an event for each busy period of a FREEBUSY property (RFC 5545, section 3.8.2.6). Its times are UTC."""
+    parameters, _, periods = line.strip().upper().rpartition(":")
+    if "FBTYPE=FREE" not in parameters.split(";"):
+        for period in periods.split(","):
+            start, _, end = period.partition("/")
+            yield [f"UID:{period}", f"DTSTART:{start}", f"{'DURATION' if 'P' in end else 'DTEND'}:{end}"]
 
 
 # --- components

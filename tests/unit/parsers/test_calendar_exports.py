@@ -343,3 +343,16 @@ def test_first_calendar_title_wins() -> None:
 def test_unreadable_calendar_is_rejected(rest: str) -> None:
     with pytest.raises(RejectedInputError, match="no event that can be read"):
         parse_file("torn.ics", f"BEGIN:VCALENDAR\n{rest}".encode(), make_parse_options())
+
+
+def test_free_busy_periods_are_busy_within_the_published_range() -> None:
+    periods = (
+        "FREEBUSY:20260616T100000Z/20260616T110000Z,20260617T100000Z/PT1H",
+        "FREEBUSY;FBTYPE=FREE:20260618T100000Z/PT1H",
+        "FREEBUSY;FBTYPE=BUSY-UNAVAILABLE:20260619T100000Z/PT1H",
+    )
+    lines = ("BEGIN:VFREEBUSY", "DTSTART:20260615T000000Z", "DTEND:20260622T000000Z", *periods, "END:VFREEBUSY")
+    document = export(headers="\n".join(lines))
+    assert starts(document) == ["06-16T10:00", "06-17T10:00", "06-19T10:00"]
+    assert {each.end - each.start for each in document.events} == {timedelta(hours=1)}
+    assert document.calendar and document.calendar.end == datetime(2026, 6, 22, tzinfo=UTC)
