@@ -22,7 +22,7 @@ def keep_accepted(history: RoomHistory, counted: Verdict, members: Collection[st
         members: Who is still in the project, and so can answer.
     """
     accepted = _find_accepted(history)
-    if accepted is None or counted.outcome == "cancelled" or _identify(accepted) == _identify(counted):
+    if accepted is None or counted.outcome == "cancelled" or not _is_change(accepted, counted):
         return counted
     questions = _ask_to_change(history, accepted, counted, members)
     given = {each.question: each.confirms for each in history.get_submissions(history.current).values()}
@@ -59,6 +59,19 @@ def _find_accepted(history: RoomHistory) -> Verdict | None:
     return None
 
 
+def _is_change(accepted: Verdict, counted: Verdict) -> bool:
+    """Subgroups may gain and lose people, as long as nobody moves from one to another."""
+    if not (accepted.subgroups and counted.subgroups):
+        return _identify(accepted) != _identify(counted)
+    before, now = (
+        {person: (each.option, each.label) for each in verdict.subgroups for person in each.people}
+        for verdict in (accepted, counted)
+    )
+    return any(before[person] != now[person] for person in before.keys() & now.keys()) or (
+        set(before.values()) != set(now.values())
+    )
+
+
 def _identify(verdict: Verdict | None) -> list[str]:
     """A correction can give a candidate another time under the same ID."""
     if verdict is None or verdict.winner is None:
@@ -89,6 +102,7 @@ def _ask_to_change(
     change = (first.number, history.action and history.action.version, *_identify(counted))
     standing = format_result(config, accepted)
     people = [each for each in config.proposal.participants if each in members]
+    exempt = set(config.optional) - _list_required_at_acceptance(history)
     return [
         Question(
             id=derive_id("question", person, *change).hex[:16],
@@ -97,8 +111,16 @@ def _ask_to_change(
             text=f"“{standing}” was accepted. {text}",
             answers=(YES, NO),
         )
-        for person in [each for each in people if each not in config.optional] or people
+        for person in [each for each in people if each not in exempt] or people
     ]
+
+
+def _list_required_at_acceptance(history: RoomHistory) -> set[str]:
+    """Making these people optional afterwards must not take away their say."""
+    assert history.action is not None
+    *_, record = (each for each in history.completed_rounds if each.events["verdict"].version < history.action.version)
+    config = history.get_config(record)
+    return set(config.proposal.participants) - set(config.optional)
 
 
 def _count_overruled(history: RoomHistory, accepted: Verdict, certificate: Certificate) -> Certificate:

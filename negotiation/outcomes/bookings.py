@@ -75,7 +75,10 @@ class _Decision:
         self._proposal = self._config.proposal
 
     def book(self) -> dict[str, Booking]:
-        """Return the bookings by person. A plan is a draft until it is accepted."""
+        """Return the bookings by person. A plan is a draft until it is accepted.
+
+        An event that takes none of a person's time still has its UID booked, so that a copy is no appointment.
+        """
         proposal = self._proposal
         if self._status == "cancelled" or (proposal.plan and self._status is None):
             return {}
@@ -86,9 +89,9 @@ class _Decision:
         overruled = self._history.list_overruled(self._record, self._verdict)
         for person in (each for each in proposal.participants if not is_pseudonym(each) and each not in overruled):
             own = {
-                uid: slots
+                uid: slots if self._attends(person, issue, candidate, opinions) else []
                 for uid, issue, candidate, people, slots in parts
-                if person in people and self._attends(person, issue, candidate, opinions)
+                if person in people and issue.concerns(person)
             }
             if own:
                 bookings[person] = Booking(
@@ -109,7 +112,7 @@ class _Decision:
                 issue = self._find_issue(choice.issue)
                 for candidate in choice.candidates:
                     numbers[issue.name] += 1
-                    if slots := self._list_slots(issue, candidate, option):
+                    if (slots := self._list_slots(issue, candidate, option)) or candidate.start:
                         uid = derive_event_uid(self._proposal.room, issue.name, numbers[issue.name])
                         yield uid, issue, candidate, set(people), slots
 
@@ -127,9 +130,7 @@ class _Decision:
         """A month takes no time, and nor does the day on which a menu is served or a task is due."""
         subject = (issue.plan and issue.plan.dates) or self._proposal.find_subject(issue, candidate)
         zone = ZoneInfo(self._proposal.timezone)
-        slots = (
-            _set_hours(_make_slot(x, zone), option, zone) for x in subject.list_times(zone, self._proposal.asked_at)
-        )
+        slots = (build_slot(each, option, zone) for each in subject.list_times(zone, self._proposal.asked_at))
         return [x for x in slots if x.end - x.start <= MAX_FIXED_PERIOD and (issue.decides_time or not x.all_day)]
 
     def _apply_votes(self, positions: dict[str, Position]) -> Opinions:
@@ -138,12 +139,26 @@ class _Decision:
         return Opinions(proposal, {x: mandates[x].apply_to_position(positions[x], proposal) for x in positions})
 
     def _attends(self, person: str, issue: Issue, candidate: Candidate, opinions: Opinions) -> bool:
-        if not (issue.concerns(person) and self._proposal.commits(person, issue, candidate)):
+        if not self._proposal.commits(person, issue, candidate):
             return False
         if (stance := opinions.find_stance(person, issue.name, candidate.id)) is None:
             return True
         stays_away = self._proposal.may_miss(person, issue) and stance.score < _MIN_ATTENDING_SCORE
         return not (stays_away or (stance.veto and stance.veto.booked))
+
+
+def build_slot(interval: Interval, option: Option, zone: ZoneInfo) -> Slot:
+    """Return one of an option's times as a slot. A day is narrowed to the hours that another of its issues chose.
+
+    Args:
+        zone: The room's time zone. An interval from midnight to midnight, there or in its own zone, is whole days.
+    """
+    slot = _make_slot(interval, zone)
+    rules = (each.attributes.recurrence for choice in option.choices for each in choice.candidates)
+    hours = next((each for each in rules if each and each.rrule == "FREQ=DAILY" and each.start_time), None)
+    if hours is None or not slot.all_day or slot.end - slot.start > _LONGEST_DAY:
+        return slot
+    return _make_slot(span_hours(slot.start.date(), hours.start_time, hours.end_time, hours.get_zone(zone)), zone)
 
 
 def _make_slot(interval: Interval, zone: ZoneInfo) -> Slot:
@@ -152,12 +167,3 @@ def _make_slot(interval: Interval, zone: ZoneInfo) -> Slot:
         if first.time() == last.time() == time.min:
             return Slot(start=first, end=last, all_day=True)
     return Slot(start=start, end=end)
-
-
-def _set_hours(slot: Slot, option: Option, zone: ZoneInfo) -> Slot:
-    """Narrow a day to the hours that another issue has chosen."""
-    rules = (each.attributes.recurrence for choice in option.choices for each in choice.candidates)
-    hours = next((each for each in rules if each and each.rrule == "FREQ=DAILY" and each.start_time), None)
-    if hours is None or not slot.all_day or slot.end - slot.start > _LONGEST_DAY:
-        return slot
-    return _make_slot(span_hours(slot.start.date(), hours.start_time, hours.end_time, hours.get_zone(zone)), zone)

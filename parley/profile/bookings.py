@@ -21,8 +21,8 @@ class Booking(Value):
 
     Attributes:
         title: Shown only to the person.
-        slots: Empty once the time is released.
-        uids: The iCalendar UIDs under which the slots are exported.
+        slots: Empty if the decision takes none of the person's time, or once that is released.
+        uids: The iCalendar UIDs of the decision's events.
         room_version: The version of the room's stream that it was derived from.
         checked_version: `Position.booking_version`. The journal refuses slots that overlap a later booking.
     """

@@ -8,11 +8,12 @@ from typing import TYPE_CHECKING, Literal
 from zoneinfo import ZoneInfo
 
 from negotiation.history import RoomHistory, RoundRecord
-from parley.ballots import Candidate, Choice, Issue, format_option
+from negotiation.outcomes.bookings import build_slot
+from parley.ballots import Candidate, Choice, Issue, Option, format_option
 from parley.identity import sanitize_title
 from parley.profile.bookings import derive_event_uid
 from parley.records import Episode, EpisodeKind
-from parley.schedule import write_rule
+from parley.schedule import Interval, write_rule
 from serving.api.room_view import RoomView
 
 if TYPE_CHECKING:
@@ -94,15 +95,14 @@ def _build_verdict_events(
     proposal = config.proposal
     positions, zone = Counter[str](), ZoneInfo(proposal.timezone)
     tentative = verdict.outcome in ("tied", "decided_by_few") or verdict.provisional
-    chosen = [(history.get_option(each.option, chosen_in), set(each.people)) for each in verdict.subgroups]
+    present = set(history.get_config(record).proposal.participants)
+    chosen = [(history.get_option(each.option, chosen_in), present & set(each.people)) for each in verdict.subgroups]
     if verdict.winner:
-        chosen = [
-            (verdict.winner, {*history.get_config(record).proposal.participants} - history.list_overruled(record))
-        ]
+        chosen = [(verdict.winner, present - history.list_overruled(record))]
     for option, people in chosen:
         issues = {issue.name: issue for issue in (*proposal.issues, *history.build_proposal(chosen_in).issues)}
         times = [
-            (choice.issue, each, _find_first_time(each, zone))
+            (choice.issue, each, _find_first_time(each, option, zone))
             for choice in option.choices
             for each in _list_attended(choice, issues[choice.issue])
         ]
@@ -128,23 +128,17 @@ def _list_attended(choice: Choice, issue: Issue) -> Sequence[Candidate]:
     return [issue.subject] if issue.subject and is_accepted else choice.candidates
 
 
-def _find_first_time(candidate: Candidate, zone: ZoneInfo) -> tuple[date, date | None] | None:
+def _find_first_time(candidate: Candidate, option: Option, zone: ZoneInfo) -> tuple[date, date | None] | None:
+    if candidate.start and candidate.end and candidate.start < candidate.end:
+        slot = build_slot(Interval(start=candidate.start, end=candidate.end), option, zone)
+        start, end = slot.start, slot.end
+        return (start.date(), end.date()) if slot.all_day else (start.astimezone(UTC), end.astimezone(UTC))
     if candidate.start:
-        return _convert_interval(candidate.start, candidate.end, zone)
+        return candidate.start.astimezone(UTC), None
     if not (times := candidate.list_times(zone)):
         return None
     start, end = times[0].start, times[0].end
     return (start.date(), end.date()) if start.time() == end.time() == time.min else (start, end)
-
-
-def _convert_interval(start: datetime, end: datetime | None, zone: ZoneInfo) -> tuple[date, date | None]:
-    """Return dates if both ends are midnight, as given or in the room's zone; otherwise UTC times."""
-    if end is None:
-        return start.astimezone(UTC), None
-    for first, last in ((start, end), (start.astimezone(zone), end.astimezone(zone))):
-        if first.time() == last.time() == time.min:
-            return first.date(), last.date()
-    return start.astimezone(UTC), end.astimezone(UTC)
 
 
 def render_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -> bytes:

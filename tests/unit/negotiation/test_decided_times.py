@@ -1,0 +1,86 @@
+"""A decision's bookings, its calendar events and its acceptance agree with each other."""
+
+from datetime import UTC, datetime
+
+import pytest
+
+from negotiation.people.submissions import Submission
+from parley.profile.bookings import Booking
+from parley.records import Draft, EpisodeKind
+from serving.integrations.calendar_events import FeedEvent, build_calendar_events
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
+
+TUESDAY = {"id": "tue", "label": "Tuesday", "start": "2026-06-16T10:00:00Z", "end": "2026-06-16T11:00:00Z"}
+FRIDAY = {"id": "fri", "label": "Friday", "start": "2026-06-19T10:00:00Z", "end": "2026-06-19T11:00:00Z"}
+WHEN = {"issues": [{"name": "when", "options": [TUESDAY, FRIDAY]}], "mode": "poll"}
+
+
+async def choose_first_options(question: str) -> RoomHarness:
+    config = make_config(["ana", "ben"], {"question": question, "mode": "poll"})
+    likes = {issue.candidates[0].id: 5.0 for issue in config.proposal.issues}
+    await (harness := RoomHarness(config)).room(ScriptedTwin("ana", likes), ScriptedTwin("ben", likes)).run()
+    return harness
+
+
+async def accept(harness: RoomHarness) -> None:
+    payload = {"status": "accepted"}
+    action = Draft(stream="room/r1", kind=EpisodeKind.ACTION, key="action:1", occurred_at=OPENED_AT, payload=payload)
+    await harness.journal.append([action], "t")
+
+
+async def read_booking(harness: RoomHarness, person: str) -> tuple[Booking, FeedEvent]:
+    *_, last = (each for each in await harness.journal.read(f"twin/{person}") if each.kind is EpisodeKind.BOOKING)
+    [event] = build_calendar_events(await harness.events(), person)
+    return Booking.model_validate(last.payload), event
+
+
+@pytest.mark.parametrize(
+    "question",
+    ["Which month do we travel: July 2026 or August 2026?", "What do we eat on 16 June 2026: pasta or rice?"],
+)
+async def test_twin_knows_the_uid_of_an_event_that_takes_no_time(question: str) -> None:
+    booking, event = await read_booking(await choose_first_options(question), "ana")
+    assert (booking.slots, booking.uids) == ((), (event.uid,))
+
+
+async def test_twin_knows_the_uid_of_an_event_that_its_person_declined() -> None:
+    harness = RoomHarness(make_config(["ana", "ben", "cleo"], WHEN | {"optional": ["cleo"]}))
+    required = (ScriptedTwin(uid, {"tue": 5, "fri": 0}) for uid in ("ana", "ben"))
+    await harness.room(*required, ScriptedTwin("cleo", {"tue": 0})).run()
+    booking, event = await read_booking(harness, "cleo")
+    assert (booking.slots, booking.uids) == ((), (event.uid,))
+
+
+async def test_event_has_the_hours_that_another_issue_chose() -> None:
+    harness = await choose_first_options("Which day: 16 June or 17 June? What time: 10:00-11:00 or 15:00-16:00?")
+    booking, event = await read_booking(harness, "ana")
+    assert [(slot.start, slot.end) for slot in booking.slots] == [(event.start, event.end)]
+    assert event.start == datetime(2026, 6, 16, 10, tzinfo=UTC)
+
+
+async def test_joining_or_leaving_an_accepted_split_is_no_change_for_the_others() -> None:
+    harness = RoomHarness(make_config(["ana", "ben", "cleo", "dev", "eli"], WHEN | {"may_split": True}))
+    twins = [ScriptedTwin(uid, {"tue": 5}, frozenset({"fri"})) for uid in ("ana", "ben", "cleo", "finn")]
+    twins += [ScriptedTwin(uid, {"fri": 5}, frozenset({"tue"})) for uid in ("dev", "eli")]
+    await harness.room(*twins).run()
+    await accept(harness)
+    await harness.submit(Submission(kind="leave", person="cleo"))
+    await harness.submit(Submission(kind="join", person="finn", name="Finn"))
+    verdict = await harness.room(*twins).run()
+    assert (verdict.outcome, verdict.questions) == ("split", ())
+    statuses = [(await read_booking(harness, uid))[1].status for uid in ("ana", "cleo", "finn")]
+    assert statuses == ["CONFIRMED", "CANCELLED", "CONFIRMED"]
+
+
+async def test_making_a_person_optional_does_not_overrule_their_no_to_a_change() -> None:
+    harness = RoomHarness(make_config(["ana", "ben"], WHEN))
+    await harness.room(ScriptedTwin("ana", {"tue": 5}), ScriptedTwin("ben", {"tue": 5})).run()
+    await accept(harness)
+    await harness.submit(Submission(kind="recount"))
+    twins = ScriptedTwin("ana", {"tue": 0, "fri": 5}), ScriptedTwin("ben", {"tue": 3, "fri": 3})
+    asked = {each.person: each for each in (await harness.room(*twins).run()).questions}
+    await harness.submit(harness.paper.parse_answer(asked["ana"], "yes"))
+    await harness.submit(harness.paper.parse_answer(asked["ben"], "no"))
+    await harness.submit(Submission(kind="optional", person="ben"))
+    verdict = await harness.room(*twins).run()
+    assert verdict.winner and verdict.winner.label == "Tuesday"
