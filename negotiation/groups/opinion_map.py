@@ -133,8 +133,13 @@ def _round_size(cluster: Cluster) -> int:
 
 
 def _rate(tally: GroupTally) -> GroupSupport:
-    """Add one vote to each side, as Polis does, so that a few votes give no extreme share."""
-    shares = ((count + 1) / (tally.votes + 2) for count in (tally.agree, tally.disagree))
+    """Add one vote to each side, as Polis does, so that a few votes give no extreme share.
+
+    Among enough votes to be shown in secret, unanimity looks the same as one dissent.
+    """
+    margin = int(tally.votes >= MIN_SECRET_BALLOTS)
+    counts = (min(max(count, margin), tally.votes - margin) for count in (tally.agree, tally.disagree))
+    shares = ((count + 1) / (tally.votes + 2) for count in counts)
     agree, disagree = (10 * min(9, max(1, round(10 * share))) for share in shares)
     return GroupSupport(agree=agree, disagree=disagree)
 

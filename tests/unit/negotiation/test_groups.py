@@ -148,6 +148,14 @@ async def test_few_secret_ballots_cannot_be_found_by_subtraction(drivers: int, c
     assert bool(build_opinion_map(await cluster(make_town(), secret), PROPOSAL, secret, None)) == is_shown
 
 
+async def test_unanimity_in_the_smallest_group_looks_like_one_dissent() -> None:
+    twins = make_town(18, 10)
+    secret = {each.person for each in twins}
+    shown = build_opinion_map(await cluster(twins, secret), PROPOSAL, secret, None)
+    assert shown is not None
+    assert {each.label: each.support[1].agree for each in shown.dividing} == {"road": 20, "lane": 80}
+
+
 async def test_candidate_with_few_secret_votes_is_not_listed() -> None:
     secret = {each.person for each in make_town()}
     one, other = await cluster(make_town(), secret)
