@@ -92,6 +92,8 @@ class StudyCondition(Value):
         if has_profiles and "question" not in fields:
             raise ValueError("people from files or profiles need a question: baseline: {question: ...}")
         RoomRequest.model_validate({"project": "", "question": "", "participants": (), **fields, "rule": None})
+        if not isinstance(fields.get("rule"), str | None):
+            raise ValueError("a rule takes no parameters: give its name or import path")
         if self.liar not in (None, *LIES):
             raise ValueError(f"liar must be one of {', '.join(LIES)}")
         if self.says and not has_profiles:

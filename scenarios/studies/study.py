@@ -111,6 +111,8 @@ class Study(Value):
     def _check_study(self) -> Self:
         if taken := self.metrics.keys() & (_TAKEN_NAMES | self.sweep.keys()):
             raise ValueError(f"there is already a column called {min(taken)}: rename the metric")
+        if BASELINE in self.what_if:
+            raise ValueError(f"rename the variant {BASELINE}, or move its settings to the top-level `{BASELINE}`")
         if not all(name.isidentifier() for name in self.metrics):
             raise ValueError("name metrics with letters, digits and underscores")
         if "metrics" in self.sweep or any(each.keys() & {"seed", "metrics"} for each in self.variants.values()):

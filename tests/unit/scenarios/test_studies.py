@@ -155,6 +155,8 @@ def test_interrupted_study_resumes_until_its_code_changes(
         ({"baseline": {"policy": "lab:Flat"}}, "missing a required argument: 'score'"),
         ({"baseline": {"mediator": "lab:Blocking"}}, "no `async def draft`"),
         ({"baseline": {"rule": "lab:Empty"}}, "takes a BallotMatrix"),
+        ({"baseline": {"rule": {"use": "lab:divide", "by": 2}}}, "takes no parameters"),
+        ({"what_if": {"baseline": {"rule": "borda"}}}, "rename the variant"),
         ({"metrics": {"x": "lab:SEEN"}}, "must be a class or a function"),
         ({"metrics": {"x": lambda trial: 0}}, "top level of a module"),
         ({"metrics": {"mean": "lab:name"}}, "already a column"),
