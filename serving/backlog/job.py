@@ -25,9 +25,9 @@ from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Allergy
 from parley.records import Draft, Episode, EpisodeKind
-from serving.backlog.privacy import apply_private_marks, hide_successors
 from serving.backlog.progress import MIN_LIKELY_CHARS, get_likely_share
 from serving.composition import Adapters
+from serving.rereading.privacy import apply_private_marks, hide_successors
 from serving.rereading.texts import PROFILE_KINDS, StoredText, rebuild_texts
 
 _STEP_CHARS = {"recent": MAX_BATCH_CHARS, "ranking": 500_000, "likely": MAX_HISTORY_BATCH_CHARS, "rest": 500_000}
@@ -55,6 +55,8 @@ async def extract_recent_offline(adapters: Adapters, uid: str) -> None:
 
 async def _run_step(adapters: Adapters, uid: str, file: BacklogFile, model: ChatModel | None) -> None:
     author = Author.model_validate(dict(await adapters.registry.get_person(uid)), extra="ignore")
+    if file.project not in await adapters.registry.get_memberships(uid):  # They may have left since the upload.
+        file = file.model_copy(update={"project": None})
     step = _BacklogStep(adapters, author, file, model)
     with bind_scope(twin=uid, transaction=file.transaction_id):
         if file.tier == "ranking":
@@ -151,8 +153,9 @@ class _BacklogStep:
         fold: ProfileFold,
         forgotten: Set[str],
     ) -> Iterator[Draft]:
-        """Nothing of a skipped message is shared, because the LLM might have found it private."""
-        upload = self._upload.model_copy(update={"project": None}) if outcome == "skipped" else self._upload
+        """Nothing is shared of a message that the LLM has not read, because it might have found it private."""
+        is_unread = self._model is not None and outcome != "llm"
+        upload = self._upload.model_copy(update={"project": None}) if is_unread else self._upload
         withheld: set[int] = set()
         found = [apply_private_marks(texts[each.source].locate(each), fold) for each in extraction.statements]
         yield from hide_successors(found, fold, self._adapters.clock.now())

@@ -19,6 +19,7 @@ from parley.profile.entries import Statement
 from parley.records import Draft, Episode, EpisodeKind
 from serving.composition import Adapters
 from serving.rereading.merge import StatementMerger
+from serving.rereading.privacy import apply_private_marks, hide_successors
 from serving.rereading.texts import PROFILE_KINDS, StoredText, rebuild_texts
 
 
@@ -35,10 +36,11 @@ async def reread_next(adapters: Adapters, uid: str, model: ChatModel | None) -> 
         await store.finish(uid, file, "the LLM was disconnected")
         return
     author = Author.model_validate(dict(await adapters.registry.get_person(uid)), extra="ignore")
+    step = _Step(adapters, author, file, is_member=file.project in await adapters.registry.get_memberships(uid))
     try:
         with bind_scope(twin=uid, transaction=file.transaction_id):
             async with adapters.postgres.hold_lock(f"extract/{uid}"):
-                version = await _Step(adapters, author, file).run(await store.list_keys(uid, file), model)
+                version = await step.run(await store.list_keys(uid, file), model)
     except LlmError as error:
         await store.finish(uid, file, str(error))
     else:
@@ -48,9 +50,11 @@ async def reread_next(adapters: Adapters, uid: str, model: ChatModel | None) -> 
 class _Step:
     """Writes under the import's transaction ID, so that erasure treats the new events as part of the upload."""
 
-    def __init__(self, adapters: Adapters, author: Author, file: QueuedFile) -> None:
+    def __init__(self, adapters: Adapters, author: Author, file: QueuedFile, *, is_member: bool) -> None:
+        """Nothing more is shared with the upload's project unless the person still `is_member`."""
         self._journal, self._now, self._author, self._file = adapters.journal, adapters.clock.now(), author, file
-        self._upload = UploadContext.model_validate(dict(file) | {"person": author, "size": 0}, extra="ignore")
+        fields = {"person": author, "size": 0, "project": file.project if is_member else None}
+        self._upload = UploadContext.model_validate(dict(file) | fields, extra="ignore")
         self._backlog, self._already_read = BacklogStore(adapters.postgres), set[int]()
 
     async def run(self, keys: Sequence[str], model: ChatModel) -> int:
@@ -89,9 +93,12 @@ class _Step:
             raise SyncError("part of the text was forgotten or erased while it was being read", retryable=True)
         merger = StatementMerger(fold, events)
         private = [each for each in fold.statements.values() if each.private]
+        located = [apply_private_marks(texts[each.source].locate(each), fold) for each in extraction.statements]
+        yield from hide_successors(located, fold, self._now)
         for index, text in enumerate(texts):
-            found = [text.locate(each) for each in extraction.statements if each.source == index]
-            if not any(each.private for each in found) and not any(map(text.contains, private)):
+            found = [x for x, each in zip(located, extraction.statements, strict=True) if each.source == index]
+            is_withheld = any(each.private or merger.repeats_removed_entry(each) for each in found)
+            if not is_withheld and not any(map(text.contains, private)):
                 yield from text.build_project_copies(self._upload)
             added, retracted = merger.merge(text, found)
             for statement in added:

@@ -26,6 +26,7 @@ class StatementMerger:
         changed.update(fold.forgotten, *(each.entries for each in fold.state.disclosure.values()))
         decided = changed.union(fold.state.corrected, (id for id, each in stated.items() if each.origin == "form"))
         self._keys = {each.value.key for id, each in stated.items() if id in decided}
+        self._removed_keys = {each.value.key for id, each in stated.items() if id in fold.forgotten}
         self._spans = [each.span for id, each in stated.items() if id in changed or each.origin == "llm"]
 
     def merge(self, text: StoredText, found: Iterable[Statement]) -> tuple[list[Statement], list[str]]:
@@ -37,6 +38,10 @@ class StatementMerger:
             id for id, each in old.items() if not self._is_blocked(each) and _is_replaced(each, old.values(), new)
         ]
         return added, retracted
+
+    def repeats_removed_entry(self, statement: Statement) -> bool:
+        """Return whether the person has removed an entry with the same subject."""
+        return statement.value.key in self._removed_keys
 
     def _is_blocked(self, statement: Statement) -> bool:
         return statement.value.key in self._keys or any(spans_overlap(statement.span, span) for span in self._spans)

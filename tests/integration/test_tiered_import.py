@@ -19,6 +19,7 @@ from memory.llm.rereading import RereadingStore
 from parley.errors import LlmError, SyncError
 from parley.extraction import SourceText
 from parley.identity import new_transaction, project_address
+from parley.profile.entries import Change
 from parley.records import EpisodeKind
 from serving.backlog.job import abandon_next_file, work_on_backlog
 from serving.backlog.progress import estimate_progress
@@ -171,8 +172,10 @@ async def test_an_older_message_does_not_restore_a_removed_entry(owner: Uploader
 
 
 async def test_a_batch_that_the_llm_fails_is_read_offline_and_offered_again(owner: Uploader) -> None:
-    place = await owner.upload(HISTORY, ScriptedExtraction())
+    project = await owner.harness.project("trio", owner.uid)
+    place = await owner.upload(HISTORY, ScriptedExtraction(), project)
     await owner.finish(ScriptedExtraction(LlmError("it is down")))
+    assert await owner.list_shared(project) == {LIKELY}  # from the second request, which succeeded
     assert await owner.list_subjects() == ["sushi"] and (await owner.get_status(place)).fallbacks
     assert RECENT in await owner.reread(ScriptedExtraction())
 
@@ -211,6 +214,33 @@ async def test_an_older_message_does_not_publish_an_entry_that_was_made_private(
     await owner.twin.correct((await owner.find(RECENT)).id, "private", new_transaction())
     await owner.finish()
     assert (await owner.find(older)).private and older not in await owner.list_shared(project)
+
+
+@pytest.mark.parametrize("change", ["private", "not_me"])
+async def test_rereading_does_not_share_what_the_person_has_hidden(owner: Uploader, change: Change) -> None:
+    project, older = await owner.harness.project(f"hid-{owner.uid}", owner.uid), "I really like sushi."
+    await owner.upload([older, *HISTORY], ScriptedExtraction(), project)
+    await owner.finish(ScriptedExtraction([FINDS_SUSHI]))
+    await owner.twin.correct((await owner.find(RECENT)).id, change, new_transaction())
+    await owner.reread(ScriptedExtraction([claim("like", older, "sushi")]))
+    assert await owner.list_shared(project) & {older, *FILLER} == {*FILLER}
+
+
+async def test_rereading_hides_the_ending_of_a_secret(owner: Uploader) -> None:
+    secret, ending = "I am vegetarian.", "I am not vegetarian."
+    await owner.upload([secret, LIKELY, *FILLER, ending])
+    await owner.finish(ScriptedExtraction())
+    await owner.reread(ScriptedExtraction([claim("diet", secret, "vegetarian", private=True)]))
+    assert (await owner.find(ending)).private
+
+
+async def test_nothing_more_is_shared_after_leaving_the_project(owner: Uploader) -> None:
+    project = await owner.harness.project("quartet", owner.uid)
+    await owner.upload(["Steak?", *HISTORY], ScriptedExtraction(), project)
+    await owner.harness.project("quartet", await owner.harness.person("stayer"))
+    await owner.finish(ScriptedExtraction())
+    await owner.reread(ScriptedExtraction())
+    assert await owner.list_shared(project) == {"Steak?"}
 
 
 async def test_an_exported_twin_continues_its_backlog(owner: Uploader) -> None:
