@@ -143,7 +143,9 @@ def test_polis_conversation_is_shown_as_an_opinion_map(
 ) -> None:
     assert run_cli(["rooms", "import-polis", str(write_polis_export(tmp_path)), "--url", server.url, "--json"]) == 0
     room = json.loads(capsys.readouterr().out)
-    assert room["opinion_map"]["bridging"][0]["support"] == [{"agree": 90, "disagree": 10}] * 2
+    larger, smaller = room["opinion_map"]["bridging"][0]["support"]
+    assert larger == {"agree": 90, "disagree": 10}
+    assert smaller == {"agree": 80, "disagree": 20}  # a unanimous group of eleven is shown with one dissent
     votes, same = f"/rooms/{room['room_id']}/votes", {f"{room['project']}-0": read_export(tmp_path).votes[0]}
     assert client.http.put(votes, json={"scores": same}).json() == []
     assert client.http.put(votes, json={"scores": {"stranger": {"0": 5}}}).status_code == 409
