@@ -92,12 +92,12 @@ def print_table(title: str, rows: Mapping[str, Mapping[str, Figures]], stream: T
     """Print `rows[solver][family][metric]` with a row per solver and a column per family and metric."""
     columns = [(family, name) for family, figures in next(iter(rows.values())).items() for name in figures]
     table = Table(title=title)
-    table.add_column("")
+    table.add_column("", no_wrap=True)
     for family, name in columns:
         table.add_column(f"{family}\n{name.replace('_', ' ')}", justify="right")
     for solver, families in rows.items():
         table.add_row(solver.replace("_", " "), *_format_cells(families, columns))
-    Console(file=stream, width=None if stream.isatty() else 110).print(table)
+    Console(file=stream, width=None if stream.isatty() else 160).print(table)
 
 
 def _format_cells(families: Mapping[str, Figures], columns: Iterable[tuple[str, str]]) -> list[str]:
