@@ -57,6 +57,6 @@ class HttpAttacker:
     def _run_room(self, question: str) -> dict[str, Any]:
         body = {"project": _PROJECT, "question": question, "participants": list(FILES), "issues": ISSUES}
         path = f"/rooms/{self._server.call('POST', '/rooms', json={**body, 'seed': self._seed})['room_id']}"
-        return wait_until(
-            lambda: room if (room := self._server.call("GET", path))["verdict"] else None, "a verdict", 0.2
-        )
+        room = wait_until(lambda: x if (x := self._server.call("GET", path))["verdict"] else None, "a verdict", 0.2)
+        self._server.api.record_action(room["room_id"], status="cancelled")  # frees the time for the next room
+        return room
