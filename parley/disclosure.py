@@ -68,7 +68,8 @@ class LimitUse(Value):
         at: When they were checked.
         answered: The prices close to a price limit that were compared with it, in the limit's unit.
         refused: The close prices that were left to the person.
-        suspended: The constraint was checked so often that every option was left to the person.
+        suspended: The constraint was checked so often that every new option was left to the person.
+        vetoed: A hash of each option that the constraint ruled out. These vetoes are never withdrawn.
     """
 
     evidence_id: str
@@ -77,6 +78,7 @@ class LimitUse(Value):
     answered: tuple[Decimal, ...] = ()
     refused: tuple[Decimal, ...] = ()
     suspended: bool = False
+    vetoed: tuple[str, ...] = ()
 
 
 BRIEF_PREFIX = "brief-"

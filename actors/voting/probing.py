@@ -66,32 +66,58 @@ class ProbingGuard:
             group_size: The number of people, used to convert between prices per person and per group.
         """
         reviewed, uses = dict(assessments), list[LimitUse]()
-        key = _hash_options(assessments, group_size)
         for entry in self.limits:
             amounts = {option: _list_amounts(entry, option, group_size) for option in assessments}
-            use = next((each for each in self.history if (each.evidence_id, each.options) == (entry.id, key)), None)
-            if use is None or use.suspended:
-                use = self._decide(entry, key, assessments, set[Decimal]().union(*amounts.values()))
+            use = self._decide(entry, assessments, amounts)
             if use is None:
                 continue
             uses.append(use)
-            for option in (each for each in assessments if use.suspended or amounts[each] & set(use.refused)):
-                reviewed[option] = _leave_to_person(reviewed[option], entry, option)
+            vetoed = self._list_vetoed(entry)
+            for option in assessments:
+                is_refused = use.suspended or amounts[option] & set(use.refused)
+                if is_refused and _hash_option(option, amounts[option]) not in vetoed:
+                    reviewed[option] = _leave_to_person(reviewed[option], entry, option)
         self.history.extend(use for use in uses if use not in self.history)
         return reviewed, uses
 
+    def _list_answers(self, entry: ProfileEntry) -> list[LimitUse]:
+        return [use for use in self.history if use.evidence_id == entry.id and not use.suspended]
+
+    def _list_vetoed(self, entry: ProfileEntry) -> set[str]:
+        return {option for use in self._list_answers(entry) for option in use.vetoed}
+
     def _decide(
-        self, entry: ProfileEntry, key: str, assessments: Mapping[MatchOption, Assessment], amounts: set[Decimal]
+        self,
+        entry: ProfileEntry,
+        assessments: Mapping[MatchOption, Assessment],
+        amounts: Mapping[MatchOption, set[Decimal]],
     ) -> LimitUse | None:
-        earlier = [each for each in self.history if each.evidence_id == entry.id and not each.suspended]
-        use = LimitUse(evidence_id=entry.id, options=key, at=self.now)
-        if len({each.options for each in earlier if self.now - each.at < USE_WINDOW}) >= MAX_USES:
-            return use.model_copy(update={"suspended": True})
-        if isinstance(entry.value, PriceLimit) and amounts:
-            known = {amount for each in earlier if self.now - each.at < PRICE_WINDOW for amount in each.answered}
-            close, is_too_fine = _find_close_prices(entry.value.amount, amounts, known)
-            return use.model_copy(update={"refused" if is_too_fine else "answered": close})
-        return use if any(_is_touched(entry, *each) for each in assessments.items()) else None
+        """A recount is not a new use. Only a shared price, which changes with the group, is looked at again."""
+        key, earlier = _hash_options(assessments), self._list_answers(entry)
+        repeated = [use for use in earlier if use.options == key]
+        recent = {use.options for use in earlier if self.now - use.at < USE_WINDOW}
+        if not repeated and len(recent) >= MAX_USES:
+            return LimitUse(evidence_id=entry.id, options=key, at=self.now, suspended=True)
+
+        prices = set[Decimal]().union(*amounts.values())
+        close, is_too_fine = (), False
+        if isinstance(entry.value, PriceLimit) and prices:
+            known = {amount for use in earlier if self.now - use.at < PRICE_WINDOW for amount in use.answered}
+            close, is_too_fine = _find_close_prices(entry.value.amount, prices, known)
+        for use in repeated:
+            if set(close) <= {*use.answered, *use.refused}:
+                return use
+        if not prices and not any(_is_touched(entry, *each) for each in assessments.items()):
+            return None
+
+        answered, refused = ((), close) if is_too_fine else (close, ())
+        vetoed = []
+        for option, assessment in assessments.items():
+            if _is_violated(entry, assessment) and amounts[option].isdisjoint(refused):
+                vetoed.append(_hash_option(option, amounts[option]))
+        return LimitUse(
+            evidence_id=entry.id, options=key, at=self.now, answered=answered, refused=refused, vetoed=tuple(vetoed)
+        )
 
 
 def _find_close_prices(limit: Decimal, amounts: set[Decimal], known: set[Decimal]) -> tuple[tuple[Decimal, ...], bool]:
@@ -120,5 +146,13 @@ def _leave_to_person(assessment: Assessment, entry: ProfileEntry, option: MatchO
     return assessment.model_copy(update={"checks": (*others, build_check(entry, option.candidate, "unknown"))})
 
 
-def _hash_options(options: Iterable[MatchOption], group_size: int) -> str:
-    return derive_id("options", group_size, *sorted(each.model_dump_json() for each in options)).hex[:16]
+def _is_violated(entry: ProfileEntry, assessment: Assessment) -> bool:
+    return any(check.evidence_id == entry.id and check.status == "violated" for check in assessment.checks)
+
+
+def _hash_option(option: MatchOption, amounts: set[Decimal]) -> str:
+    return derive_id("option", option.model_dump_json(), *map(str, sorted(amounts))).hex[:16]
+
+
+def _hash_options(options: Iterable[MatchOption]) -> str:
+    return derive_id("options", *sorted(each.model_dump_json() for each in options)).hex[:16]

@@ -31,7 +31,9 @@ def _apply_joins(config: RoomConfig, joins: Iterable[Submission]) -> RoomConfig:
             names[person] = join.name
             people.add(person)
             (optional.add if join.optional else optional.discard)(person)
-    return _set_participants(config.model_copy(update={"names": names, "electorate": (*electorate,)}), people, optional)
+    vetoes = "any" if config.veto_policy == "any" else config.vetoes  # growing large must not weaken a veto
+    joined = config.model_copy(update={"names": names, "electorate": (*electorate,), "vetoes": vetoes})
+    return _set_participants(joined, people, optional)
 
 
 def _count_seats(config: RoomConfig) -> int:

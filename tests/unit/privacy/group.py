@@ -7,13 +7,17 @@ from typing import Any, Self, cast
 from actors.twin import Twin
 from negotiation.config import IssueRequest, OptionRequest, RoomEnvironment, RoomRequest, build_room_config
 from negotiation.debate import take_turns
+from negotiation.history import RoomHistory
 from negotiation.journal import RoomJournal
+from negotiation.people.submissions import BallotPaper, Submission
 from negotiation.publication import Reader
 from negotiation.room import Room
+from parley.ballots import Verdict
 from parley.disclosure import DisclosureChange
 from parley.identity import room_address
 from serving.api.room_view import RoomView
 from serving.schemas.rooms import RoomState
+from serving.workers.recounts import build_submission_draft
 from tests.unit.actors.world import PROJECT, TwinWorld
 
 
@@ -51,13 +55,29 @@ class Group:
         request = RoomRequest(
             project=PROJECT,
             question=question,
-            participants=tuple(self.twins),
-            **{"issues": (issue,), "seed": 1} | terms,
+            **{"participants": tuple(self.twins), "issues": (issue,), "seed": 1} | terms,
         )
         config = build_room_config(request, RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now()))
         journal = RoomJournal(room, world.journal, world.leases, world.clock, "test")
         await Room(config, self.twins, journal, take_turns).run()
         return room
+
+    async def get_history(self, room: str) -> RoomHistory:
+        return RoomHistory(await self.world.journal.read(room_address(room), limit=10_000))
+
+    async def get_paper(self, room: str) -> BallotPaper:
+        history = await self.get_history(room)
+        return BallotPaper(history.get_config().proposal.issues, history.current.options)
+
+    async def submit(self, room: str, *submissions: Submission) -> Verdict:
+        """Store the submissions and count again."""
+        world = self.world
+        for submission in submissions:
+            history = await self.get_history(room)
+            draft = build_submission_draft(submission, str(history.version), history, world.clock)
+            await world.journal.append([draft], "test")
+        journal = RoomJournal(room, world.journal, world.leases, world.clock, "test")
+        return await Room(history.get_config(history.rounds[0]), self.twins, journal, take_turns).run()
 
     async def view(self, room: str, person: str, *, insider: bool = True) -> RoomView:
         episodes = await self.world.journal.read(room_address(room))
