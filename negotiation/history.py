@@ -20,7 +20,7 @@ from negotiation.options.amendments import add_candidates, add_terms, list_amend
 from negotiation.options.candidates import fill_open_issues
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.participation import apply_submissions
-from negotiation.people.submissions import Submission
+from negotiation.people.submissions import Submission, mark_outdated
 from negotiation.vetoes import overrule_ballot
 from parley.ballots import Ballot, Move, Option, Position, Proposal, ProposalVersion, Verdict
 from parley.context import ProjectContext
@@ -300,7 +300,8 @@ class RoomHistory:
         """Return the submissions that a round includes (all if None) by journal ID, oldest first."""
         for event in self.submissions[len(self._submissions) :]:
             self._submissions[str(event.id)] = parse_payload(Submission, event.payload)
-        return dict(islice(self._submissions.items(), self._count_submissions(record)))
+        included = dict(islice(self._submissions.items(), self._count_submissions(record)))
+        return mark_outdated(included, self.get_config(self.rounds[0]).proposal.issues) if included else {}
 
     def _count_submissions(self, record: RoundRecord | None) -> int:
         if record is None:
@@ -360,7 +361,7 @@ class RoomHistory:
     def list_open_questions(self, person: str | None = None) -> list[Question]:
         """Return one person's or all unanswered questions from the latest round that is waiting or complete."""
         records = [record for record in self.rounds if "verdict" in record.events or record.waiting]
-        answered = {each.question for each in self.get_submissions().values()}
+        answered = {each.question for each in self.get_submissions().values() if not each.outdated}
         return [
             one
             for one in self.get_questions(*records[-1:]).values()

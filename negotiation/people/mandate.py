@@ -52,6 +52,8 @@ class Mandate:
         self._marks: dict[tuple[str, str], tuple[Mark, str]] = {}
         self._answers: dict[tuple[str, str], tuple[Mark, str]] = {}
         for key, (mark, id) in marks:
+            if mark.says == "fine" and mark.outdated:
+                continue
             if mark.says == "fine":
                 self._cleared[key].update(mark.evidence or (mark.despite,))
             if mark.says != "fine" or not mark.evidence:  # that an option is safe says nothing about liking it
@@ -63,6 +65,7 @@ class Mandate:
             each.kind for each in submissions.values() if each.person == person and each.kind in ("vote", "memory")
         ]
         self._learned_since_vote = "vote" in kinds and kinds[-1] == "memory"
+        self._has_outdated_scores = any(each.scores and each.outdated for each in current.values())
         self.has_input = bool(marks or self._scores)
         approves = next((each.approves for each in current.values() if each.approves is not None), None)
         voted = bool(self._scores) or any(mark.says in ("chosen", "scored") for mark, _ in self._marks.values())
@@ -91,7 +94,8 @@ class Mandate:
             evidence: The constraint's evidence ID, or a `PendingReason`.
         """
         favoured = option in self._scores and self._scores[option][0] > NO_OPINION
-        by_vote = not self._learned_since_vote and (favoured or self._favours((issue, candidate)))
+        favoured = favoured and not self._has_outdated_scores
+        by_vote = not self._learned_since_vote and (favoured or self._consents_to((issue, candidate)))
         return by_vote or evidence in self._cleared[issue, candidate]
 
     def apply_to_position(self, original: Position, proposal: Proposal) -> Position:
@@ -141,6 +145,12 @@ class Mandate:
         mark = self._marks[key][0] if key in self._marks else None
         return mark is not None and mark.says in ("chosen", "scored") and mark.score > NO_OPINION
 
+    def _is_outdated(self, key: tuple[str, str]) -> bool:
+        return key in self._marks and self._marks[key][0].outdated
+
+    def _consents_to(self, key: tuple[str, str]) -> bool:
+        return self._favours(key) and not self._is_outdated(key)
+
     def _outlasts_vote(self, stance: Stance) -> bool:
         """Whether a veto is a booking, or may be newer than the person's own vote. It stands until they answer."""
         return stance.veto is not None and (stance.veto.booked or (self._learned_since_vote and stance.veto.late))
@@ -149,8 +159,10 @@ class Mandate:
         """Apply the person's marks, and keep what the twin holds against the option as a whole, such as its price."""
         implied = _infer_stance(self._person, opinions, option)
         keys = [(choice.issue, each.id) for choice in option.choices for each in choice.candidates]
-        if implied.veto or any(map(self._favours, keys)):
+        if implied.veto or (any(map(self._favours, keys)) and not any(map(self._is_outdated, keys))):
             return implied
+        if twin_stance.veto and any(self._favours(key) and self._is_outdated(key) for key in keys):
+            twin_stance = twin_stance.add_unknown_constraints([twin_stance.veto.evidence_id])
         twin_stance = _clear(twin_stance, {id for key in keys for id in self._cleared[key]}, implied.score)
         effective = implied if self._marks and not twin_stance.veto else twin_stance
         return effective.add_unknown_constraints((*twin_stance.unknown_constraints, *implied.unknown_constraints))
@@ -158,11 +170,13 @@ class Mandate:
     def _apply_option_score(self, stance: Stance) -> Stance:
         if stance.option not in self._scores or self._outlasts_vote(stance):
             return stance
-        return _apply_score(stance, *self._scores[stance.option])
+        scored = _apply_score(stance, *self._scores[stance.option])
+        return _keep_constraints(stance, scored) if self._has_outdated_scores else scored
 
     def _resolve_stance(self, issue: Issue, candidate: Candidate, opinions: Opinions) -> Stance:
         stance = opinions.find_stance(self._person, issue.name, candidate.id) or _make_neutral_stance(candidate.id)
-        overruled = self._outlasts_vote(stance) and self._favours((issue.name, candidate.id))
+        key = issue.name, candidate.id
+        overruled = (self._outlasts_vote(stance) or self._is_outdated(key)) and self._favours(key)
         if overruled and stance.veto:
             stance = stance.add_unknown_constraints([stance.veto.evidence_id])
         stance = _clear(stance, self._cleared[issue.name, candidate.id], NO_OPINION)
@@ -173,6 +187,8 @@ class Mandate:
                 stance = _apply_mark(stance, *self._answers[issue.name, name])
             if (issue.name, name) in self._marks:
                 marked = _apply_mark(stance, *self._marks[issue.name, name])
+                if self._is_outdated((issue.name, name)) and not marked.veto:
+                    marked = _keep_constraints(stance, marked)
                 if self._learned_since_vote and not (stance.veto or marked.veto):
                     marked = marked.add_unknown_constraints(stance.unknown_constraints)
                 return self._apply_autonomy(marked)
@@ -204,6 +220,10 @@ def _make_neutral_stance(option: str) -> Stance:
 
 def _make_own_stance(option: str, score: float, evidence: str) -> Stance:
     return Stance(option=option, score=score, confidence=1, reasons=(OWN_VOTE_REASON,), evidence=(evidence,))
+
+
+def _keep_constraints(twin_stance: Stance, own: Stance) -> Stance:
+    return twin_stance if twin_stance.veto else own.add_unknown_constraints(twin_stance.unknown_constraints)
 
 
 def _clear(stance: Stance, cleared: set[str], score: float) -> Stance:

@@ -24,6 +24,7 @@ class Mark(Value):
     says: Literal["chosen", "scored", "fine", "impossible"]
     score: float = MAX_SCORE
     evidence: tuple[str, ...] = Field(default=(), exclude_if=lambda ids: not ids)  # see `QuestionPart`
+    outdated: bool = Field(default=False, exclude=True)  # the candidate has been edited since
     despite: str = Field(default="", exclude_if=lambda despite: not despite)  # only in events of earlier versions
 
 
@@ -53,6 +54,41 @@ class Submission(Value):
     confirms: bool | None = Field(default=None, exclude_if=lambda answer: answer is None)  # a term or a change
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)  # for open issues
     issues: tuple[Issue, ...] = ()
+    outdated: bool = Field(default=False, exclude=True)  # see `mark_outdated`
+
+
+def mark_outdated(submissions: Mapping[str, Submission], issues: Sequence[Issue]) -> dict[str, Submission]:
+    """Flag the votes and answers whose candidates were edited later. Their scores count, but they lift no veto.
+
+    Args:
+        submissions: By journal ID, oldest first.
+        issues: The issues with which the room opened.
+    """
+    marked: dict[str, Submission] = {}
+    for id, submission in submissions.items():
+        if submission.issues and submission.issues != issues:
+            marked = {key: _apply_edit(earlier, issues, submission.issues) for key, earlier in marked.items()}
+            issues = submission.issues
+        marked[id] = submission
+    return marked
+
+
+def _apply_edit(submission: Submission, before: Sequence[Issue], after: Sequence[Issue]) -> Submission:
+    marks = []
+    for mark in submission.marks:
+        is_edited = _find_marked(mark, before) != _find_marked(mark, after)
+        marks.append(mark.model_copy(update={"outdated": True}) if is_edited else mark)
+    outdated = bool(submission.scores) or any(mark.outdated for mark in marks)
+    return submission.model_copy(update={"marks": tuple(marks), "outdated": outdated})
+
+
+def _find_marked(mark: Mark, issues: Sequence[Issue]) -> Issue | None:
+    """Return the mark's issue without the other candidates."""
+    for issue in issues:
+        if issue.name == mark.issue:
+            candidates = tuple(each for each in issue.candidates if each.id == mark.candidate)
+            return issue.model_copy(update={"candidates": candidates})
+    return None
 
 
 def has_confirmed_context(submissions: Iterable[Submission]) -> bool:

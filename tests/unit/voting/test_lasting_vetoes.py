@@ -1,7 +1,10 @@
 """What other people do in a room never lifts somebody's veto. The twins and the room are real."""
 
 from actors.voting.probing import MAX_USES
+from negotiation.config import IssueRequest, OptionRequest, parse_correction
+from negotiation.parsing.offline.parser import OfflineQuestionParser
 from negotiation.people.submissions import Submission
+from parley.attributes import OptionAttributes
 from parley.ballots import MAX_SMALL_ROOM, Verdict
 from tests.unit.privacy.group import Group
 
@@ -27,3 +30,38 @@ async def test_the_guard_against_probing_never_withdraws_a_veto() -> None:
     for number in range(MAX_USES + 1):
         state = await group.read(await group.decide("Peanut stew", f"Rice {number}"), "omar")
         assert state.verdict.ruled_out == ("Peanut stew",)
+
+
+def build_menu(label: str = "Curry", **attributes: list[str]) -> tuple[IssueRequest, ...]:
+    curry = OptionRequest(id="curry", label=label, attributes=OptionAttributes(**attributes))
+    pizza = OptionRequest(label="Pizza", attributes=OptionAttributes(free_from=["peanut"]))
+    return (IssueRequest(name="dinner", options=(curry, pizza)),)
+
+
+async def edit(group: Group, room: str, issues: tuple[IssueRequest, ...]) -> Verdict:
+    config = (await group.get_history(room)).get_config()
+    parsed = await parse_correction(config, issues, OfflineQuestionParser())
+    return await group.submit(room, Submission(kind="understanding", issues=parsed.issues))
+
+
+async def test_a_vote_lifts_no_veto_against_an_option_that_was_edited_later() -> None:
+    group = await Group.create(vera=ALLERGY, omar="I love curry.")
+    room = await group.decide(issues=build_menu(free_from=["peanut"]))
+    paper = await group.get_paper(room)
+    assert summarise(await group.submit(room, paper.parse_vote("vera", "Curry", {}))) == ("Curry", False)
+
+    verdict = await edit(group, room, build_menu(contains=["peanut"]))
+    assert summarise(verdict) == ("Pizza", False)
+    [question] = [each for each in verdict.questions if each.person == "vera"]
+    assert summarise(await group.submit(room, paper.parse_answer(question, "yes"))) == ("Curry", False)
+
+    verdict = await edit(group, room, build_menu(contains=["peanut", "peanut oil"]))
+    assert summarise(verdict) == ("Pizza", False), "her answer was about the earlier recipe"
+    assert (await group.get_history(room)).list_open_questions("vera")
+
+
+async def test_fixing_a_typo_keeps_the_vote() -> None:
+    group = await Group.create(vera=f"{ALLERGY}\n\nI love pizza.", omar="")
+    room = await group.decide(issues=build_menu("Cury", free_from=["peanut"]))
+    await group.submit(room, (await group.get_paper(room)).parse_vote("vera", "Cury", {}))
+    assert summarise(await edit(group, room, build_menu(free_from=["peanut"]))) == ("Curry", False)
