@@ -10,9 +10,10 @@ from actors.matching.interface import OptionMatcher
 from actors.moves.interface import MovePolicy
 from parley.errors import RetrievalError
 from parley.extraction import PreferenceExtractor
+from parley.journal import Draft, Episode
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Recall, Snapshots
 from parley.profile.decisions import Decision
-from parley.records import Draft, Episode, Fence
+from parley.records import Fence
 
 Publish = Callable[[str, *tuple[str, ...]], Awaitable[object]]
 """Sends partial text to a channel, on a best-effort basis."""

@@ -17,13 +17,15 @@ from actors.twin import Answer
 from actors.twin_actor import OpenFactory, TwinActor
 from actors.voting.brief import MemberBrief
 from actors.voting.recommendation import RecommendationRecord, RecommendationRequest
-from parley.ballots import Ballot, Candidate, Option, Position, Proposal
+from parley.ballots import Ballot, Position
 from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureChange, Permissions
 from parley.errors import Fenced, RetrievalError, SyncError, TwinError, VoteError
 from parley.extraction import ProfileUpdate
+from parley.journal import Episode
 from parley.profile.entries import Change, Profile, ProfileEntry
-from parley.records import Episode, Memory
+from parley.proposals import Candidate, Option, Proposal
+from parley.records import Memory
 from parley.resilience.backoff import Backoff
 from parley.settings import Settings
 from parley.style import StyleTally

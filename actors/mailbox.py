@@ -3,7 +3,7 @@
 from collections import OrderedDict
 from collections.abc import Iterable
 
-from parley.records import Episode, EpisodeKind
+from parley.journal import Episode, EpisodeKind
 
 _MAX_CACHED_ANSWERS = 500  # older ones are found in the journal by their key
 

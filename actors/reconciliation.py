@@ -12,8 +12,9 @@ from graph.queries import FACT_IDS
 from graph.rows import derive_fact_id
 from memory.retrieval.mem0_recall import compute_expiry, derive_memory_id
 from parley.identity import person_group, twin_address
+from parley.journal import Episode, EpisodeKind
 from parley.ports import NO_EVENT, Clock, FactGraph, Journal, NewMemory, Recall
-from parley.records import Episode, EpisodeKind, Fact, Fence
+from parley.records import Fact, Fence
 
 _BATCH_SIZE = 1000
 _MAX_PASSES = 3  # delete stray entries, restore those deleted with them, verify

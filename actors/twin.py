@@ -34,16 +34,18 @@ from actors.voting.probing import ProbingGuard
 from actors.voting.recommendation import Adviser, PrivateAdviser, RecommendationRecord, RecommendationRequest
 from actors.voting.voter import RoomContext, Voter
 from graph.projection import build_personal_facts
-from parley.ballots import Ballot, Candidate, Option, Position, Proposal
+from parley.ballots import Ballot, Position
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, LimitUse, Permissions
 from parley.errors import RetrievalError, SyncError, TwinError, VoteError
 from parley.extraction import ProfileUpdate
 from parley.identity import derive_id, make_chat_key, new_transaction, person_group, twin_address
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.log import bind_scope
 from parley.profile.entries import Change, Profile, ProfileEntry
-from parley.records import Draft, Episode, EpisodeKind, Fence, Memory, Value
+from parley.proposals import Candidate, Option, Proposal
+from parley.records import Fence, Memory, Value
 from parley.style import StyleTally, describe_style
 from parley.text.quotation import sanitise_name
 

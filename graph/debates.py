@@ -10,7 +10,8 @@ from graph.ontology import Label, Relation, proposal, twin
 from parley.ballots import Move, ProposalVersion
 from parley.debate import MEDIATOR
 from parley.identity import project_group
-from parley.records import Attribute, Entity, Episode, EpisodeKind, Fact
+from parley.journal import Episode, EpisodeKind
+from parley.records import Attribute, Entity, Fact
 
 
 def build_debate_facts(episodes: Sequence[Episode], names: Mapping[str, str], since: int = 0) -> list[Fact]:

@@ -3,7 +3,8 @@
 from collections.abc import Mapping
 
 from graph.ontology import Relation, document, named_entity
-from parley.records import Episode, Fact
+from parley.journal import Episode
+from parley.records import Fact
 
 
 def build_mention_facts(group: str, episode: Episode) -> list[Fact]:

@@ -12,15 +12,18 @@ from graph.debates import build_debate_facts
 from graph.mentions import build_mention_facts
 from graph.ontology import Relation, document, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
-from parley.ballots import Ballot, BallotRound, Option, Proposal, Verdict
+from parley.ballots import Ballot, BallotRound
 from parley.identity import derive_id, person_group, project_group, twin_address
+from parley.journal import Episode, EpisodeKind
 from parley.legacy.migration import read_correction, read_statement
 from parley.legacy.summary import EntryKind, ValueSummary, summarise_value
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
 from parley.profile.values import Preference, TextConstraint
-from parley.records import Attribute, Entity, Episode, EpisodeKind, Fact, Value
+from parley.proposals import Option, Proposal
+from parley.records import Attribute, Entity, Fact, Value
 from parley.text.quotation import escape_label
+from parley.verdicts import Verdict
 
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 """The start of `HAS_TWIN` facts, which are always valid."""

@@ -10,9 +10,9 @@ from ingestion.connectors.base import Connector
 from ingestion.parsers.base import RejectedInputError
 from memory.journal.connections import ConnectionKey, ConnectionStore, SourceConnection
 from parley.identity import new_transaction, twin_address
+from parley.journal import Draft, EpisodeKind
 from parley.ports import Clock, Journal
 from parley.profile.calendars import derive_live_id
-from parley.records import Draft, EpisodeKind
 
 LIVE_KINDS = frozenset({"ical", "caldav", "google_calendar"})
 

@@ -50,13 +50,14 @@ from memory.journal.documents import DocumentStore
 from memory.journal.events import AfterAppend, ItemSelection, PostgresJournal
 from memory.journal.registry import Person, Registry
 from memory.journal.uploads import FileContents, FileJob, FileKey
-from parley.clock import Clock
 from parley.errors import IngestionError, RequestError, SyncError
 from parley.extraction import Author, ExtractedStatement, PreferenceExtractor, SourceText
 from parley.identity import twin_address
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.log import bind_scope
+from parley.ports import Clock
 from parley.profile.entries import ProfileEntry
-from parley.records import Draft, Episode, EpisodeKind, Value
+from parley.records import Value
 from parley.resilience.backoff import Backoff
 
 log = logging.getLogger(__name__)

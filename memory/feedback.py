@@ -4,8 +4,8 @@ from psycopg.rows import class_row
 
 from memory.postgres import SQL, Connection, Postgres
 from parley.identity import parse_owner, twin_address
+from parley.journal import Episode, EpisodeKind
 from parley.profile.decisions import Decision
-from parley.records import Episode, EpisodeKind
 
 _MAX_VOTES = 5_000
 _MAX_ROOMS = 200

@@ -8,7 +8,7 @@ from typing import Any
 from negotiation.journal import RoomJournal
 from parley.ballots import Absence
 from parley.errors import ErrorCode, TwinError, VoteError
-from parley.records import EpisodeKind
+from parley.journal import EpisodeKind
 
 log = logging.getLogger(__name__)
 

@@ -18,11 +18,13 @@ from negotiation.parsing.interface import IssueRequest, OptionRequest, ParsedQue
 from negotiation.parsing.offline.parser import parse_question
 from negotiation.voting.registry import get_rule
 from parley.attributes import RoomRules
-from parley.ballots import MAX_SMALL_ROOM, DisclosureTier, Issue, IssueKind, Proposal, Rule, VetoPolicy
 from parley.errors import RequestError
 from parley.fallback import Fallback
 from parley.identity import MAX_MEMBERS, UID_PATTERN, PersonId, derive_id, is_pseudonym, room_address
-from parley.records import Draft, EpisodeKind, Value
+from parley.journal import Draft, EpisodeKind
+from parley.proposals import MAX_SMALL_ROOM, DisclosureTier, Issue, IssueKind, Proposal
+from parley.records import Value
+from parley.verdicts import Rule, VetoPolicy
 
 __all__ = ["IssueRequest", "OptionRequest"]  # parts of a request
 

@@ -23,13 +23,14 @@ from negotiation.options.pool import resolve_package
 from negotiation.people.approvals import Approvals
 from negotiation.people.mandate import Mandate
 from negotiation.tally.bargain import BargainingTable, is_legal_move, prepare_bargain
-from parley.ballots import Ballot, Move, Position, Proposal, ProposalVersion, format_option, make_option
+from parley.ballots import Ballot, Move, Position, ProposalVersion
 from parley.cost import Cost, collect_costs
 from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected, Speech, Turn
 from parley.errors import VoteError
+from parley.journal import EpisodeKind
 from parley.moves import describe_move
 from parley.ports import Participant
-from parley.records import EpisodeKind
+from parley.proposals import Proposal, format_option, make_option
 
 log = logging.getLogger(__name__)
 

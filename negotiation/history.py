@@ -22,13 +22,16 @@ from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.participation import apply_submissions
 from negotiation.people.submissions import Submission, mark_outdated
 from negotiation.vetoes import overrule_ballot
-from parley.ballots import Ballot, Move, Option, Position, Proposal, ProposalVersion, Verdict
+from parley.ballots import Ballot, Move, Position, ProposalVersion
 from parley.context import ProjectContext
 from parley.context_checks import apply_context, fill_shortlists
 from parley.cost import Cost
 from parley.fallback import Fallback
+from parley.journal import Episode, EpisodeKind
 from parley.outcomes import Question
-from parley.records import Episode, EpisodeKind, Value
+from parley.proposals import Option, Proposal
+from parley.records import Value
+from parley.verdicts import Verdict
 
 BALLOT_KEYS = ("position:", "pool", "ballot:", "unsealed", "groups", "absence:positions:", "absence:ballots:")
 """The beginnings of the keys that occur once per version of the proposal."""

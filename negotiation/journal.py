@@ -11,9 +11,10 @@ from parley.batching import Batcher
 from parley.clock import next_timestamp
 from parley.errors import Fenced, SyncError
 from parley.identity import new_transaction, room_address
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.outcomes import Question
 from parley.ports import Clock, Journal, Leases
-from parley.records import Draft, Episode, EpisodeKind, Fence, Value
+from parley.records import Fence, Value
 from parley.resilience.backoff import Backoff
 
 log = logging.getLogger(__name__)

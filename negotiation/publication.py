@@ -17,28 +17,16 @@ from negotiation.outcomes.changes import describe_recount
 from negotiation.tally.explanation import explain_published
 from negotiation.tally.inputs import TallyInput
 from negotiation.tally.summary import summarise_verdict
-from parley.ballots import (
-    MAX_SMALL_ROOM,
-    NO_OPINION,
-    Ballot,
-    Certificate,
-    IssueStance,
-    Move,
-    Position,
-    Proposal,
-    ProposalVersion,
-    Stance,
-    Verdict,
-    Veto,
-    Winners,
-    format_option,
-)
+from parley.ballots import NO_OPINION, Ballot, IssueStance, Move, Position, ProposalVersion, Stance, Veto
 from parley.debate import MEDIATOR
 from parley.disclosure import Permissions, collect_evidence, collect_named, disclose, list_stances
+from parley.journal import Episode
 from parley.moves import HELP_PHRASES, describe_move, redact_fact
 from parley.outcomes import PendingCheck, Question
-from parley.records import Episode, Value
+from parley.proposals import MAX_SMALL_ROOM, Proposal, format_option
+from parley.records import Value
 from parley.terms import Claim, Commitment, Term
+from parley.verdicts import Certificate, Verdict, Winners
 
 type RoomPermissions = Mapping[int, Mapping[str, Permissions]]
 """What each participant allows now, by round number and person. A missing person allows nothing."""

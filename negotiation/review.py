@@ -8,9 +8,11 @@ from pydantic import Field
 
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.publication import PublishedRound
-from parley.ballots import NO_OPINION, Ballot, Objection, ObjectionKind, Plan, Position, Stance, Verdict
+from parley.ballots import NO_OPINION, Ballot, Objection, ObjectionKind, Position, Stance
 from parley.context import describe_checks
+from parley.proposals import Plan
 from parley.records import Value
+from parley.verdicts import Verdict
 
 ResponseKind = Literal["accept", "accept_if", "reject", "unknown", "secret"]
 PlanStatus = Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"]

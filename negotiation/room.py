@@ -27,11 +27,13 @@ from negotiation.outcomes.memories import build_verdict_memories
 from negotiation.people.submissions import Submission
 from negotiation.round import VotingRound
 from negotiation.tally.certificate import build_blank_certificate
-from parley.ballots import Absence, Verdict
+from parley.ballots import Absence
 from parley.errors import BookingConflict, Fenced, RequestError, TwinError
+from parley.journal import Draft, EpisodeKind
 from parley.ports import Participant
 from parley.processes import ServerFailed
-from parley.records import Draft, EpisodeKind, Value
+from parley.records import Value
+from parley.verdicts import Verdict
 
 log = logging.getLogger(__name__)
 

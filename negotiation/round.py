@@ -44,24 +44,15 @@ from negotiation.validation import (
     validate_position,
 )
 from negotiation.vetoes import list_overruled_options, overrule_positions
-from parley.ballots import (
-    MAX_SMALL_ROOM,
-    Absence,
-    Ballot,
-    IssueKind,
-    Option,
-    Position,
-    Proposal,
-    Verdict,
-    format_option,
-    make_option,
-)
+from parley.ballots import Absence, Ballot, Position
 from parley.batching import BATCH_SIZE
 from parley.context_checks import fill_shortlists
 from parley.debate import Speech, Turn
 from parley.errors import VoteError
+from parley.journal import EpisodeKind
 from parley.ports import Participant
-from parley.records import EpisodeKind
+from parley.proposals import MAX_SMALL_ROOM, IssueKind, Option, Proposal, format_option, make_option
+from parley.verdicts import Verdict
 
 _PHASE_SHARE = 0.8  # of a large room's remaining time, so that slow positions leave time for the ballots
 

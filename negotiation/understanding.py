@@ -9,11 +9,11 @@ from pydantic import Field
 from negotiation.config import ReadBy, RoomConfig
 from negotiation.options.candidates import list_over_budget
 from parley.attributes import RoomRules
-from parley.ballots import Candidate, Issue, IssueKind, Proposal
 from parley.context import ContextCheck, describe_checks
 from parley.context_checks import check_choices, fill_shortlists, list_violations
 from parley.fallback import Fallback
 from parley.profile.description import describe_recurrence, describe_zone
+from parley.proposals import Candidate, Issue, IssueKind, Proposal
 from parley.records import Value
 from parley.text.locale import WEEKDAYS
 from parley.text.words import split_words

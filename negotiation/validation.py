@@ -7,20 +7,10 @@ Redaction applies the room's disclosure tier on top of the person's own settings
 import re
 from collections.abc import Collection, Iterable, Sequence
 
-from parley.ballots import (
-    Ballot,
-    Candidate,
-    DisclosureTier,
-    Issue,
-    IssueStance,
-    Option,
-    Position,
-    Proposal,
-    Stance,
-    Veto,
-)
+from parley.ballots import Ballot, IssueStance, Position, Stance, Veto
 from parley.disclosure import UNNAMED_REASON
 from parley.errors import VoteError
+from parley.proposals import Candidate, DisclosureTier, Issue, Option, Proposal
 
 MAX_LINE_LENGTH = 120
 _QUOTED = re.compile(r"[\"“”„«»]([^\"“”„«»]*)[\"“”„«»]")

@@ -8,7 +8,9 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from negotiation.config import RoomConfig
 from negotiation.options.opinions import Opinions
-from parley.ballots import Ballot, IssueKind, IssueStance, Option, Position, Proposal, Stance, VetoRule
+from parley.ballots import Ballot, IssueStance, Position, Stance
+from parley.proposals import IssueKind, Option, Proposal
+from parley.verdicts import VetoRule
 
 _MIN_COST = 1.0
 

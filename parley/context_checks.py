@@ -8,7 +8,6 @@ from textwrap import shorten
 from zoneinfo import ZoneInfo
 
 from parley.attributes import Price
-from parley.ballots import Candidate, Choice, Issue, IssueKind, Proposal
 from parley.context import (
     ContextCheck,
     ContextRule,
@@ -20,6 +19,7 @@ from parley.context import (
     ProjectShortlist,
 )
 from parley.pricing import MAX_FIXED_PERIOD, convert_price
+from parley.proposals import Candidate, Choice, Issue, IssueKind, Proposal
 from parley.text.prices import parse_prices
 from parley.text.quotation import split_quotable
 from parley.text.words import collect_name_stems, collect_stems

@@ -4,9 +4,10 @@ from typing import Literal
 
 from pydantic import Field
 
-from parley.ballots import Ballot, IssueStance, Move, Option, Proposal, Stance
+from parley.ballots import Ballot, IssueStance, Move, Stance
 from parley.cost import Cost
 from parley.fallback import Fallback
+from parley.proposals import Option, Proposal
 from parley.records import Value
 from parley.terms import Need
 

@@ -6,9 +6,10 @@ from textwrap import shorten
 from zoneinfo import ZoneInfo
 
 from parley.attributes import Price
-from parley.ballots import Candidate, IssueKind, Move, Option, Proposal, format_option, make_option
+from parley.ballots import Move
 from parley.profile.description import describe_knowledge
 from parley.profile.values import HelpKind, Knowledge
+from parley.proposals import Candidate, IssueKind, Option, Proposal, format_option, make_option
 from parley.schedule import Interval, expand
 from parley.text.quotation import escape_label
 from parley.text.words import split_words, stem

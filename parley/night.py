@@ -4,8 +4,8 @@ from collections.abc import Iterable
 from datetime import datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
-from parley.ballots import Candidate, Proposal
 from parley.identity import derive_id
+from parley.proposals import Candidate, Proposal
 from parley.schedule import Interval, span_hours
 
 NIGHT_EVIDENCE = str(derive_id("assumption", "night"))

@@ -8,9 +8,11 @@ from typing import Any, Protocol, runtime_checkable
 from pydantic import Field, JsonValue
 from pydantic.alias_generators import to_snake
 
-from parley.ballots import Ballot, Option, Position, Proposal
+from parley.ballots import Ballot, Position
 from parley.debate import Speech, Turn
-from parley.records import Authorship, Draft, Entity, Episode, Fact, Fence, Memory, Value
+from parley.journal import Draft, Episode
+from parley.proposals import Option, Proposal
+from parley.records import Authorship, Entity, Fact, Fence, Memory, Value
 
 NO_EVENT = ""
 """The journal ID that selects entries without one in `Recall.forget` and `FactGraph.retract`."""

@@ -9,8 +9,9 @@ from collections.abc import Sequence
 
 from parley.errors import Fenced
 from parley.identity import new_transaction
+from parley.journal import Draft, Episode
 from parley.ports import Clock
-from parley.records import Draft, Episode, Fence
+from parley.records import Fence
 
 
 class VolatileLeases:

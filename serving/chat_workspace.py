@@ -15,8 +15,9 @@ from negotiation.publication import Reader
 from parley.ballots import Position, Stance
 from parley.errors import RequestError
 from parley.identity import derive_id, new_transaction, parse_owner, room_address
+from parley.journal import EpisodeKind
 from parley.log import bind_scope
-from parley.records import EpisodeKind, Evidence
+from parley.records import Evidence
 from serving.api.dependencies import Replica
 from serving.api.room_setup import configure_room
 from serving.api.room_view import RoomView

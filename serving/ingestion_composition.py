@@ -17,9 +17,9 @@ from memory.journal.events import PostgresJournal
 from parley.extraction import Author
 from parley.extras import has_extra
 from parley.identity import twin_address
+from parley.journal import EpisodeKind
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
-from parley.records import EpisodeKind
 from parley.settings import Settings
 from serving.backlog.job import extract_recent_offline
 from serving.composition import Adapters

@@ -8,9 +8,10 @@ from memory.journal.project_context import ContextStore, ProjectNote, StoredVerd
 from negotiation.context.reader import VERDICT_SEPARATOR, ContextReader
 from negotiation.history import parse_payload
 from negotiation.tally.turn_taking import count_concessions
-from parley.ballots import Option, Proposal, Verdict
 from parley.context import ContextSource
 from parley.identity import project_address
+from parley.proposals import Option, Proposal
+from parley.verdicts import Verdict
 from serving.composition import Adapters
 from serving.workers.recounts import read_stream
 

@@ -11,8 +11,9 @@ from actors.chat.workspace import PageLink, ToolResult
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.identity import make_chat_key
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.profile.values import ProfileValue
-from parley.records import Draft, Episode, EpisodeKind, Evidence, Value
+from parley.records import Evidence, Value
 
 
 class RecordedEntry(Value):

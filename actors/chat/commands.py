@@ -23,10 +23,11 @@ from actors.profile.memories import cite_memory
 from actors.profile.validity import is_outdated
 from parley.errors import RetrievalError
 from parley.extraction import ProfileUpdate
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.profile.claims import identify_claim
 from parley.profile.description import describe_value
 from parley.profile.entries import ProfileEntry
-from parley.records import Draft, Episode, EpisodeKind, Evidence, Memory
+from parley.records import Evidence, Memory
 from parley.text.quotation import quote_text, split_quotable
 from parley.text.words import measure_overlap, split_words
 

@@ -28,10 +28,11 @@ from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import build_memories, cite_memory
 from parley.extraction import ProfileUpdate
 from parley.identity import make_message_key, new_transaction, parse_planner_projects
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.llm.tool_calling import parse_call
 from parley.ports import ToolCall
 from parley.profile.entries import ProfileEntry
-from parley.records import Draft, Episode, EpisodeKind, Evidence, Memory
+from parley.records import Evidence, Memory
 from parley.text.quotation import split_by_author
 
 _MAX_FRESH = 40  # unindexed messages that are added to the evidence

@@ -12,7 +12,8 @@ from memory.retrieval.keyword_index import KeywordIndex
 from parley.context import ContextSource
 from parley.errors import RequestError, RetrievalError, SyncError
 from parley.identity import project_address
-from parley.records import Authorship, Episode, EpisodeKind, Evidence, Span
+from parley.journal import Episode, EpisodeKind
+from parley.records import Authorship, Evidence, Span
 from parley.text.credentials import has_credentials, redact_credentials
 from parley.text.quotation import sanitise_name
 

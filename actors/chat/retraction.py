@@ -8,7 +8,8 @@ from collections.abc import Iterable, Sequence
 from actors.dependencies import ChatJournal
 from actors.profile.fold import ProfileFold
 from parley.identity import derive_id, make_chat_key, parse_owner, project_address
-from parley.records import Draft, Episode, EpisodeKind, Value
+from parley.journal import Draft, Episode, EpisodeKind
+from parley.records import Value
 
 
 class Remainder(Value):

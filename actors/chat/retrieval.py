@@ -20,8 +20,9 @@ from memory.retrieval.query import RewrittenQuery, rewrite_query
 from memory.retrieval.surroundings import find_surrounding
 from parley.errors import RetrievalError
 from parley.identity import derive_id, person_group, project_group
+from parley.journal import Episode, EpisodeKind
 from parley.ports import NewMemory
-from parley.records import Episode, EpisodeKind, Evidence, Fact, Memory
+from parley.records import Evidence, Fact, Memory
 from parley.text.credentials import has_credentials
 from parley.text.quotation import split_quotable
 

@@ -34,9 +34,10 @@ from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
 from parley.ballots import Stance
 from parley.errors import RequestError, RetrievalError
+from parley.journal import Episode
 from parley.llm.tool_calling import parse_call
 from parley.ports import Tool, ToolCall
-from parley.records import Episode, Evidence
+from parley.records import Evidence
 from parley.schedule import span_days
 from parley.text.quotation import quote_text
 

@@ -14,11 +14,12 @@ from actors.profile.corrections import drop_forgotten_turns, fingerprint_stateme
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from graph.ontology import Relation
+from parley.journal import Episode
 from parley.ports import ChatMessage
 from parley.profile.claims import identify_claim
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile, ProfileEntry
-from parley.records import Episode, Evidence, Memory
+from parley.records import Evidence, Memory
 from parley.text.quotation import split_quotable
 from parley.text.words import split_words
 

@@ -13,11 +13,11 @@ from zoneinfo import ZoneInfo
 from actors.matching.interface import Assessment, MatchOption, MatchRequest, ScoreContribution
 from actors.matching.wording import build_calendar_check, build_check, describe_contribution
 from parley.attributes import ConstraintCheck, ConstraintStatus, Price
-from parley.ballots import Candidate, IssueKind
 from parley.night import MAX_SITTING
 from parley.pricing import MAX_FIXED_PERIOD, WHOLE_DAY, convert_price
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import AccessNeed, Availability, Capacity, Diet, PriceLimit
+from parley.proposals import Candidate, IssueKind
 from parley.schedule import Interval, Recurrence, expand, list_occurrences
 
 WAKING_HOURS = (time(9), time(22))

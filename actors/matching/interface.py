@@ -6,9 +6,9 @@ from typing import Protocol
 from pydantic import AwareDatetime, Field
 
 from parley.attributes import ConstraintCheck
-from parley.ballots import Candidate, IssueKind
 from parley.fallback import Fallback
 from parley.profile.entries import Profile, ProfileEntry
+from parley.proposals import Candidate, IssueKind
 from parley.records import Evidence, Value
 
 

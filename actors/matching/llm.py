@@ -29,7 +29,6 @@ from actors.matching.proposals import select_candidates
 from actors.matching.similarity import run_scoring
 from actors.matching.wording import build_check, build_passage_check, describe_contribution
 from parley.attributes import ConstraintCheck, ConstraintStatus, OptionAttributes
-from parley.ballots import Candidate, IssueKind
 from parley.candidates import build_candidate
 from parley.errors import LlmTruncated
 from parley.ports import ChatMessage, ChatModel
@@ -37,6 +36,7 @@ from parley.profile.claims import list_outdated
 from parley.profile.description import describe_value
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Allergy, Availability, Category, Conditional, Opinion, Preference, TextConstraint
+from parley.proposals import Candidate, IssueKind
 from parley.records import Value
 from parley.text.quotation import escape_label
 from parley.text.words import collect_stems

@@ -4,8 +4,8 @@ from collections.abc import Iterable
 
 from actors.matching.constraints import assess_typed, list_open_constraints
 from actors.matching.interface import MatchOption, MatchRequest, Screen, Suggestions
-from parley.ballots import Candidate
 from parley.candidates import derive_candidate_id
+from parley.proposals import Candidate
 
 
 def select_candidates(

@@ -5,11 +5,12 @@ from datetime import UTC, datetime
 
 from actors.moves.interface import MoveRequest
 from actors.moves.llm import LlmPolicy
-from parley.ballots import Ballot, Candidate, Issue, Move, Proposal
+from parley.ballots import Ballot, Move
 from parley.debate import Turn
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Knowledge, Offer, ProfileValue
+from parley.proposals import Candidate, Issue, Proposal
 from parley.terms import Need
 
 _NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)

@@ -8,12 +8,13 @@ from collections import Counter
 from collections.abc import Iterable
 
 from actors.moves.interface import MoveRequest
-from parley.ballots import Candidate, Move
+from parley.ballots import Move
 from parley.debate import MoveRejected, Speech
 from parley.moves import HELP_PHRASES, names_candidate, redact_fact
 from parley.profile.description import describe_value
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Conditional, Knowledge, Offer, TextConstraint
+from parley.proposals import Candidate
 from parley.terms import Claim, Commitment, Need
 from parley.text.words import collect_stems
 

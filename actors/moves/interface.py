@@ -5,9 +5,10 @@ from dataclasses import dataclass
 from typing import Protocol
 
 from actors.matching.constraints import is_in_force
-from parley.ballots import Candidate, Issue, Stance
+from parley.ballots import Stance
 from parley.debate import Speech, Turn
 from parley.profile.entries import ProfileEntry
+from parley.proposals import Candidate, Issue
 
 
 @dataclass(frozen=True)

@@ -3,10 +3,11 @@
 from collections.abc import Iterator
 
 from actors.moves.interface import MoveRequest
-from parley.ballots import NO_OPINION, Candidate, Choice, Issue, IssueKind, Move, Option
+from parley.ballots import NO_OPINION, Move
 from parley.debate import DISLIKED_BELOW, MAX_NEW_CANDIDATES, Speech
 from parley.moves import names_candidate
 from parley.profile.values import Conditional, Knowledge, Offer, Preference
+from parley.proposals import Candidate, Choice, Issue, IssueKind, Option
 from parley.terms import Claim, Commitment, Need
 from parley.text.words import measure_overlap
 

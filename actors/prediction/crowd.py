@@ -11,8 +11,9 @@ import numpy as np
 from actors.matching.similarity import Vector
 from actors.prediction.factorisation import Positions, Votes, fit_people
 from actors.prediction.neighbourhood import VoteModel
-from parley.ballots import Issue, Proposal, Stance
+from parley.ballots import Stance
 from parley.profile.decisions import Decision, score_to_polarity
+from parley.proposals import Issue, Proposal
 
 MIN_OTHER_VOTERS = 2
 """A prediction needs this many other voters. With one, it would only repeat that person's vote."""

@@ -11,11 +11,11 @@ from actors.profile.fold import ProfileFold
 from actors.profile.validity import is_repetition
 from parley.errors import RequestError
 from parley.identity import project_address, twin_address
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.profile.decisions import Decision
 from parley.profile.description import describe_value
 from parley.profile.entries import Change, Correction, Profile, ProfileEntry, Statement
 from parley.profile.values import Opinion, Preference, ProfileValue, Skill, SkillLevel
-from parley.records import Draft, Episode, EpisodeKind
 from parley.text.quotation import split_quotable
 from parley.text.words import split_words
 

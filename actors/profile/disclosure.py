@@ -9,13 +9,14 @@ from actors.profile.bookings import list_competing
 from actors.profile.corrections import find_entry, find_repetitions
 from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.validity import is_repetition
-from parley.ballots import Proposal
 from parley.disclosure import DisclosureCategory, DisclosureChange, DisclosureLevel, DisclosureSettings, Permissions
 from parley.errors import RequestError
 from parley.identity import twin_address
+from parley.journal import Draft, EpisodeKind
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.values import Availability, Diet, Knowledge, Opinion, Preference, TextConstraint
-from parley.records import Draft, EpisodeKind, Value
+from parley.proposals import Proposal
+from parley.records import Value
 from parley.text.words import split_words
 
 NEVER_NAMED_IN_BULK: tuple[DisclosureCategory, ...] = ("access", "notes")

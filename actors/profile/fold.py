@@ -9,13 +9,14 @@ from actors.profile.bookings import find_event_uid
 from actors.profile.validity import resolve_entries
 from actors.profile.voice import derive_tuning, extract_own_writing
 from parley.disclosure import DisclosureChange, DisclosureRecord, DisclosureSettings, LimitUse
+from parley.journal import Episode, EpisodeKind
 from parley.legacy.migration import link_legacy_endings, read_correction, read_statement
 from parley.profile.bookings import Booking
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Profile, Statement
 from parley.profile.ratings import Rating
-from parley.records import Episode, EpisodeKind, Value
+from parley.records import Value
 from parley.style import StyleTally
 from parley.text.credentials import has_credentials
 

@@ -8,8 +8,9 @@ from actors.profile.corrections import build_correction, find_entry, find_repeti
 from actors.profile.fold import ProfileFold
 from parley.errors import RequestError
 from parley.identity import twin_address
+from parley.journal import Draft, EpisodeKind
 from parley.profile.entries import ProfileEntry, Statement
-from parley.records import Draft, EpisodeKind, Value
+from parley.records import Value
 
 
 class Form(Value):

@@ -8,11 +8,12 @@ from typing import Any
 from actors.profile.attribution import ROOM
 from memory.retrieval.query import strip_vocatives
 from parley.identity import derive_id
+from parley.journal import Episode, EpisodeKind
 from parley.legacy.migration import read_statement
 from parley.legacy.summary import summarise_value
 from parley.ports import NewMemory
 from parley.profile.decisions import Decision
-from parley.records import Authorship, Episode, EpisodeKind, Evidence, EvidenceSource, Memory, Span
+from parley.records import Authorship, Evidence, EvidenceSource, Memory, Span
 from parley.text.quotation import split_by_author
 
 CHAT_RETENTION = timedelta(days=90)

@@ -17,9 +17,10 @@ from parley.cost import Cost, collect_costs
 from parley.extraction import Author, Extraction, ProfileUpdate, SourceText
 from parley.fallback import Fallback
 from parley.identity import derive_id, twin_address
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.profile.decisions import Decision
 from parley.profile.entries import ProfileEntry, Statement
-from parley.records import Draft, Episode, EpisodeKind, Fence, Value
+from parley.records import Fence, Value
 from parley.text.credentials import has_credentials
 from parley.text.quotation import split_quotable
 

@@ -17,8 +17,9 @@ from pydantic import AwareDatetime, Field, ValidationError
 
 from actors.profile.sentence_types import keep_statements
 from parley.errors import LlmError
+from parley.journal import Episode
 from parley.ports import ChatMessage, ChatModel
-from parley.records import Episode, Value
+from parley.records import Value
 from parley.style import find_own_sentences
 from parley.style.forms import PERSONAL, SLANG
 from parley.text.locale import get_locale

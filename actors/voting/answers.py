@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 
 from parley.attributes import ConstraintCheck
-from parley.ballots import Candidate
 from parley.identity import derive_id
 from parley.profile.decisions import CHOSEN_SCORE, ConstraintAnswer, Decision, RatedOption
 from parley.profile.entries import Profile
@@ -18,6 +17,7 @@ from parley.profile.values import (
     ProfileValue,
     TextConstraint,
 )
+from parley.proposals import Candidate
 
 UNDATED_ANSWER_LIFETIME = timedelta(days=7)
 """After this time, "Saturday" is another day, and who drives is an open question again."""

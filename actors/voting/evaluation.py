@@ -29,26 +29,14 @@ from actors.voting.passages import LoadNamespace, retrieve_passages
 from actors.voting.probing import ProbingGuard
 from actors.voting.terms import add_known_facts, apply_terms
 from parley.attributes import ConstraintCheck
-from parley.ballots import (
-    MAX_REASONS,
-    NO_OPINION,
-    Candidate,
-    Choice,
-    Ground,
-    Issue,
-    IssueKind,
-    Objection,
-    Plan,
-    Proposal,
-    Stance,
-    Veto,
-)
+from parley.ballots import MAX_REASONS, NO_OPINION, Ground, Objection, Stance, Veto
 from parley.disclosure import LimitUse
 from parley.fallback import Fallback
 from parley.night import NIGHT_EVIDENCE
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.values import Allergy, Availability, Capacity, Diet, PriceLimit, TextConstraint
+from parley.proposals import Candidate, Choice, Issue, IssueKind, Plan, Proposal
 
 MIN_CONFIDENCE = 0.1
 """The confidence of a stance that rests on nothing."""

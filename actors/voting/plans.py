@@ -4,13 +4,14 @@ from collections.abc import Iterator, Mapping
 from datetime import timedelta
 from textwrap import shorten
 
-from actors.matching.constraints import MAX_FIXED_PERIOD, check_interval, check_price, load_zone
+from actors.matching.constraints import check_interval, check_price, load_zone
 from actors.matching.interface import Assessment, MatchOption
 from actors.matching.offline.checks import MEALS, TRIPS, categorise_terms
 from actors.matching.offline.labels import read_label
 from actors.matching.wording import build_check
 from parley.attributes import ConstraintCheck
-from parley.ballots import PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Candidate, Objection, Plan
+from parley.ballots import Objection
+from parley.pricing import MAX_FIXED_PERIOD
 from parley.profile.description import ACCESS_LABELS, describe_price_limit, describe_times, describe_value
 from parley.profile.entries import Profile
 from parley.profile.values import (
@@ -24,6 +25,7 @@ from parley.profile.values import (
     ProfileValue,
     TextConstraint,
 )
+from parley.proposals import PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Candidate, Plan
 from parley.schedule import Interval
 
 DISLIKE_WEIGHT = -0.3

@@ -15,11 +15,11 @@ from math import floor
 from actors.matching.constraints import list_compared_amounts
 from actors.matching.interface import Assessment, MatchOption
 from actors.matching.wording import build_check
-from parley.ballots import IssueKind
 from parley.disclosure import LimitUse
 from parley.identity import derive_id
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Capacity, PriceLimit
+from parley.proposals import IssueKind
 
 MAX_USES = 10
 """Different sets of options that one constraint answers in one project within `USE_WINDOW`."""

@@ -16,15 +16,17 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.voting.evaluation import Evaluation, Evaluator, StanceBuilder, build_request
 from actors.voting.voter import MAX_SUGGESTIONS
 from parley.attributes import ConstraintCheck
-from parley.ballots import Candidate, Choice, Issue, IssueKind, Option, Proposal, Stance
+from parley.ballots import Stance
 from parley.candidates import derive_candidate_id
 from parley.context import ContextCheck, ProjectContext, describe_checks
 from parley.context_checks import add_facts, check_choices, keeps_context
 from parley.fallback import Fallback
 from parley.identity import derive_id
+from parley.journal import Episode
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision, RatedOption
 from parley.profile.entries import Profile, ProfileEntry
-from parley.records import Episode, Evidence, Value
+from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal
+from parley.records import Evidence, Value
 
 ISSUE_NAME = "choice"
 

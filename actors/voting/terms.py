@@ -3,10 +3,10 @@
 from actors.matching.constraints import is_in_force
 from actors.matching.interface import Assessment, MatchOption
 from parley.attributes import ConstraintCheck
-from parley.ballots import Candidate, IssueKind, Proposal
 from parley.moves import add_facts, names_candidate, rules_out
 from parley.profile.entries import Profile
 from parley.profile.values import Conditional, Knowledge, TextConstraint
+from parley.proposals import Candidate, IssueKind, Proposal
 from parley.terms import Need, Term
 
 _SEVERITY = {"met": 0, "unknown": 1, "violated": 2}

@@ -32,23 +32,7 @@ from actors.voting.evaluation import (
 from actors.voting.probing import ProbingGuard, find_price_band
 from actors.voting.terms import find_knowledge
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
-from parley.ballots import (
-    NO_OPINION,
-    Ballot,
-    Candidate,
-    CandidateSource,
-    Choice,
-    Issue,
-    IssueKind,
-    IssueStance,
-    Option,
-    Position,
-    Proposal,
-    Stance,
-    make_option,
-    merge_stances,
-    score_set,
-)
+from parley.ballots import NO_OPINION, Ballot, CandidateSource, IssueStance, Position, Stance, merge_stances, score_set
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
 from parley.disclosure import (
@@ -63,6 +47,7 @@ from parley.disclosure import (
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile
 from parley.profile.values import Availability, Conditional, Knowledge, PriceLimit
+from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal, make_option
 from parley.schedule import span_days, span_hours
 from parley.text.words import collect_stems
 

@@ -8,8 +8,9 @@ from typing import override
 
 from negotiation.mediation.interface import MediationRequest
 from negotiation.options.opinions import Opinions
-from parley.ballots import Choice, Issue, Move, Stance
+from parley.ballots import Move, Stance
 from parley.debate import MEDIATOR, Speech
+from parley.proposals import Choice, Issue
 from scenarios.studies import Trial, TwinPolicy
 
 

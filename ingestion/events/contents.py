@@ -8,7 +8,7 @@ from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
 from ingestion.parsers.base import ParsedDocument
 from memory.journal.uploads import FileContents
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
 from parley.text.temporal.written_dates import to_aware_datetime
 
 

@@ -9,9 +9,10 @@ from pydantic import AwareDatetime, Field
 from ingestion.parsers.base import CalendarEvent
 from parley.extraction import Author
 from parley.identity import twin_address
+from parley.journal import Draft, EpisodeKind
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
-from parley.records import Draft, EpisodeKind, Span, Value
+from parley.records import Span, Value
 
 MAX_KEY_PART_LENGTH = 160  # chars; the journal's keys have at most 512
 

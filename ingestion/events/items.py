@@ -28,9 +28,10 @@ from ingestion.extraction.privacy import find_private_spans, opens_with_secrecy_
 from ingestion.parsers.base import CalendarEvent, Item, ParsedDocument, RejectedInputError, StructuredFact
 from ingestion.parsers.chats.messages import split_author
 from parley.extraction import Author, ExtractedStatement, SourceText
+from parley.journal import EpisodeKind
 from parley.profile.entries import Statement
 from parley.profile.values import Preference, Skill
-from parley.records import EpisodeKind, Span
+from parley.records import Span
 from parley.text.temporal.written_dates import to_aware_datetime
 
 _MAX_CONTEXT_LENGTH = 300  # Kept from the previous message, which may be a question.

@@ -14,7 +14,7 @@ from memory.journal.entity_progress import EntityProgress
 from memory.journal.events import PostgresJournal
 from memory.retrieval.windows import MIN_BULK_MESSAGES
 from parley.identity import twin_address
-from parley.records import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.text.sentences import ByteOffsets
 
 TEXTS_PER_JOB = 60  # Keeps jobs short, so that other work can run in between.

@@ -19,7 +19,8 @@ from ingestion.extraction.spans import merge_spans
 from ingestion.parsers.base import ParsedDocument
 from parley.extraction import Author, SourceText
 from parley.identity import make_chat_key
-from parley.records import Draft, EpisodeKind, Evidence, Value
+from parley.journal import Draft, EpisodeKind
+from parley.records import Evidence, Value
 from parley.text.sentences import ByteOffsets
 
 

@@ -11,7 +11,7 @@ from ingestion.events.versions import NEVER, retract_missing
 from ingestion.parsers.base import ParsedDocument, ParseOptions
 from ingestion.parsers.calendars.cancellations import Cancellation, CancellationIndex, get_occurrence_date
 from parley.identity import twin_address
-from parley.records import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, EpisodeKind
 
 _EVENT_ID = re.compile(r"event:(?P<uid>.*):(?P<recurrence>(?:\d{4}-\d\d-\d\d(?:T[\d:.+-]+)?)?)", re.DOTALL)
 

@@ -6,7 +6,7 @@ from itertools import groupby
 from typing import Any
 
 from parley.identity import project_address
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
 from parley.text.quotation import split_by_author
 
 

@@ -6,9 +6,10 @@ from ingestion.events.chunking import find_page
 from ingestion.events.drafts import UploadContext, build_preference_draft
 from ingestion.parsers.base import CalendarNote, ParsedDocument
 from parley.extraction import ExtractedStatement, SourceText
+from parley.journal import Draft
 from parley.profile.entries import Statement
 from parley.profile.values import AccessNeed, Allergy, Diet, Preference
-from parley.records import Draft, Span
+from parley.records import Span
 from parley.text.quotation import FIRST_PERSON
 from parley.text.temporal.written_dates import to_aware_datetime
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import timedelta
 
 from ingestion.parsers.base import Item
-from parley.records import Draft
+from parley.journal import Draft
 
 MAX_UNTIERED_MESSAGES = 1_000
 """An import with at most this many new messages by its owner is extracted completely while it is journaled."""

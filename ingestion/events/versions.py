@@ -10,7 +10,8 @@ from hashlib import sha256
 
 from pydantic import AwareDatetime
 
-from parley.records import Draft, Episode, EpisodeKind, Value
+from parley.journal import Draft, Episode, EpisodeKind
+from parley.records import Value
 
 VERSIONED_KINDS = frozenset({EpisodeKind.ITEM, EpisodeKind.PREFERENCE, EpisodeKind.BUSY, EpisodeKind.SUMMARY})
 """The events retracted with a version. Mentions stay, because their document still contains them."""

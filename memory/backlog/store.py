@@ -8,7 +8,8 @@ from memory.journal.uploads import FileJob, FileKey
 from memory.llm.rereading import CONTEXT_ITEMS, QueuedFile
 from memory.postgres import SQL, Connection, Postgres, parse_row
 from parley.identity import twin_address
-from parley.records import Episode, Value
+from parley.journal import Episode
+from parley.records import Value
 
 BACKLOG_TASK = "extract_backlog"
 _MARKUP_CHARS = 60  # roughly, around a message in a request

@@ -5,7 +5,7 @@ from typing import Any
 from memory.erasure.inventory import PERSONAL_TABLES
 from memory.erasure.rewrite import JournalRewrite
 from memory.postgres import Connection
-from parley.records import Episode
+from parley.journal import Episode
 
 type RowsByTable = dict[str, list[dict[str, Any]]]
 

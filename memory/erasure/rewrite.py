@@ -14,7 +14,7 @@ from memory.jobs import enqueue
 from memory.journal.uploads import FileKey
 from memory.postgres import Connection, parse_statements
 from parley.identity import new_transaction
-from parley.records import Episode, EpisodeKind
+from parley.journal import Episode, EpisodeKind
 
 STATEMENTS = parse_statements((Path(__file__).parent / "statements.sql").read_text())
 

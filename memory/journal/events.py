@@ -18,8 +18,9 @@ from memory.postgres import SQL, Connection, Postgres
 from parley.batching import Batcher
 from parley.errors import Fenced, RequestError, SyncError
 from parley.identity import new_transaction
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.ports import Clock
-from parley.records import Draft, Episode, EpisodeKind, Fence
+from parley.records import Fence
 
 K = EpisodeKind
 PROJECTED_KINDS: dict[str, frozenset[EpisodeKind]] = {

@@ -8,7 +8,8 @@ from memory.postgres import SQL, Connection, Postgres
 from parley.batching import Batcher
 from parley.errors import ErrorCode
 from parley.identity import new_transaction
-from parley.records import Episode, Value
+from parley.journal import Episode
+from parley.records import Value
 
 
 class OutboxRow(Value):

@@ -10,12 +10,12 @@ from zoneinfo import ZoneInfo
 from negotiation.context.scope import binds_everything, find_issues
 from negotiation.context.verification import list_judgements, list_options, verify_rule
 from negotiation.parsing.context_draft import CONTEXT_PROMPT, ContextDraft, DraftRule, write_sources
-from parley.ballots import Proposal
 from parley.context import ContextCitation, ContextRule, ContextSource, ProjectBudget, ProjectContext
 from parley.errors import LlmError
 from parley.fallback import Fallback
 from parley.identity import derive_id
 from parley.ports import ChatMessage, ChatModel
+from parley.proposals import Proposal
 from parley.text.words import collect_name_stems
 
 VERDICT_SEPARATOR = " Decided: "

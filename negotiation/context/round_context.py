@@ -7,10 +7,10 @@ from typing import Protocol
 from negotiation.context.reader import VERDICT_SEPARATOR, ContextReader, compute_digest
 from negotiation.journal import RoomJournal
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import Proposal
 from parley.context import ContextSource, ProjectContext
 from parley.context_checks import list_violations
-from parley.records import EpisodeKind
+from parley.journal import EpisodeKind
+from parley.proposals import Proposal
 
 
 class ProjectRecords(Protocol):

@@ -2,9 +2,9 @@
 
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.offline.parser import parse_question
-from parley.ballots import IssueKind, Proposal
 from parley.context import ContextValue, ProjectBudget, ProjectDecision, ProjectExclusion, ProjectFact
 from parley.errors import RequestError
+from parley.proposals import IssueKind, Proposal
 from parley.text.words import collect_name_stems
 
 

@@ -4,7 +4,6 @@ from decimal import Decimal
 
 from negotiation.parsing.context_draft import DraftRule
 from parley.attributes import OptionAttributes, Price
-from parley.ballots import Candidate, Issue, Proposal
 from parley.context import (
     ContextRule,
     ContextSource,
@@ -15,6 +14,7 @@ from parley.context import (
     ProjectShortlist,
     RuleJudgement,
 )
+from parley.proposals import Candidate, Issue, Proposal
 from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices
 from parley.text.words import COMPOUND, fold_text, split_words

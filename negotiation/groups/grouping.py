@@ -7,8 +7,9 @@ import numpy as np
 
 from negotiation.groups.clustering import Floats, cluster_points, project_votes
 from negotiation.options.opinions import Opinions
-from parley.ballots import NO_OPINION, IssueKind, Stance
+from parley.ballots import NO_OPINION, Stance
 from parley.debate import DISLIKED_BELOW
+from parley.proposals import IssueKind
 from parley.records import Value
 
 MIN_VOTES = 7

@@ -6,7 +6,7 @@ from statistics import pstdev
 from string import ascii_uppercase
 
 from negotiation.groups.grouping import Cluster, GroupTally
-from parley.ballots import Proposal
+from parley.proposals import Proposal
 from parley.records import Value
 
 MIN_SECRET_BALLOTS = 10

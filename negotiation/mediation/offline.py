@@ -6,8 +6,9 @@ from math import prod
 from negotiation.mediation.interface import MediationRequest
 from negotiation.options.opinions import Opinions, list_acceptable
 from negotiation.options.pool import resolve_package
-from parley.ballots import NO_OPINION, Choice, IssueKind, Move, Option, make_option
+from parley.ballots import NO_OPINION, Move
 from parley.debate import DISLIKED_BELOW, MEDIATOR, Speech
+from parley.proposals import Choice, IssueKind, Option, make_option
 
 
 class OfflineMediator:

@@ -11,23 +11,12 @@ from negotiation.options.candidates import MAX_CANDIDATES, normalise_day
 from negotiation.people.approvals import Approvals
 from negotiation.validation import is_evidence_id, sanitize_line
 from parley.attributes import OptionAttributes
-from parley.ballots import (
-    NO_OPINION,
-    Ballot,
-    Candidate,
-    Choice,
-    Issue,
-    IssueKind,
-    Move,
-    Option,
-    Position,
-    Proposal,
-    Stance,
-)
+from parley.ballots import NO_OPINION, Ballot, Move, Position, Stance
 from parley.context_checks import keeps_context
 from parley.debate import MAX_NEW_CANDIDATES, MEDIATOR, MoveRejected
 from parley.disclosure import list_stances
 from parley.moves import describe_move, names_candidate, rules_out
+from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal
 from parley.terms import Claim, Commitment, Need
 
 

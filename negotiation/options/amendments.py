@@ -5,10 +5,11 @@ from math import prod
 
 from negotiation.options.candidates import extend_issue
 from negotiation.options.opinions import Opinions
-from parley.ballots import MAX_SMALL_ROOM, NO_OPINION, Candidate, Issue, IssueKind, Move, Option, Proposal
+from parley.ballots import NO_OPINION, Move
 from parley.context_checks import keeps_context
 from parley.debate import DISLIKED_BELOW
 from parley.moves import rules_out
+from parley.proposals import MAX_SMALL_ROOM, Candidate, Issue, IssueKind, Option, Proposal
 
 
 def list_amendable(asked: Proposal) -> list[Issue]:

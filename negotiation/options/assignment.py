@@ -16,7 +16,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from negotiation.options.opinions import Opinions, list_acceptable, overlaps
-from parley.ballots import NO_OPINION, Choice, Issue, IssueKind, Proposal
+from parley.ballots import NO_OPINION
+from parley.proposals import Choice, Issue, IssueKind, Proposal
 
 MAX_NODES = 30_000  # about a second; eight tasks for eight people need a few hundred
 _LOAD_PENALTY = 0.3

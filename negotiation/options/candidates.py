@@ -7,7 +7,7 @@ from datetime import date, datetime, time, timedelta
 from itertools import chain
 from zoneinfo import ZoneInfo
 
-from parley.ballots import Candidate, Issue, IssueKind, Proposal
+from parley.proposals import Candidate, Issue, IssueKind, Proposal
 
 MAX_CANDIDATES = 64
 MAX_DAYS = 14

@@ -12,9 +12,9 @@ import numpy as np
 from numpy.typing import NDArray
 
 from negotiation.options.opinions import Opinions, exceeds_ceiling, overlaps, share_attendee
-from parley.ballots import MAX_SMALL_ROOM, Choice, Option, make_option
 from parley.context_checks import has_joint_rules, keeps_context
 from parley.moves import rules_out
+from parley.proposals import MAX_SMALL_ROOM, Choice, Option, make_option
 
 MAX_COMPOSED = 16
 MAX_COMBINATIONS = 20_000

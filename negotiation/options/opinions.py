@@ -3,7 +3,8 @@
 from collections.abc import Mapping, Sequence
 from math import inf
 
-from parley.ballots import NO_OPINION, Candidate, Choice, Issue, Position, Proposal, Stance, score_set
+from parley.ballots import NO_OPINION, Position, Stance, score_set
+from parley.proposals import Candidate, Choice, Issue, Proposal
 
 
 class Opinions:

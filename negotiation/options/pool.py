@@ -12,8 +12,10 @@ from negotiation.options.composition import MAX_COMPOSED, combine_choices, compo
 from negotiation.options.opinions import Opinions, exceeds_ceiling, list_acceptable, overlaps, share_attendee
 from negotiation.options.schedule import build_cost_table, solve_schedule
 from negotiation.options.subsets import select_members
-from parley.ballots import Candidate, Choice, Issue, IssueKind, Option, Position, Proposal, Rule, make_option
+from parley.ballots import Position
+from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal, make_option
 from parley.records import Value
+from parley.verdicts import Rule
 
 _MAX_ASSIGNMENTS = 8
 _MAX_LARGE_ROOM_PROPOSALS = 8

@@ -9,7 +9,7 @@ from functools import cached_property
 from heapq import heappush, heapreplace
 
 from negotiation.options.opinions import Opinions, overlaps, share_attendee
-from parley.ballots import Choice, Issue
+from parley.proposals import Choice, Issue
 
 MAX_SCHEDULES = 16
 MAX_NODES = 400_000  # about two seconds; calendars of a working week need a few thousand

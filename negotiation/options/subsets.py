@@ -10,8 +10,9 @@ from math import inf
 
 from negotiation.options.equal_shares import select_by_equal_shares
 from negotiation.options.opinions import Opinions
-from parley.ballots import NO_OPINION, Candidate, Issue
+from parley.ballots import NO_OPINION
 from parley.outcomes import Member
+from parley.proposals import Candidate, Issue
 
 DEFAULT_SEATS = 10
 

@@ -6,9 +6,9 @@ from itertools import takewhile
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.people.submissions import NO, YES
 from negotiation.tally.explanation import describe_alternative, describe_pending, format_result, state_outcome
-from parley.ballots import Certificate, Verdict
 from parley.identity import derive_id
 from parley.outcomes import PendingCheck, Question
+from parley.verdicts import Certificate, Verdict
 
 _KEPT_FIELDS = ("outcome", "winner", "subgroups", "members", "commitments", "turnout", "remedy", "before_debate")
 

@@ -8,12 +8,14 @@ from zoneinfo import ZoneInfo
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.options.opinions import Opinions
 from negotiation.people.mandate import build_mandates
-from parley.ballots import Candidate, Issue, Option, Position, Verdict
+from parley.ballots import Position
 from parley.identity import is_pseudonym, sanitize_title, twin_address
+from parley.journal import Draft, EpisodeKind
 from parley.pricing import MAX_FIXED_PERIOD
 from parley.profile.bookings import Booking, Slot, derive_event_uid
-from parley.records import Draft, EpisodeKind
+from parley.proposals import Candidate, Issue, Option
 from parley.schedule import Interval, span_hours
+from parley.verdicts import Verdict
 
 _MIN_ATTENDING_SCORE = 1.0  # of an optional participant
 _LONGEST_DAY = timedelta(hours=25)

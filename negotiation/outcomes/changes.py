@@ -4,7 +4,9 @@ from collections.abc import Collection
 
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.people.submissions import SIGNED_KINDS, Submission
-from parley.ballots import Ballot, IssueKind, Position, Stance, Verdict, format_option
+from parley.ballots import Ballot, Position, Stance
+from parley.proposals import IssueKind, format_option
+from parley.verdicts import Verdict
 
 _CAUSES = {
     "vote": "{} cast their own vote",

@@ -15,10 +15,12 @@ from negotiation.people.submissions import Submission
 from negotiation.tally.certificate import tally_ballots
 from negotiation.tally.inputs import TallyInput
 from negotiation.vetoes import describe_veto_rule
-from parley.ballots import Ballot, Certificate, IssueKind, Verdict, VetoRule, Winners
+from parley.ballots import Ballot
 from parley.context import describe_checks
 from parley.context_checks import check_choices, list_joint_violations
 from parley.outcomes import Member, Outcome, Turnout
+from parley.proposals import IssueKind
+from parley.verdicts import Certificate, Verdict, VetoRule, Winners
 
 _MIN_CONFIDENCE = 0.1  # At or below this, a score rests on a remote similarity and is not an opinion.
 

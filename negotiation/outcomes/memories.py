@@ -5,10 +5,10 @@ from itertools import pairwise
 
 from negotiation.history import RoomHistory
 from negotiation.tally.explanation import state_outcome
-from parley.ballots import Verdict
 from parley.identity import is_pseudonym, twin_address
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
 from parley.text.quotation import quote_text
+from parley.verdicts import Verdict
 
 
 def build_verdict_memories(history: RoomHistory, verdict: Verdict, members: Collection[str]) -> list[Draft]:

@@ -10,10 +10,11 @@ from negotiation.people.mandate import build_mandates
 from negotiation.people.submissions import NO, YES, Submission, format_refusal, has_confirmed_context
 from negotiation.tally.explanation import CONTEXT_PENDING, PENDING_SENTENCES, describe_unused
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import Candidate, Issue, IssueKind, Option, Verdict
 from parley.identity import derive_id
 from parley.night import NIGHT_EVIDENCE
 from parley.outcomes import PendingCheck, PendingReason, Question, QuestionPart
+from parley.proposals import Candidate, Issue, IssueKind, Option
+from parley.verdicts import Verdict
 
 _QUESTION_HINTS: dict[PendingReason, str] = {
     "constraint": "It may conflict with one of your constraints.",

@@ -11,9 +11,11 @@ from negotiation.people.submissions import MAX_SCORE, NO, YES
 from negotiation.tally.inputs import TallyInput
 from negotiation.voting.registry import select_winner
 from negotiation.voting.rules import TieBreaker, build_matrix
-from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Option, Proposal, Stance, Verdict, format_option
+from parley.ballots import NO_OPINION, Stance
 from parley.identity import derive_id
 from parley.outcomes import Question
+from parley.proposals import Candidate, Issue, IssueKind, Option, Proposal, format_option
+from parley.verdicts import Verdict
 
 MAX_QUESTIONS = 3
 _MAX_RIVALS = 3  # runners-up that are tested against the winner

@@ -5,9 +5,10 @@ from collections.abc import Iterator, Sequence
 from negotiation.people.approvals import Approvals, derive_question_id
 from negotiation.people.submissions import NO, YES
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import Proposal, Verdict
 from parley.outcomes import PendingCheck, Question
+from parley.proposals import Proposal
 from parley.terms import Claim, Commitment
+from parley.verdicts import Verdict
 
 
 def attach_terms(verdict: Verdict, inputs: TallyInput, approvals: Approvals) -> Verdict:

@@ -2,7 +2,7 @@
 
 from negotiation.parsing.interface import ParsedQuestion
 from parley.attributes import Price
-from parley.ballots import Candidate, Issue
+from parley.proposals import Candidate, Issue
 
 
 def mark_as_budget(issue: Issue) -> Issue:

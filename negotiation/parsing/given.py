@@ -7,8 +7,8 @@ from datetime import datetime, timedelta
 from negotiation.options.candidates import MAX_CANDIDATES
 from negotiation.parsing.interface import IssueRequest, OptionRequest, ParseRequest
 from parley.attributes import OptionAttributes
-from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
+from parley.proposals import Candidate, Issue, IssueKind
 from parley.schedule import Recurrence, start_series
 
 MAX_ISSUES = 8

@@ -9,9 +9,9 @@ from pydantic import Field
 
 from negotiation.parsing.context_draft import DraftRule
 from parley.attributes import OptionAttributes, Price, RoomRules
-from parley.ballots import Issue, IssueKind
 from parley.context import ContextSource
 from parley.fallback import Fallback
+from parley.proposals import Issue, IssueKind
 from parley.records import Value
 
 

@@ -11,9 +11,9 @@ from negotiation.options.candidates import MAX_CANDIDATES
 from negotiation.parsing.given import MAX_DURATION
 from negotiation.parsing.interface import Intent, ParsedQuestion, ParseRequest
 from parley.attributes import OptionAttributes
-from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
 from parley.identity import derive_id
+from parley.proposals import Candidate, Issue, IssueKind
 from parley.schedule import WEEKDAY_CODES, Interval, Recurrence, span_days, span_hours
 
 type When = Interval | Recurrence | None

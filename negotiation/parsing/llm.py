@@ -41,11 +41,11 @@ from negotiation.parsing.issues import (
     number_duplicates,
 )
 from parley.attributes import OptionAttributes, Price, RoomRules
-from parley.ballots import MAX_SMALL_ROOM, Candidate, Issue, IssueKind
 from parley.errors import LlmError, LlmTruncated, RequestError
 from parley.llm.structured import request_repair
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.values import AccessFeature, Category, DietName, PriceUnit
+from parley.proposals import MAX_SMALL_ROOM, Candidate, Issue, IssueKind
 from parley.records import Value
 from parley.schedule import DEFAULT_MINUTES, WEEKDAY_CODES, Interval, Recurrence, span_days, span_hours, to_time
 from parley.text.words import fold_text, split_words

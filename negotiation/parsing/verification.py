@@ -12,7 +12,7 @@ from itertools import repeat
 from negotiation.parsing.interface import OptionRequest, ParsedQuestion, ParseRequest
 from negotiation.parsing.offline.times import find_written_date, list_meanings
 from parley.attributes import Price
-from parley.ballots import Candidate
+from parley.proposals import Candidate
 from parley.schedule import Interval
 from parley.text.numerals import digitise_counts, digitise_numbers
 from parley.text.prices import parse_prices

@@ -9,9 +9,10 @@ from pydantic import Field
 
 from negotiation.options.candidates import extend_issue, make_day_candidate, normalise_day
 from negotiation.people.submissions import MAX_SCORE, Mark, Submission
-from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Proposal, Stance
+from parley.ballots import NO_OPINION, Stance
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
+from parley.proposals import Candidate, Issue, IssueKind, Proposal
 from parley.records import Value
 
 BallotAnswer = Literal["yes", "if_need_be", "no"]

@@ -6,21 +6,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from negotiation.config import RoomTerms
 from negotiation.options.opinions import Opinions
 from negotiation.people.submissions import Mark, Submission
-from parley.ballots import (
-    NO_OPINION,
-    Ballot,
-    Candidate,
-    Issue,
-    IssueKind,
-    IssueStance,
-    Option,
-    Position,
-    Proposal,
-    Stance,
-    Veto,
-    merge_stances,
-)
+from parley.ballots import NO_OPINION, Ballot, IssueStance, Position, Stance, Veto, merge_stances
 from parley.disclosure import OWN_VOTE_REASON
+from parley.proposals import Candidate, Issue, IssueKind, Option, Proposal
 
 ACCEPTED_SCORE = 3.5
 """The minimum score of a candidate that the person accepted: the same as free time in a calendar."""

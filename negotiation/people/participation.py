@@ -6,9 +6,9 @@ from itertools import groupby
 
 from negotiation.config import MAX_PARTICIPANTS, RoomConfig
 from negotiation.people.submissions import Submission
-from parley.ballots import MAX_SMALL_ROOM, Candidate, Issue, IssueKind
 from parley.errors import RequestError
-from parley.records import Episode, EpisodeKind
+from parley.journal import Episode, EpisodeKind
+from parley.proposals import MAX_SMALL_ROOM, Candidate, Issue, IssueKind
 
 _CONFIG_KINDS = ("understanding", "join", "leave", "expect", "optional", "required")
 

@@ -5,9 +5,9 @@ from typing import Literal
 
 from pydantic import Field
 
-from parley.ballots import Candidate, Issue, Option, format_option
 from parley.errors import RequestError
 from parley.outcomes import Question, QuestionPart
+from parley.proposals import Candidate, Issue, Option, format_option
 from parley.records import Value
 
 MAX_SCORE = 5.0

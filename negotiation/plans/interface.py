@@ -4,7 +4,7 @@ from pydantic import AwareDatetime, Field
 
 from negotiation.parsing.interface import OptionRequest
 from parley.attributes import Price
-from parley.ballots import Candidate
+from parley.proposals import Candidate
 from parley.records import Value
 
 

@@ -14,12 +14,12 @@ from negotiation.plans.interface import PlanReading, PlanRequest
 from negotiation.plans.llm import read_with_llm
 from negotiation.plans.offline import read_offline
 from parley.attributes import OptionAttributes, Price
-from parley.ballots import MAX_PLAN_ITEMS, PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Candidate, Issue, Plan, Proposal
 from parley.errors import LlmError, RequestError
 from parley.fallback import Fallback
 from parley.ports import ChatModel
 from parley.profile.description import describe_times
 from parley.profile.values import Availability
+from parley.proposals import MAX_PLAN_ITEMS, PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Candidate, Issue, Plan, Proposal
 from parley.schedule import Interval
 
 

@@ -15,9 +15,10 @@ from zoneinfo import ZoneInfo
 from negotiation.config import RoomTerms
 from negotiation.history import parse_payload
 from negotiation.validation import is_evidence_id
-from parley.ballots import Ballot, Candidate, Choice, IssueStance, Move, Option, Position, Proposal, Stance
+from parley.ballots import Ballot, IssueStance, Move, Position, Stance
 from parley.debate import MoveRejected, Speech, Turn
 from parley.identity import twin_address
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.legacy.migration import read_statement
 from parley.moves import names_candidate, redact_fact
 from parley.night import AWAKE, NIGHT_EVIDENCE, list_outside, list_sittings
@@ -27,7 +28,7 @@ from parley.profile.calendars import Busy
 from parley.profile.decisions import Decision
 from parley.profile.entries import Statement
 from parley.profile.values import Knowledge, Offer
-from parley.records import Draft, Episode, EpisodeKind
+from parley.proposals import Candidate, Choice, Option, Proposal
 from parley.terms import Claim, Commitment
 
 type EventLookup = Callable[[str], Awaitable[Draft | None]]

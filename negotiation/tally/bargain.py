@@ -11,7 +11,8 @@ from random import Random
 
 from negotiation.options.composition import find_pareto_frontier
 from negotiation.voting.rules import BallotMatrix, TieBreaker, build_matrix
-from parley.ballots import Ballot, Move, Option
+from parley.ballots import Ballot, Move
+from parley.proposals import Option
 
 
 @dataclass(frozen=True)

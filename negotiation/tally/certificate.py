@@ -24,20 +24,9 @@ from negotiation.voting.rules import (
     tally_schulze,
     tally_star,
 )
-from parley.ballots import (
-    NO_OPINION,
-    Absence,
-    Ballot,
-    Certificate,
-    Flip,
-    Move,
-    Prediction,
-    Regret,
-    Verdict,
-    VetoRecord,
-    Winners,
-)
+from parley.ballots import NO_OPINION, Absence, Ballot, Move
 from parley.outcomes import Outcome
+from parley.verdicts import Certificate, Flip, Prediction, Regret, Verdict, VetoRecord, Winners
 
 type WinnerFunction = Callable[[BallotMatrix], str]
 """Returns the ID of the winning option under the room's rule."""

@@ -10,9 +10,11 @@ from negotiation.options.opinions import Opinions
 from negotiation.tally.inputs import TallyInput
 from negotiation.vetoes import describe_veto_rule
 from negotiation.voting.registry import describe_win
-from parley.ballots import NO_OPINION, Ballot, IssueKind, Option, Verdict, VetoRecord, format_option
+from parley.ballots import NO_OPINION, Ballot
 from parley.context import describe_checks
 from parley.outcomes import Outcome, PendingReason
+from parley.proposals import IssueKind, Option, format_option
+from parley.verdicts import Verdict, VetoRecord
 
 _DISSENT_BELOW = 2.25  # an open question alone lowers a neutral 2.5 to 2.3, which is no dissent
 _MAX_LABELS = 6

@@ -8,8 +8,9 @@ from math import isfinite
 from negotiation.config import RoomConfig
 from negotiation.options.assignment import AssignmentResult, list_tasks, solve_assignment
 from negotiation.options.opinions import Opinions
-from parley.ballots import Absence, Ballot, Issue, Move, Option, Position, Proposal, format_option
+from parley.ballots import Absence, Ballot, Move, Position
 from parley.context import ContextCheck
+from parley.proposals import Issue, Option, Proposal, format_option
 
 
 @dataclass(frozen=True)

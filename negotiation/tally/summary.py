@@ -17,13 +17,15 @@ from negotiation.tally.explanation import (
 )
 from negotiation.tally.inputs import TallyInput
 from negotiation.vetoes import describe_veto_rule
-from parley.ballots import NO_OPINION, Choice, IssueKind, Option, Verdict, format_option, make_option
+from parley.ballots import NO_OPINION
 from parley.context import ContextStatus, describe_checks
 from parley.debate import MEDIATOR
 from parley.disclosure import OWN_VOTE_REASON
 from parley.outcomes import Outcome, TaskShare, VerdictSummary
 from parley.profile.description import describe_knowledge
+from parley.proposals import Choice, IssueKind, Option, format_option, make_option
 from parley.text.quotation import quote_text
+from parley.verdicts import Verdict
 
 _MAX_SENTENCES = 2
 _MAX_LISTED = 3

@@ -6,7 +6,7 @@ from dataclasses import replace
 import numpy as np
 
 from negotiation.voting.rules import BallotMatrix, RuleResult, TieBreaker
-from parley.ballots import Rule, Verdict
+from parley.verdicts import Rule, Verdict
 
 _MIN_SECRET_BALLOTS = 3  # as for publishing totals
 

@@ -25,8 +25,8 @@ from negotiation.voting.rules import (
     tally_schulze,
     tally_star,
 )
-from parley.ballots import Rule
 from parley.errors import RequestError
+from parley.verdicts import Rule
 
 type VotingRule = Callable[[BallotMatrix], ArrayLike]
 """A plugin: a deterministic function that returns one finite number per option. The highest wins."""

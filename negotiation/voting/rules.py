@@ -12,7 +12,8 @@ from random import Random
 import numpy as np
 from numpy.typing import NDArray
 
-from parley.ballots import Ballot, Rule
+from parley.ballots import Ballot
+from parley.verdicts import Rule
 
 APPROVAL_THRESHOLD = 3.0
 

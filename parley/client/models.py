@@ -15,8 +15,10 @@ import parley.cost
 import parley.disclosure
 import parley.fallback
 import parley.outcomes
+import parley.proposals
 import parley.records
 import parley.schedule
+import parley.verdicts
 from parley.client.calls import Model
 
 
@@ -95,7 +97,7 @@ class Availability(Model):
 class BallotRow(Model):
     """One thing to answer."""
 
-    option: parley.ballots.Candidate
+    option: parley.proposals.Candidate
     answer: Literal["yes", "if_need_be", "no"] | None
     """What the person answered."""
     suggested: Literal["yes", "if_need_be", "no"] | None
@@ -979,7 +981,7 @@ class OptionTotal(Model):
 class OwnCertificate(Model):
     """A room's certificate, with the evidence behind your own vetoes."""
 
-    certificate: parley.ballots.Certificate
+    certificate: parley.verdicts.Certificate
     own_vetoes: list[OwnVeto]
 
 
@@ -1060,7 +1062,7 @@ class PlanReview(Model):
     """A plan, and the responses to it."""
 
     text: str = ""
-    items: list[parley.ballots.Candidate] = Field(default_factory=list)
+    items: list[parley.proposals.Candidate] = Field(default_factory=list)
     unread: list[str] = Field(default_factory=list)
     revises: str | None = None
     version: int = 1
@@ -1444,10 +1446,10 @@ class RoomState(Model):
     """The participants who need not attend."""
     voted: list[str] = Field(default_factory=list)
     """Who has voted in person."""
-    issues: list[parley.ballots.Issue]
+    issues: list[parley.proposals.Issue]
     charter: dict[str, Any]
     charter_hash: str
-    options: list[parley.ballots.Option]
+    options: list[parley.proposals.Option]
     ballots: list[parley.ballots.Ballot]
     """Your own ballot and the open ones, once all are cast."""
     ballots_cast: int = 0
@@ -1460,7 +1462,7 @@ class RoomState(Model):
     versions: list[parley.ballots.ProposalVersion] = Field(default_factory=list)
     """How the debate changed the proposal, oldest first"""
     talk: list[parley.ballots.Move]
-    verdict: parley.ballots.Verdict | None
+    verdict: parley.verdicts.Verdict | None
     winner: str | None
     """The winning option's label, or null if there is none."""
     labels: dict[str, str]
@@ -1690,7 +1692,7 @@ class Understanding(Model):
     read_by: Literal["planner", "rules", "model"]
     text: str
     """One line per issue, then the rules that apply to all of them."""
-    issues: list[parley.ballots.Issue]
+    issues: list[parley.proposals.Issue]
     rules: parley.attributes.RoomRules | None = None
     unused: list[str] = Field(default_factory=list)
     """Parts of the question that the room does not apply; the verdict is provisional until the planner confirms or

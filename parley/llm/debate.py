@@ -10,13 +10,14 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from parley.attributes import OptionAttributes, Price
-from parley.ballots import Candidate, Choice, Issue, IssueKind, Move, Stance
+from parley.ballots import Move, Stance
 from parley.candidates import build_candidate
 from parley.debate import DebateView, MoveRejected, RejectionReason, Speech
 from parley.errors import LlmError
 from parley.llm.tool_calling import call_tools, parse_call
 from parley.ports import ChatMessage, ChatModel, Tool
 from parley.profile.values import Category, Phrase
+from parley.proposals import Candidate, Choice, Issue, IssueKind
 from parley.records import Value
 
 _DATA_ONLY = """\

@@ -19,19 +19,10 @@ from negotiation.journal import RoomJournal
 from negotiation.options.opinions import Opinions
 from negotiation.options.schedule import build_cost_table, schedule_greedily
 from negotiation.room import Room
-from parley.ballots import (
-    Ballot,
-    Candidate,
-    Choice,
-    IssueStance,
-    Option,
-    Position,
-    Proposal,
-    Stance,
-    Veto,
-)
+from parley.ballots import Ballot, IssueStance, Position, Stance, Veto
 from parley.clock import FixedClock
 from parley.debate import Speech, Turn
+from parley.proposals import Candidate, Choice, Option, Proposal
 from scenarios.benchmarks.table import Bench, Figures, Progress, compute_ratio
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 

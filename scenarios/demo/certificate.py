@@ -2,8 +2,8 @@
 
 from typing import Literal
 
-from parley.ballots import Certificate
 from parley.records import Value
+from parley.verdicts import Certificate
 from scenarios.demo.run_record import RunRecord
 
 RULES = {

@@ -9,8 +9,10 @@ from zoneinfo import ZoneInfo
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template
 
-from parley.ballots import Ballot, Option, Stance, VetoRecord
+from parley.ballots import Ballot, Stance
+from parley.proposals import Option
 from parley.records import Value
+from parley.verdicts import VetoRecord
 from scenarios.demo.certificate import OUTCOMES, RULES, VERBS, explain_certificate, get_option_label
 from scenarios.demo.run_record import GraphVote, RunRecord, name_speaker
 

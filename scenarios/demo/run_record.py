@@ -5,9 +5,11 @@ from typing import Any, Self
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from parley.ballots import Ballot, Move, Option, ProposalVersion, Verdict
+from parley.ballots import Ballot, Move, ProposalVersion
 from parley.debate import MEDIATOR
+from parley.proposals import Option
 from parley.records import Value
+from parley.verdicts import Verdict
 
 
 class ResponseSubset(Value):

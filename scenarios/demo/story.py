@@ -9,11 +9,12 @@ from typing import Any, Self
 import yaml
 from pydantic import AwareDatetime, Field, ValidationError, model_validator
 
-from parley.ballots import IssueKind, Rule
 from parley.client.models import EntryIn
 from parley.identity import PersonId, ProjectId
 from parley.outcomes import Outcome
+from parley.proposals import IssueKind
 from parley.records import Value
+from parley.verdicts import Rule
 
 CATALOGUE = Path(__file__).parent.parent / "catalogue"
 

@@ -11,25 +11,13 @@ from operator import add, itemgetter
 from actors.moves.bargaining import choose_offer
 from actors.moves.interface import MoveRequest
 from actors.moves.offline import OfflinePolicy
-from parley.ballots import (
-    Ballot,
-    Candidate,
-    Choice,
-    Issue,
-    IssueStance,
-    Option,
-    Position,
-    Proposal,
-    Reservation,
-    Stance,
-    Veto,
-    make_option,
-)
+from parley.ballots import Ballot, IssueStance, Position, Reservation, Stance, Veto
 from parley.debate import Speech, Turn
+from parley.journal import Episode
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
 from parley.profile.values import TextConstraint
-from parley.records import Episode
+from parley.proposals import Candidate, Choice, Issue, Option, Proposal, make_option
 from scenarios.simulation.room import NOW, build_episode, build_profile_draft
 
 type UtilityTable = Mapping[str, Mapping[str, float]]

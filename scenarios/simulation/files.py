@@ -7,7 +7,7 @@ from ingestion.events.normalise import build_document_drafts
 from ingestion.events.statements import build_statement_drafts, collect_sources
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.parsers.base import ParsedDocument
-from parley.records import Draft
+from parley.journal import Draft
 
 
 def build_file_drafts(document: ParsedDocument, upload: UploadContext, wordpieces: Wordpieces) -> list[Draft]:

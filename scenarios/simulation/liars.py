@@ -5,9 +5,10 @@ from statistics import fmean
 from textwrap import wrap
 from typing import override
 
-from parley.ballots import Move, Position, Proposal, Stance, Veto
+from parley.ballots import Move, Position, Stance, Veto
 from parley.debate import Speech, Turn
 from parley.identity import derive_id
+from parley.proposals import Proposal
 from scenarios.simulation.policy import TwinPolicy
 from scenarios.simulation.room import SimulatedParticipant
 

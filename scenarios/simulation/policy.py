@@ -3,10 +3,11 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from parley.ballots import Ballot, Choice, IssueStance, Option, Position, Proposal, Stance
+from parley.ballots import Ballot, IssueStance, Position, Stance
 from parley.debate import Speech, Turn
+from parley.journal import Episode
 from parley.profile.entries import Statement
-from parley.records import Episode
+from parley.proposals import Choice, Option, Proposal
 from scenarios.simulation.room import SimulatedParticipant
 
 

@@ -20,8 +20,9 @@ from negotiation.options.composition import MAX_COMBINATIONS, MAX_COMPOSED
 from negotiation.outcomes.conclusion import count_needed_opinions
 from negotiation.voting.registry import select_winner
 from negotiation.voting.rules import BallotMatrix, FloatArray, RuleResult, TieBreaker
-from parley.ballots import NO_OPINION, Issue, IssueKind, Option
+from parley.ballots import NO_OPINION
 from parley.outcomes import Outcome
+from parley.proposals import Issue, IssueKind, Option
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.liars import LIES, Liar, Lie
 from scenarios.simulation.poll_arrays import BoolArray, DealSpace, UtilityArrays, apply_lies, build_pools, score_pools

@@ -15,7 +15,8 @@ from numpy.typing import NDArray
 
 from negotiation.options.composition import MAX_COMPOSED, select_best
 from negotiation.voting.rules import FloatArray
-from parley.ballots import NO_OPINION, Choice, Issue, Option, Stance, make_option
+from parley.ballots import NO_OPINION, Stance
+from parley.proposals import Choice, Issue, Option, make_option
 from scenarios.simulation.delegate import MAX_PROPOSALS, Delegate
 from scenarios.simulation.liars import INVENTED_VETO, Lie
 

@@ -25,13 +25,15 @@ from ingestion.parsers.registry import parse_file
 from memory.encoders.embedding import LocalEmbedder
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.retrieval.namespace import Namespace
-from parley.ballots import Ballot, Choice, Option, Position, Proposal
+from parley.ballots import Ballot, Position
 from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureSettings
 from parley.extraction import Author
+from parley.journal import Draft, Episode
 from parley.ports import ChatModel, Recall
 from parley.profile.entries import Statement
-from parley.records import Draft, Episode, Memory
+from parley.proposals import Choice, Option, Proposal
+from parley.records import Memory
 from scenarios.simulation.files import build_file_drafts
 from scenarios.simulation.room import build_episode
 

@@ -24,13 +24,15 @@ from negotiation.mediation.interface import Mediator
 from negotiation.room import Room
 from negotiation.tally.audit import AuditedParticipant, AuditSource
 from negotiation.voting.registry import load_rule
-from parley.ballots import Ballot, IssueKind, Move, Proposal, Verdict
+from parley.ballots import Ballot, Move
 from parley.clock import FixedClock
 from parley.identity import room_address, twin_address
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.ports import Participant
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
-from parley.records import Draft, Episode, EpisodeKind
+from parley.proposals import IssueKind, Proposal
+from parley.verdicts import Verdict
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
 NOW = datetime(2026, 1, 5, 8, tzinfo=UTC)

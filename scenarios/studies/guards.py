@@ -5,9 +5,10 @@ from dataclasses import dataclass
 from typing import override
 
 from negotiation.mediation.interface import MediationRequest
-from parley.ballots import Ballot, Option, Position, Proposal
+from parley.ballots import Ballot, Position
 from parley.debate import Speech, Turn
 from parley.errors import VoteError
+from parley.proposals import Option, Proposal
 from parley.records import Value
 from scenarios.simulation.policy import TwinPolicy
 from scenarios.studies.plugins import Plugin, PluginError

@@ -15,11 +15,11 @@ from pydantic.dataclasses import dataclass
 from ingestion.parsers.base import RejectedInputError
 from negotiation.config import IssueRequest
 from parley.identity import twin_address
+from parley.journal import Draft, EpisodeKind
 from parley.ports import ChatModel
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile, Statement
 from parley.profile.values import Preference, TextConstraint
-from parley.records import Draft, EpisodeKind
 from scenarios.benchmarks.faithfulness.polis_data import read_conversations
 from scenarios.benchmarks.negotiation.generated.families import FAMILIES, generate_world
 from scenarios.benchmarks.negotiation.generated.rooms import build_request_fields, build_twin, read_result

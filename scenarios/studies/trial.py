@@ -8,7 +8,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from negotiation.history import RoomHistory, RoundRecord
-from parley.ballots import Ballot, Move, Option
+from parley.ballots import Ballot, Move
+from parley.proposals import Option
 from scenarios.simulation.poll import PollRun
 from scenarios.simulation.room import RoomRun
 

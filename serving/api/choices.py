@@ -11,13 +11,14 @@ from actors.voting.recommendation import rate_option
 from ingestion.extraction.privacy import is_private
 from negotiation.history import RoomHistory
 from negotiation.people.submissions import Submission
-from parley.ballots import Candidate, Issue, IssueKind, Option, Position, Proposal, Stance
+from parley.ballots import Position, Stance
 from parley.clock import next_timestamp
 from parley.errors import VoteError
 from parley.identity import derive_id, room_address, twin_address
+from parley.journal import Draft, EpisodeKind
 from parley.outcomes import PendingReason
 from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
-from parley.records import Draft, EpisodeKind
+from parley.proposals import Candidate, Issue, IssueKind, Option, Proposal
 from serving.api.dependencies import Replica
 
 _PREDICTION_TIMEOUT_S = 20

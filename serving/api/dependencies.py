@@ -20,8 +20,8 @@ from negotiation.parsing.fallback import build_parser
 from negotiation.parsing.interface import QuestionParser
 from parley.errors import RequestError, SyncError
 from parley.identity import UID_PATTERN
+from parley.journal import Draft
 from parley.liveness import CachedCall
-from parley.records import Draft
 from parley.settings import Settings
 from serving.api.notifier import JournalNotifier
 from serving.api.sse import StreamSlots

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from actors.chat.retrieval import as_stored
 from actors.profile.memories import build_memories, cite_memory
 from parley.identity import parse_owner
+from parley.journal import Episode, EpisodeKind
 from parley.legacy.migration import read_statement
 from parley.legacy.summary import summarise_value
 from parley.profile import entries as typed
@@ -18,7 +19,7 @@ from parley.profile.decisions import Decision
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile
 from parley.profile.values import Preference
-from parley.records import Episode, EpisodeKind, Evidence
+from parley.records import Evidence
 from serving.api.dependencies import Replica
 from serving.schemas.profiles import ProfileEntryOut
 

@@ -16,9 +16,9 @@ from negotiation.parsing.interface import ParsedQuestion
 from negotiation.parsing.offline.parser import split_proposal
 from negotiation.plans.interface import PlanRequest
 from negotiation.plans.reading import parse_plan
-from parley.ballots import Proposal
 from parley.errors import RequestError
 from parley.identity import room_address
+from parley.proposals import Proposal
 from serving.api.dependencies import Replica
 
 _MAX_CONTEXT_NOTES = 50

@@ -15,11 +15,13 @@ from negotiation.people.submissions import SIGNED_KINDS
 from negotiation.publication import PublishedRound, Reader, RoomPermissions, label_options, list_cited_evidence
 from negotiation.review import build_review
 from negotiation.understanding import describe_understanding
-from parley.ballots import Ballot, Move, ProposalVersion, Verdict, format_option
+from parley.ballots import Ballot, Move, ProposalVersion
 from parley.disclosure import Permissions
 from parley.errors import RequestError, TwinError
 from parley.identity import derive_id, is_pseudonym
-from parley.records import Episode, EpisodeKind
+from parley.journal import Episode, EpisodeKind
+from parley.proposals import format_option
+from parley.verdicts import Verdict
 from serving.api.withdrawal import withdraw_proposals
 from serving.auth.tokens import Caller
 from serving.schemas.rooms import RoomState, RoundSummary

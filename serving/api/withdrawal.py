@@ -5,9 +5,10 @@ from collections.abc import Iterator, Sequence
 
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.publication import RoomPermissions
-from parley.ballots import Candidate, Move, Position
+from parley.ballots import Move, Position
 from parley.disclosure import Permissions
-from parley.records import Episode, EpisodeKind
+from parley.journal import Episode, EpisodeKind
+from parley.proposals import Candidate
 from serving.erasure.payloads import map_strings, walk_objects
 
 _ID_FIELDS = ("id", "option", "candidate", "candidates")

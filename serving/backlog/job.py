@@ -19,12 +19,12 @@ from memory.backlog.store import BacklogFile, BacklogStore, ReadingOutcome
 from parley.errors import SyncError
 from parley.extraction import Author, Extraction
 from parley.identity import twin_address
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.legacy.migration import read_statement
 from parley.log import bind_scope
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Allergy
-from parley.records import Draft, Episode, EpisodeKind
 from serving.backlog.progress import MIN_LIKELY_CHARS, get_likely_share
 from serving.composition import Adapters
 from serving.rereading.privacy import apply_private_marks, hide_successors

@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from copy import deepcopy
 
 from memory.erasure.rewrite import JournalRewrite
-from parley.records import Episode, EpisodeKind
+from parley.journal import Episode, EpisodeKind
 from serving.erasure.dependents import replace_room_event
 from serving.erasure.payloads import Payload, map_strings, walk_objects
 from serving.erasure.redaction import ERASED

@@ -6,8 +6,8 @@ from copy import deepcopy
 from memory.erasure.rewrite import JournalRewrite
 from negotiation.people.participation import list_all_participants
 from parley.identity import new_pseudonym, parse_owner, twin_address
+from parley.journal import Episode, EpisodeKind
 from parley.legacy.migration import read_statement
-from parley.records import Episode, EpisodeKind
 from serving.erasure.payloads import Payload, collect_strings, get_event_id, walk_objects
 from serving.erasure.redaction import RoomRedaction
 

@@ -20,9 +20,9 @@ from memory.erasure.compaction import compact
 from memory.erasure.rewrite import JournalRewrite
 from parley.errors import RequestError, SyncError, TwinError, translate_errors
 from parley.identity import parse_owner, person_group, twin_address
+from parley.journal import EpisodeKind
 from parley.ports import FactGraph, Recall
 from parley.processes import copy_environment
-from parley.records import EpisodeKind
 from parley.settings import BASE_FOLDER, REPOSITORY
 from parley.text.caches import clear_caches
 from parley.text.quotation import sanitise_name

@@ -11,7 +11,7 @@ from memory.files.originals import OriginalStore
 from negotiation.people.participation import list_all_participants
 from parley.errors import RequestError
 from parley.identity import project_address, room_address, twin_address
-from parley.records import Episode, EpisodeKind
+from parley.journal import Episode, EpisodeKind
 from serving.erasure.citations import erase_citations
 from serving.erasure.dependents import (
     ERASED_ANSWER,

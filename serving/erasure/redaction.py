@@ -6,7 +6,7 @@ from copy import deepcopy
 from datetime import date
 
 from negotiation.people.participation import list_all_participants
-from parley.records import Episode, EpisodeKind
+from parley.journal import Episode, EpisodeKind
 from parley.text.times import parse_time_pattern
 from serving.erasure.payloads import Payload, collect_strings, get_event_id, map_strings, walk_objects
 

@@ -9,10 +9,10 @@ from zoneinfo import ZoneInfo
 
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.outcomes.bookings import build_slot
-from parley.ballots import Candidate, Choice, Issue, Option, format_option
 from parley.identity import sanitize_title
+from parley.journal import Episode, EpisodeKind
 from parley.profile.bookings import derive_event_uid
-from parley.records import Episode, EpisodeKind
+from parley.proposals import Candidate, Choice, Issue, Option, format_option
 from parley.schedule import Interval, write_rule
 from serving.api.room_view import RoomView
 

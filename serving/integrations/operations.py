@@ -18,9 +18,9 @@ from negotiation.history import Waiting
 from negotiation.publication import OptionTotal
 from negotiation.review import PlanReview
 from negotiation.understanding import Understanding
-from parley.ballots import Verdict
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId
+from parley.verdicts import Verdict
 from serving.api.dependencies import Replica
 from serving.api.problems import convert_validation_error
 from serving.auth.access import Access

@@ -9,9 +9,9 @@ from prometheus_client import CollectorRegistry, Gauge, generate_latest
 from actors.prediction.faithfulness import Faithfulness, measure_faithfulness
 from memory.feedback import FeedbackStore
 from parley.identity import parse_owner
+from parley.journal import EpisodeKind
 from parley.profile.decisions import Decision
 from parley.profile.ratings import Rating
-from parley.records import EpisodeKind
 
 _GAUGES: dict[str, tuple[str, Callable[[Faithfulness], float | None]]] = {
     "decisions": ("Decisions on which the twin is evaluated", lambda twin: twin.decisions),

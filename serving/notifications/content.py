@@ -16,9 +16,10 @@ from memory.notifications.inbox import Notification
 from negotiation.history import RoomHistory, Waiting, parse_payload
 from negotiation.tally.explanation import describe_alternative, state_outcome
 from parley.identity import parse_owner, sanitize_title
+from parley.journal import Episode
 from parley.ports import Journal
 from parley.profile.description import describe_interval
-from parley.records import Episode, Value
+from parley.records import Value
 from parley.schedule import Interval
 from serving.api.room_view import RoomView
 from serving.integrations.calendar_events import FeedEvent, RoomCalendar

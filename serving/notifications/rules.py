@@ -6,9 +6,9 @@ from datetime import datetime
 from memory.notifications.outbox import NotificationDraft, RoomNotifications
 from negotiation.config import RoomConfig
 from negotiation.history import RoomHistory, Waiting, parse_payload
-from parley.ballots import Verdict
+from parley.journal import Episode, EpisodeKind
 from parley.outcomes import Outcome
-from parley.records import Episode, EpisodeKind
+from parley.verdicts import Verdict
 
 _STILL_OPEN: frozenset[Outcome] = frozenset({"no_opinion", "no_candidates", "no_quorum"})
 _REMINDER_SHARE = 0.25

@@ -14,7 +14,7 @@ from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.files.originals import OriginalStore
 from negotiation.publication import Reader
 from parley.identity import room_address, twin_address
-from parley.records import Episode
+from parley.journal import Episode
 from serving.api.room_view import RoomView
 from serving.composition import Adapters
 from serving.portability import markdown

@@ -30,7 +30,7 @@ from memory.journal.events import PROJECTED_KINDS
 from memory.journal.uploads import NewFile, NewUpload
 from parley.errors import RequestError
 from parley.identity import derive_id, new_transaction, twin_address
-from parley.records import Episode, EpisodeKind
+from parley.journal import Episode, EpisodeKind
 from serving.composition import Adapters
 from serving.portability.manifest import JOURNAL, MANIFEST, ExportedUpload, Manifest
 

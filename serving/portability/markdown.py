@@ -3,9 +3,9 @@
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 
+from parley.journal import Episode, EpisodeKind
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile, ProfileEntry
-from parley.records import Episode, EpisodeKind
 from serving.portability.manifest import JOURNAL, MANIFEST, Manifest
 
 RENDERED_KINDS = (EpisodeKind.CHAT_TURN, EpisodeKind.MEMORY)

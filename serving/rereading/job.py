@@ -13,10 +13,10 @@ from memory.llm.rereading import QueuedFile, RereadingStore
 from parley.errors import LlmError, SyncError
 from parley.extraction import Author, Extraction
 from parley.identity import project_address, twin_address
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.log import bind_scope
 from parley.ports import ChatModel
 from parley.profile.entries import Statement
-from parley.records import Draft, Episode, EpisodeKind
 from serving.composition import Adapters
 from serving.rereading.merge import StatementMerger
 from serving.rereading.privacy import apply_private_marks, hide_successors

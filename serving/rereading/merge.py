@@ -4,9 +4,9 @@ from collections.abc import Iterable, Sequence
 
 from actors.chat.evidence import spans_overlap
 from actors.profile.fold import ProfileFold
+from parley.journal import Episode, EpisodeKind
 from parley.legacy.migration import read_statement
 from parley.profile.entries import Statement
-from parley.records import Episode, EpisodeKind
 from serving.rereading.texts import StoredText
 
 

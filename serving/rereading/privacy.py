@@ -6,8 +6,8 @@ from datetime import datetime
 from actors.profile.corrections import build_correction
 from actors.profile.fold import ProfileFold
 from actors.profile.validity import contradicts, is_repetition
+from parley.journal import Draft
 from parley.profile.entries import Statement
-from parley.records import Draft
 
 
 def apply_private_marks(statement: Statement, fold: ProfileFold) -> Statement:

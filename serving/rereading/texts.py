@@ -12,8 +12,9 @@ from ingestion.events.versions import hash_parts
 from ingestion.parsers.base import Item, ParsedDocument
 from memory.llm.rereading import QueuedFile
 from parley.extraction import ExtractedStatement, SourceText
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.profile.entries import Statement
-from parley.records import Draft, Episode, EpisodeKind, Span
+from parley.records import Span
 from parley.text.quotation import split_quotable
 
 PROFILE_KINDS = (

@@ -9,7 +9,7 @@ from negotiation.outcomes.bookings import book_action
 from parley.clock import next_timestamp
 from parley.errors import BookingConflict, RequestError
 from parley.identity import derive_id, new_transaction, room_address
-from parley.records import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, EpisodeKind
 from serving.api.dependencies import ReplicaDep, Uid
 from serving.auth.access import AccessDep
 from serving.routes.rooms import load_room_events

@@ -9,7 +9,7 @@ from memory.journal.project_context import ProjectNote
 from parley.context import ContextValue, ProjectBudget, ProjectDecision, ProjectShortlist, describe_context_value
 from parley.errors import RequestError
 from parley.identity import derive_id, new_transaction, project_address
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
 from serving.api.dependencies import Replica, ReplicaDep, Uid
 from serving.auth.access import AccessDep
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget

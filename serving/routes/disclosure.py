@@ -9,12 +9,13 @@ from actors.profile.disclosure import DisclosureOverview
 from actors.voting.probing import PRICE_WINDOW
 from negotiation.config import read_config
 from negotiation.history import RoomHistory, RoundRecord
-from parley.ballots import Ballot, Option, Position, Proposal, Stance, format_option
+from parley.ballots import Ballot, Position, Stance
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, collect_evidence
 from parley.identity import new_transaction, room_address, sanitize_title, twin_address
+from parley.journal import Episode
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile
-from parley.records import Episode
+from parley.proposals import Option, Proposal, format_option
 from serving.api.dependencies import Replica, ReplicaDep, Uid, require_member
 from serving.api.profile_view import load_evidence
 from serving.routes.rooms import load_own_room

@@ -9,7 +9,7 @@ from memory.journal.listings import ChatSessionPreview, Listings, list_invitees
 from memory.journal.registry import Person
 from parley.errors import RequestError
 from parley.identity import SessionId
-from parley.records import Episode
+from parley.journal import Episode
 from serving.api.dependencies import ReplicaDep, Uid
 from serving.api.room_view import RoomView
 from serving.routes.uploads import get_upload

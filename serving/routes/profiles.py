@@ -15,10 +15,10 @@ from ingestion.extraction.privacy import find_sensitive_topic
 from memory.monitoring.metrics import MetricsStore
 from parley.errors import RequestError
 from parley.identity import make_chat_key, new_transaction, twin_address
+from parley.journal import Draft, EpisodeKind
 from parley.profile.description import describe_value
 from parley.profile.entries import Statement
 from parley.profile.ratings import Rating
-from parley.records import Draft, EpisodeKind
 from parley.style import compute_style_metrics, describe_style
 from serving.api.dependencies import Replica, ReplicaDep, Uid
 from serving.api.profile_view import (

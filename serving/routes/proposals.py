@@ -10,10 +10,12 @@ from graph import ontology
 from graph.ontology import Relation
 from negotiation.config import RoomConfig, read_config
 from negotiation.history import RoomHistory, parse_payload
-from parley.ballots import Move, Option, format_option
+from parley.ballots import Move
 from parley.errors import RequestError
 from parley.identity import project_group
-from parley.records import Episode, EpisodeKind, Fact
+from parley.journal import Episode, EpisodeKind
+from parley.proposals import Option, format_option
+from parley.records import Fact
 from serving.api.dependencies import Replica, ReplicaDep, Uid
 from serving.api.room_view import RoomView, identify_reader
 from serving.auth.access import AccessDep

@@ -8,12 +8,12 @@ from actors.voting.recommendation import RecommendationRecord, build_proposal
 from ingestion.events.normalise import ChatTurnInput
 from negotiation.history import RoundRecord
 from negotiation.publication import Reader
-from parley.ballots import Proposal
 from parley.errors import RequestError
 from parley.extraction import Author
 from parley.identity import derive_id, new_transaction
+from parley.journal import Draft, EpisodeKind
 from parley.profile.decisions import Decision, RatedOption
-from parley.records import Draft, EpisodeKind
+from parley.proposals import Proposal
 from serving.api.choices import build_decision_drafts, next_event_time
 from serving.api.dependencies import Replica, ReplicaDep, Uid
 from serving.api.profile_view import list_entries

@@ -15,14 +15,14 @@ from negotiation.people.approvals import derive_question_id
 from negotiation.people.participation import check_can_join
 from negotiation.people.submissions import NO, YES, BallotPaper, Submission, has_confirmed_context
 from negotiation.understanding import Understanding, describe_understanding
-from parley.ballots import IssueKind, Proposal
 from parley.candidates import derive_candidate_id
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
 from parley.identity import derive_id, is_pseudonym, new_transaction, twin_address
+from parley.journal import Draft
 from parley.outcomes import PendingReason, Question, QuestionPart
 from parley.ports import Clock
-from parley.records import Draft
+from parley.proposals import IssueKind, Proposal
 from serving.api.choices import (
     build_answer_drafts,
     build_plan_answer_drafts,

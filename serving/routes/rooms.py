@@ -20,11 +20,12 @@ from negotiation.publication import Reader
 from negotiation.tally.audit import EventLookup, find_own_event
 from negotiation.understanding import Understanding, describe_understanding
 from negotiation.voting.registry import list_rules
-from parley.ballots import Certificate
 from parley.errors import RequestError
 from parley.identity import PersonId, derive_id, new_transaction, room_address
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.log import bind_scope
-from parley.records import Draft, Episode, EpisodeKind, Evidence
+from parley.records import Evidence
+from parley.verdicts import Certificate
 from serving.api.dependencies import Replica, ReplicaDep, Uid
 from serving.api.room_setup import configure_room, require_group
 from serving.api.room_view import RoomView, identify_caller, identify_reader

@@ -13,23 +13,14 @@ from negotiation.publication import OptionTotal
 from negotiation.review import PlanReview
 from negotiation.understanding import Understanding
 from parley.attributes import OptionAttributes, RoomRules
-from parley.ballots import (
-    Ballot,
-    Certificate,
-    DisclosureTier,
-    Issue,
-    IssueKind,
-    Move,
-    Option,
-    ProposalVersion,
-    Rule,
-    Verdict,
-)
+from parley.ballots import Ballot, Move, ProposalVersion
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, RoomId, Title
 from parley.outcomes import Outcome, Turnout
+from parley.proposals import DisclosureTier, Issue, IssueKind, Option
 from parley.records import Evidence
+from parley.verdicts import Certificate, Rule, Verdict
 from serving.schemas.base import FreeText, Schema, Timestamp
 
 

@@ -23,14 +23,14 @@ from negotiation.mediation.fallback import build_mediator
 from negotiation.room import FailingRoom, Room, is_transient
 from negotiation.room_actor import RoomHost
 from negotiation.tally.audit import AuditedParticipant
-from parley.ballots import MAX_SMALL_ROOM, Choice, Proposal
 from parley.errors import Fenced, SyncError
 from parley.identity import parse_owner, room_address
+from parley.journal import Episode
 from parley.liveness import AsyncLazy
 from parley.log import bind_scope
 from parley.processes import ServerFailed
 from parley.profile.entries import Statement
-from parley.records import Episode
+from parley.proposals import MAX_SMALL_ROOM, Choice, Proposal
 from parley.settings import Settings
 from serving.composition import Adapters, build_directory, build_stores, open_adapters, open_twin_factory
 from serving.erasure.eraser import Eraser

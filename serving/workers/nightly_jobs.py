@@ -11,8 +11,8 @@ from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.events import ItemSelection
 from parley.extraction import Author
 from parley.identity import twin_address
+from parley.journal import Episode, EpisodeKind
 from parley.log import bind_scope
-from parley.records import Episode, EpisodeKind
 from parley.text.quotation import sanitise_name
 from serving.composition import Adapters
 

@@ -20,8 +20,8 @@ from memory.journal.registry import Registry
 from negotiation.people.participation import list_all_participants
 from parley.errors import SyncError, TwinError
 from parley.identity import parse_owner, project_address, project_group, twin_address
+from parley.journal import Episode, EpisodeKind
 from parley.ports import FactGraph, Observer
-from parley.records import Episode, EpisodeKind
 from parley.text.quotation import sanitise_name
 from serving.workers.recounts import RecountScheduler, read_stream
 

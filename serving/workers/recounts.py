@@ -13,16 +13,17 @@ from memory.journal.events import PostgresJournal
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.outcomes.changes import needs_recount
 from negotiation.people.submissions import Submission
-from parley.ballots import Ballot, IssueKind, Position, Proposal
+from parley.ballots import Ballot, Position
 from parley.batching import Batcher, share_calls
 from parley.clock import next_timestamp
 from parley.errors import VoteError
 from parley.identity import new_transaction, parse_owner, room_address
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.ports import Clock, Embedder, Journal
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import Availability, Knowledge, Offer
-from parley.records import Draft, Episode, EpisodeKind
+from parley.proposals import IssueKind, Proposal
 
 log = logging.getLogger(__name__)
 

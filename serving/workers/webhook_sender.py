@@ -17,12 +17,14 @@ from ingestion.parsers.base import RejectedInputError
 from memory.journal.events import PostgresJournal
 from memory.subscriptions.webhooks import WebhookDelivery, WebhookStore
 from parley import settings
-from parley.ballots import Choice, Verdict
 from parley.clock import SystemClock
 from parley.identity import derive_id, parse_owner
+from parley.journal import Episode
 from parley.outcomes import Outcome
-from parley.records import Episode, Value
+from parley.proposals import Choice
+from parley.records import Value
 from parley.resilience.backoff import Backoff
+from parley.verdicts import Verdict
 
 log = logging.getLogger(__name__)
 

@@ -3,7 +3,7 @@
 from datetime import UTC, datetime
 from itertools import count
 
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
 
 OCCURRED_AT = datetime(2026, 5, 30, 18, 0, tzinfo=UTC)
 _numbers = count()

@@ -16,8 +16,9 @@ from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.errors import Fenced
 from parley.identity import derive_id
+from parley.journal import Draft, EpisodeKind
 from parley.ports import Journal, Leases
-from parley.records import Draft, EpisodeKind, Fence
+from parley.records import Fence
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from tests.contracts.journal_events import OCCURRED_AT, event, new_stream
 from tests.stores_fixtures import new_database

@@ -12,7 +12,8 @@ from memory.journal.outbox import Outbox
 from memory.monitoring.metrics import MetricsStore
 from memory.postgres import Connection, Postgres
 from parley.errors import Fenced, RequestError
-from parley.records import Draft, EpisodeKind, Fence
+from parley.journal import Draft, EpisodeKind
+from parley.records import Fence
 from tests.contracts.journal_events import OCCURRED_AT, event, new_stream, turn
 
 

@@ -13,7 +13,8 @@ from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from memory.retrieval.windows import unpack_row
 from parley.clock import FixedClock
-from parley.records import Draft, Memory
+from parley.journal import Draft
+from parley.records import Memory
 from tests.e2e.server import RunningServer
 from tests.graph_fixtures import WordsEmbedder
 

@@ -12,25 +12,14 @@ from negotiation.journal import RoomJournal
 from negotiation.people.submissions import BallotPaper, Submission
 from negotiation.publication import Reader, list_cited_evidence
 from negotiation.room import Room
-from parley.ballots import (
-    Ballot,
-    Candidate,
-    Choice,
-    IssueStance,
-    Move,
-    Option,
-    Position,
-    Proposal,
-    Stance,
-    Verdict,
-    Veto,
-    make_option,
-)
+from parley.ballots import Ballot, IssueStance, Move, Position, Stance, Veto
 from parley.clock import FixedClock
 from parley.debate import Speech, Turn
 from parley.disclosure import Permissions
 from parley.errors import VoteError
-from parley.records import Episode
+from parley.journal import Episode
+from parley.proposals import Candidate, Choice, Option, Proposal, make_option
+from parley.verdicts import Verdict
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from serving.api.room_view import RoomView
 from serving.workers.recounts import build_submission_draft

@@ -15,9 +15,11 @@ from memory.postgres import Postgres
 from negotiation.config import RoomConfig
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from parley.ballots import Ballot, Option, Proposal
+from parley.ballots import Ballot
 from parley.clock import FixedClock
-from parley.records import Draft, Episode, Fence
+from parley.journal import Draft, Episode
+from parley.proposals import Option, Proposal
+from parley.records import Fence
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, make_candidates, make_config
 
 PEOPLE = ("ana", "ben", "cara")

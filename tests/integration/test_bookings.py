@@ -9,9 +9,10 @@ import pytest
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
-from parley.ballots import Position, Proposal
+from parley.ballots import Position
 from parley.errors import BookingConflict
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
+from parley.proposals import Proposal
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 
 

@@ -12,7 +12,7 @@ from memory.journal.outbox import Outbox
 from memory.monitoring.clock_jumps import ClockJumpMonitor
 from memory.postgres import Postgres
 from parley.clock import FixedClock
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
 
 SET_BACK = """
 UPDATE outbox SET available_at = now() + '1 day';

@@ -17,7 +17,7 @@ from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.errors import IngestionError
 from parley.identity import twin_address
-from parley.records import EpisodeKind
+from parley.journal import EpisodeKind
 from parley.settings import CalendarSettings
 from tests.fakes.http_server import Answer, HttpServer
 

@@ -14,7 +14,7 @@ from ingestion.entities import make_extractor
 from ingestion.events.mentions import MentionTagger
 from parley.errors import RetrievalError
 from parley.identity import new_transaction, twin_address
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 pytestmark = pytest.mark.slow

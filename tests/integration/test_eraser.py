@@ -12,9 +12,9 @@ from graph import local_neo4j
 from memory.erasure.inventory import IMPERSONAL_TABLES, INDIRECTLY_ERASED_TABLES, PERSONAL_TABLES
 from parley.errors import RequestError
 from parley.identity import person_group, twin_address
+from parley.journal import Draft
 from parley.ports import FactGraph
 from parley.profile.values import Allergy, PersonalFact
-from parley.records import Draft
 from parley.settings import ErasureSettings
 from serving.erasure.eraser import Eraser
 from serving.erasure.receipts import ErasureTarget

@@ -12,8 +12,8 @@ from graph.ontology import twin as twin_node
 from memory.journal.registry import Person as Registered
 from memory.retrieval.namespace import Namespace
 from parley.identity import new_transaction, person_group, project_address, twin_address
+from parley.journal import Episode, EpisodeKind
 from parley.profile.description import describe_value
-from parley.records import Episode, EpisodeKind
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 

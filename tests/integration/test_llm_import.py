@@ -14,9 +14,9 @@ from memory.journal.documents import DocumentStore
 from memory.journal.uploads import FileKey, FileStatus, NewFile, NewUpload
 from parley.errors import LlmError, SyncError
 from parley.identity import new_transaction, project_address, twin_address
+from parley.journal import Draft, EpisodeKind
 from parley.legacy.migration import read_statement
 from parley.profile.entries import Statement
-from parley.records import Draft, EpisodeKind
 from serving.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.integration.test_items import events, message, telegram

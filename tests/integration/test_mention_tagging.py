@@ -13,7 +13,7 @@ from memory.journal.uploads import FileKey, NewFile, NewUpload
 from memory.postgres import Connection
 from parley.errors import SyncError
 from parley.identity import new_transaction, twin_address
-from parley.records import Episode, EpisodeKind
+from parley.journal import Episode, EpisodeKind
 from tests.e2e.exports import make_calendar, make_event, make_whatsapp_export
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 

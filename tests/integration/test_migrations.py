@@ -13,8 +13,8 @@ from memory.journal.planners import PlannerStore
 from memory.postgres import Postgres
 from memory.subscriptions.webhooks import WebhookStore, hash_owner
 from parley.clock import SystemClock
+from parley.journal import Draft, EpisodeKind
 from parley.processes import ServerFailed
-from parley.records import Draft, EpisodeKind
 from serving.auth.tokens import OWNER
 from tests.profiles import NOW
 from tests.stores_fixtures import new_database

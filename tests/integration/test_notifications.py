@@ -23,8 +23,8 @@ from memory.notifications.outbox import NotificationOutbox
 from memory.postgres import Postgres
 from negotiation.journal import RoomSuspended
 from negotiation.people.submissions import Submission
+from parley.journal import Draft
 from parley.processes import find_free_port
-from parley.records import Draft
 from parley.settings import Settings
 from serving.erasure.journal import JournalErasure
 from serving.erasure.receipts import ErasureTarget

@@ -9,7 +9,7 @@ import pytest
 from memory.journal.events import PostgresJournal
 from memory.journal.outbox import Outbox, OutboxBatch
 from memory.postgres import Connection, Postgres
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
 
 _numbers = count()
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from parley.records import Episode
+from parley.journal import Episode
 from tests.integration.twin_fixtures import open_harness
 
 

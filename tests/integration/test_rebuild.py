@@ -10,7 +10,7 @@ import pytest_asyncio
 from graph.ontology import twin as twin_node
 from parley.errors import Fenced
 from parley.identity import new_transaction, person_group, project_address, project_group, twin_address
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
 from serving.rebuild import drop_projections
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 

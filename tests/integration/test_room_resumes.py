@@ -10,7 +10,7 @@ import pytest
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
-from parley.ballots import Verdict
+from parley.verdicts import Verdict
 from tests.fakes.room_people import ScriptedTwin
 from tests.integration.room_process import PEOPLE, build_room, people, run
 

@@ -18,8 +18,9 @@ from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
 from memory.postgres import Postgres
 from parley.clock import FixedClock
+from parley.journal import Draft, EpisodeKind
 from parley.processes import ProcessId
-from parley.records import Draft, EpisodeKind, Fence
+from parley.records import Fence
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 NOW = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)

@@ -19,8 +19,8 @@ from memory.llm.rereading import RereadingStore
 from parley.errors import LlmError, SyncError
 from parley.extraction import SourceText
 from parley.identity import new_transaction, project_address
+from parley.journal import EpisodeKind
 from parley.profile.entries import Change
-from parley.records import EpisodeKind
 from serving.backlog.job import abandon_next_file, work_on_backlog
 from serving.backlog.progress import estimate_progress
 from serving.erasure.receipts import ErasureTarget

@@ -12,7 +12,7 @@ from memory.journal.registry import Person as Registered
 from memory.retrieval.mem0_recall import Mem0Recall
 from parley.errors import Fenced, RetrievalError
 from parley.identity import new_transaction, person_group, twin_address
-from parley.records import Episode
+from parley.journal import Episode
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 NOTES = "Date: 2026-05-20\n\nI love grilled sardines.\nI can't eat peanuts, I am allergic to them.\n"

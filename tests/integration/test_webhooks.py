@@ -13,7 +13,7 @@ from memory.journal.registry import Person, Project, Registry
 from memory.postgres import Postgres
 from memory.subscriptions.webhooks import WebhookStore
 from parley import settings
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
 from serving.workers.webhook_sender import WebhookSender
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.web_site import redirect

@@ -15,8 +15,8 @@ from memory.retrieval.mem0_recall import build_metadata, plan_rows
 from memory.retrieval.windows import unpack_row
 from parley.errors import RetrievalError, SyncError
 from parley.identity import new_transaction, twin_address
+from parley.journal import Draft, EpisodeKind
 from parley.ports import NewMemory
-from parley.records import Draft, EpisodeKind
 from serving.erasure.receipts import ErasureTarget
 from tests.contracts.test_recall import NOW, make_memory
 from tests.e2e.exports import make_whatsapp_export

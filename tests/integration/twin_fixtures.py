@@ -22,8 +22,8 @@ from memory.journal.uploads import FileKey, FileStatus, NewFile, NewUpload
 from memory.retrieval.mem0_recall import Mem0Recall
 from parley.extraction import Author
 from parley.identity import new_transaction
+from parley.journal import Episode
 from parley.ports import Embedder, FactGraph, Recall
-from parley.records import Episode
 from parley.settings import Settings, StoreSettings
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.ingestion_composition import build_ingestion_stores

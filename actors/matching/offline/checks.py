@@ -11,9 +11,9 @@ from actors.matching.interface import MatchOption, MatchRequest, Screening
 from actors.matching.offline.labels import MAX_UNRECOGNISED_WORDS, LabelPart, ParsedLabel, find_topics, read_label
 from actors.matching.wording import build_check
 from parley.attributes import ConstraintCheck, ConstraintStatus
-from parley.ballots import IssueKind
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import AccessNeed, Allergy, Capacity, Conditional, Diet, PriceLimit, TextConstraint
+from parley.proposals import IssueKind
 from parley.text.durations import parse_minutes, remove_durations
 from parley.text.foods import translate_food
 from parley.text.numerals import digitise_numbers

@@ -23,12 +23,12 @@ from actors.matching.proposals import select_candidates
 from actors.matching.similarity import SimilarityService, run_scoring
 from actors.matching.wording import describe_contribution
 from memory.encoders.foreign import is_foreign
-from parley.ballots import Candidate, IssueKind
 from parley.candidates import build_candidate
 from parley.inference.stance import StanceInput, load_stance_model
 from parley.ports import Embedder
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Diet, Opinion, Preference, ProfileValue, Skill
+from parley.proposals import Candidate, IssueKind
 from parley.text.quotation import split_quotable
 from parley.text.tables import Terms, load_tables, normalise
 from parley.text.words import collect_stems, measure_overlap

@@ -7,7 +7,7 @@ from negotiation.parsing.interface import IssueRequest, OptionRequest, ParseRequ
 from negotiation.parsing.issues import make_candidate
 from negotiation.parsing.offline.parser import parse_question
 from parley.attributes import OptionAttributes
-from parley.ballots import Candidate, Issue, Proposal
+from parley.proposals import Candidate, Issue, Proposal
 
 
 def complete_proposal(proposal: Proposal, typed: Sequence[Issue]) -> Proposal:

@@ -41,8 +41,8 @@ from negotiation.parsing.offline.times import (
 )
 from negotiation.parsing.offline.unread import find_unread_times, find_unread_zones
 from parley.attributes import OptionAttributes
-from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
+from parley.proposals import Candidate, Issue, IssueKind
 from parley.text.detect import detect_language
 from parley.text.durations import parse_minutes
 from parley.text.foods import find_foods

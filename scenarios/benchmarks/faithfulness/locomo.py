@@ -29,8 +29,8 @@ from ingestion.parsers.base import Item, ParsedDocument
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
 from memory.retrieval.ranking import normalise_scores
 from parley.clock import SystemClock
+from parley.journal import EpisodeKind
 from parley.ports import FactGraph
-from parley.records import EpisodeKind
 from parley.settings import configure_vendors
 from scenarios.benchmarks.charts import Chart
 from scenarios.benchmarks.faithfulness.report import OURS, Result, Rows, build_curves, save_plot, split_baselines

@@ -22,8 +22,9 @@ from memory.retrieval.windows import unpack_hits, unpack_rows
 from parley.clock import FixedClock
 from parley.extraction import Author
 from parley.identity import twin_address
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.ports import FactGraph, NewMemory
-from parley.records import Draft, Episode, EpisodeKind, Evidence, Memory
+from parley.records import Evidence, Memory
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
 NOW = datetime(2026, 6, 1, tzinfo=UTC)

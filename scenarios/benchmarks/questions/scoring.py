@@ -15,10 +15,10 @@ import yaml
 from negotiation.parsing.budget import apply_budget
 from negotiation.parsing.fallback import build_parser
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
-from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
 from parley.llm.openai_model import OpenAIModel
 from parley.ports import ChatModel
+from parley.proposals import Candidate, Issue, IssueKind
 from parley.records import Value
 from parley.settings import load_settings
 from scenarios.benchmarks.table import Bench, Figures, Progress, compute_ratio

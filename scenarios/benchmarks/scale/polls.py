@@ -18,7 +18,7 @@ def simulate(file):
 """
 _BASELINE = """
 from argparse import Namespace
-from scenarios.studies.command import run
+from scenarios.chaos.command import run
 
 def simulate(file):
     assert run(Namespace(file=file, out=file.with_suffix(""), workers=1, ray=None, negmas=None)) == 0

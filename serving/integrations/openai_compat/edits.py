@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from parley.identity import derive_id, twin_address
-from parley.records import EpisodeKind
+from parley.journal import EpisodeKind
 from serving.api.dependencies import Replica
 from serving.integrations.openai_compat.schemas import CompletionMessage
 

@@ -11,7 +11,7 @@ from pydantic import ValidationError
 
 from parley.errors import RequestError
 from parley.identity import GUEST_SUFFIX, SELF_SUFFIX, derive_id, twin_address
-from parley.records import EpisodeKind
+from parley.journal import EpisodeKind
 from serving.api.dependencies import Replica, ReplicaDep
 from serving.api.problems import convert_validation_error
 from serving.api.sse import EventStream, StreamEvent

@@ -10,8 +10,9 @@ from actors.profile.summaries import Summary, WrittenSummary, summarise_session
 from ingestion.extraction.privacy import find_private_spans
 from parley.errors import LlmError
 from parley.identity import make_chat_key
+from parley.journal import Episode, EpisodeKind
 from parley.ports import ChatMessage
-from parley.records import Episode, EpisodeKind, Value
+from parley.records import Value
 
 START = datetime(2026, 5, 3, 18, tzinfo=UTC)
 

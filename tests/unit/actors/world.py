@@ -23,8 +23,9 @@ from negotiation.room import Room
 from parley.clock import FixedClock
 from parley.extraction import Author
 from parley.identity import project_address, project_group, twin_address
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.ports import ChatModel, NewMemory
-from parley.records import Draft, Entity, Episode, EpisodeKind, Fact, Memory
+from parley.records import Entity, Fact, Memory
 from parley.text.quotation import sanitise_name
 from scenarios.simulation.files import build_file_drafts
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases

@@ -13,7 +13,7 @@ from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.extraction.privacy import opens_with_secrecy_request
 from ingestion.parsers.base import Item, ParsedDocument
 from parley.extraction import Author
-from parley.records import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, EpisodeKind
 from tests.unit.parsers.builders import NOW, four_letter_pieces
 
 ANA = Author(uid="ana", name="Ana Sousa")

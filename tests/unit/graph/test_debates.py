@@ -7,7 +7,7 @@ import pytest
 from graph import ontology, rows
 from graph.projection import build_project_facts
 from graph.timeline import compute_end_times
-from parley.records import Episode, EpisodeKind
+from parley.journal import Episode, EpisodeKind
 from tests.unit.graph.test_projection import make_event
 
 TERM = {"person": "ana", "issue": "where", "candidate": "lake", "evidence_id": "diary"}

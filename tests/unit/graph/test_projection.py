@@ -7,8 +7,9 @@ import pytest
 
 from graph import ontology
 from graph.projection import build_personal_facts, build_project_entities, build_project_facts
+from parley.journal import Episode, EpisodeKind
 from parley.profile import values
-from parley.records import Episode, EpisodeKind, Fact
+from parley.records import Fact
 from parley.schedule import Recurrence
 from tests.profiles import make_entry
 

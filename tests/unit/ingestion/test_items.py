@@ -11,7 +11,7 @@ from ingestion.events.versions import ItemVersion
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.parsers.base import CalendarEvent, CalendarWindow, Item, ParsedDocument, RejectedInputError
 from parley.extraction import Author
-from parley.records import EpisodeKind
+from parley.journal import EpisodeKind
 from tests.unit.parsers.builders import NOW, four_letter_pieces
 
 ANA = Author(uid="ana", name="Ana Sousa", aliases=("@ana_s", "+351 912 345 678"))

@@ -6,9 +6,9 @@ from ingestion.events.drafts import UploadContext
 from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
 from ingestion.parsers.registry import parse_file
 from parley.extraction import Author
+from parley.journal import Draft, EpisodeKind
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
-from parley.records import Draft, EpisodeKind
 from scenarios.simulation.files import build_file_drafts
 from tests.unit.parsers.builders import NOW, calendar, four_letter_pieces, make_parse_options, pdf
 

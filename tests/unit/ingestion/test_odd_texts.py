@@ -10,7 +10,7 @@ from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_chat_drafts
 from ingestion.parsers.base import Item, ParsedDocument
 from memory.retrieval.query import rewrite_query
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
 from parley.text.prices import parse_prices
 from parley.text.times import parse_times
 from scenarios.simulation.files import build_file_drafts

@@ -11,7 +11,7 @@ from ingestion.events.shared_context import build_shared_drafts
 from ingestion.extraction.entry_dates import find_entry_dates
 from ingestion.parsers.registry import parse_file
 from parley.extraction import Author
-from parley.records import Draft
+from parley.journal import Draft
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 
 ANA = Author(uid="ana", name="Ana Sousa", aliases=("ana_s", "Nita"))

@@ -11,7 +11,7 @@ from ingestion.events.removals import build_calendar_retractions, list_cancelled
 from ingestion.events.versions import reconcile_versions
 from ingestion.parsers.registry import parse_file
 from parley.extraction import Author
-from parley.records import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, EpisodeKind
 from tests.unit.parsers.builders import NOW, calendar, make_parse_options
 
 ANA = Author(uid="ana", name="Ana", timezone="Europe/Lisbon")

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from itertools import permutations
 
 from ingestion.events.versions import ItemVersion, VersionRank, hash_parts, reconcile_versions, retract_missing
-from parley.records import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, EpisodeKind
 
 STREAM = "twin/ana"
 

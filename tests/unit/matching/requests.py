@@ -5,9 +5,9 @@ from collections.abc import AsyncIterator, Callable, Sequence
 from typing import Any
 
 from actors.matching.interface import MatchOption, MatchRequest, Passage
-from parley.ballots import Candidate
 from parley.ports import ChatMessage
 from parley.profile.entries import Profile
+from parley.proposals import Candidate
 from parley.records import Evidence, Value
 from tests.profiles import NOW
 

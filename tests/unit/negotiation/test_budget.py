@@ -3,7 +3,7 @@
 import pytest
 
 from negotiation.options.candidates import list_over_budget
-from parley.ballots import Verdict
+from parley.verdicts import Verdict
 from tests.fakes.room_people import ScriptedTwin, decide, issue, make_config
 
 WORKSHOPS = {"Baking, €30 a head": 3.5, "Pottery, €40 a head": 4, "Climbing, from €55 a head": 5}

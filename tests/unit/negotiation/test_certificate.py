@@ -9,8 +9,10 @@ import pytest
 from negotiation.options.candidates import fill_open_issues
 from negotiation.tally.certificate import find_dominator, tally_ballots
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import Absence, Ballot, Choice, IssueStance, Option, Position, Regret, Stance, Verdict, make_option
+from parley.ballots import Absence, Ballot, IssueStance, Position, Stance
 from parley.errors import ErrorCode
+from parley.proposals import Choice, Option, make_option
+from parley.verdicts import Regret, Verdict
 from tests.fakes.room_people import issue, make_candidates, make_config, make_options, veto
 
 PEOPLE = ("ana", "ben", "cara")

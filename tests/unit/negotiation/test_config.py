@@ -11,8 +11,8 @@ from negotiation.options.candidates import fill_open_issues
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.submissions import Submission
 from negotiation.understanding import describe_understanding
-from parley.ballots import IssueKind
 from parley.errors import RequestError
+from parley.proposals import IssueKind
 from tests.fakes.room_people import OPENED_AT, RoomHarness, make_candidates, make_config
 
 PEOPLE = ("ana", "ben", "cara", "dan")

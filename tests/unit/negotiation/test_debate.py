@@ -19,15 +19,17 @@ from negotiation.publication import Reader
 from negotiation.room import Room
 from negotiation.tally.audit import AuditedParticipant
 from parley.attributes import OptionAttributes
-from parley.ballots import Candidate, Choice, Move, Verdict
+from parley.ballots import Move
 from parley.cost import Cost, report_cost
 from parley.debate import MEDIATOR, Speech, Turn
 from parley.disclosure import DisclosureSettings
+from parley.journal import Draft, EpisodeKind
 from parley.profile.entries import Statement
 from parley.profile.values import Allergy, Availability, Conditional, Knowledge, Offer, Preference, ProfileValue
-from parley.records import Draft, EpisodeKind
+from parley.proposals import Candidate, Choice
 from parley.schedule import Recurrence
 from parley.terms import Claim
+from parley.verdicts import Verdict
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import NOW, build_profile_draft
 from serving.api.room_view import RoomView

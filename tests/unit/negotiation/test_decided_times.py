@@ -5,8 +5,8 @@ from datetime import UTC, datetime
 import pytest
 
 from negotiation.people.submissions import Submission
+from parley.journal import Draft, EpisodeKind
 from parley.profile.bookings import Booking
-from parley.records import Draft, EpisodeKind
 from serving.integrations.calendar_events import FeedEvent, build_calendar_events
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 

@@ -18,9 +18,10 @@ from negotiation.mediation.interface import MediationRequest
 from negotiation.options.opinions import Opinions
 from negotiation.publication import Reader
 from negotiation.room import Room
-from parley.ballots import Ballot, Position, Proposal
+from parley.ballots import Ballot, Position
 from parley.debate import Speech
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
+from parley.proposals import Proposal
 from serving.api.room_view import RoomView
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config

@@ -9,9 +9,10 @@ import pytest
 from negotiation.context.round_context import RoundContext
 from negotiation.people.submissions import Submission
 from negotiation.publication import Reader
-from parley.ballots import Ballot, Option, Position, Proposal
+from parley.ballots import Ballot, Position
 from parley.errors import RequestError
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
+from parley.proposals import Option, Proposal
 from serving.api.room_view import RoomView
 from serving.integrations.calendar_events import build_calendar_events
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, decide, issue, make_config, veto, view_openly

@@ -13,10 +13,11 @@ from actors.voting.evaluation import may_rule_out
 from negotiation.debate import run_group_chat
 from negotiation.options.assignment import solve_assignment
 from negotiation.options.opinions import Opinions
-from parley.ballots import Choice, Stance
+from parley.ballots import Stance
+from parley.journal import EpisodeKind
 from parley.profile.calendars import Busy
 from parley.profile.values import Allergy, Availability, Preference, PriceLimit, ProfileValue
-from parley.records import EpisodeKind
+from parley.proposals import Choice
 from parley.schedule import Recurrence
 from scenarios.simulation.delegate import Delegate, build_dealbreaker
 from scenarios.simulation.games import build_issues, build_utility_table, generate_game

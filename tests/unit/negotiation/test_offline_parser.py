@@ -12,8 +12,8 @@ from negotiation.parsing.interface import IssueRequest, OptionRequest, ParseRequ
 from negotiation.parsing.offline.outline import name_topic
 from negotiation.parsing.offline.parser import OfflineQuestionParser, parse_question
 from parley.attributes import OptionAttributes, Price, RoomRules
-from parley.ballots import Issue, IssueKind
 from parley.errors import RequestError
+from parley.proposals import Issue, IssueKind
 from scenarios.benchmarks.questions.scoring import QUESTIONS, find_faults, read_cases
 
 

@@ -11,19 +11,9 @@ from hypothesis import strategies as st
 from negotiation.options.candidates import fill_open_issues, make_day_candidate
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import Pool, build_pool
-from parley.ballots import (
-    Candidate,
-    Choice,
-    Issue,
-    IssueKind,
-    IssueStance,
-    Option,
-    Position,
-    Proposal,
-    Rule,
-    Stance,
-    make_option,
-)
+from parley.ballots import IssueStance, Position, Stance
+from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal, make_option
+from parley.verdicts import Rule
 from tests.fakes.room_people import OPENED_AT, make_candidates, veto
 
 EIGHT = datetime(2026, 6, 8, 8, tzinfo=UTC)

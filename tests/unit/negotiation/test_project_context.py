@@ -9,10 +9,11 @@ from negotiation.parsing.fallback import build_parser
 from negotiation.parsing.interface import ParseRequest
 from negotiation.people.submissions import Submission
 from negotiation.tally.turn_taking import count_concessions
-from parley.ballots import Proposal, Verdict
 from parley.context import ContextSource
 from parley.errors import LlmError
 from parley.profile.values import Knowledge
+from parley.proposals import Proposal
+from parley.verdicts import Verdict
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config, view_openly
 from tests.unit.negotiation.test_debate import DINNER, Negotiation, deadlock, museum_fans
 from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel, choice

@@ -13,8 +13,10 @@ from negotiation.people.mandate import Mandate
 from negotiation.people.submissions import Mark, Submission
 from negotiation.room import Room
 from parley.attributes import OptionAttributes
-from parley.ballots import Candidate, IssueKind, Stance, Verdict
+from parley.ballots import Stance
 from parley.outcomes import PendingCheck
+from parley.proposals import Candidate, IssueKind
+from parley.verdicts import Verdict
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config
 from tests.unit.negotiation.test_room_faults import CrashingJournal, SimulatedCrash

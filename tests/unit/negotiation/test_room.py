@@ -8,16 +8,11 @@ import pytest
 
 from negotiation.calls import RoundDeadline, call_twin
 from negotiation.config import RoomConfig
-from parley.ballots import (
-    Ballot,
-    Candidate,
-    Option,
-    Proposal,
-    Stance,
-    Verdict,
-)
+from parley.ballots import Ballot, Stance
 from parley.errors import VoteError
-from parley.records import EpisodeKind
+from parley.journal import EpisodeKind
+from parley.proposals import Candidate, Option, Proposal
+from parley.verdicts import Verdict
 from tests.fakes.room_people import (
     OPENED_AT,
     RoomHarness,

@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
-from parley.ballots import IssueKind
 from parley.errors import SyncError
+from parley.proposals import IssueKind
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, issue, make_config, view_openly
 
 PEOPLE = ("ana", "ben", "cara")

@@ -7,19 +7,12 @@ import pytest
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from negotiation.validation import validate_ballot
-from parley.ballots import (
-    Ballot,
-    Candidate,
-    Move,
-    Option,
-    Position,
-    Proposal,
-    Stance,
-    Verdict,
-)
+from parley.ballots import Ballot, Move, Position, Stance
 from parley.debate import Speech, Turn
 from parley.errors import Fenced, RequestError, VoteError
-from parley.records import Draft, EpisodeKind
+from parley.journal import Draft, EpisodeKind
+from parley.proposals import Candidate, Option, Proposal
+from parley.verdicts import Verdict
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config, make_options, veto
 from tests.unit.negotiation.test_room import FILMS, PEOPLE, films, keys, make_voters
 

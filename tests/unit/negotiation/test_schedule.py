@@ -11,15 +11,9 @@ from hypothesis import strategies as st
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import build_pool
 from negotiation.options.schedule import build_cost_table, schedule_greedily, solve_schedule
-from parley.ballots import (
-    Choice,
-    Issue,
-    IssueKind,
-    IssueStance,
-    Position,
-    Proposal,
-    Rule,
-)
+from parley.ballots import IssueStance, Position
+from parley.proposals import Choice, Issue, IssueKind, Proposal
+from parley.verdicts import Rule
 from tests.unit.negotiation.test_pool import list_picks, make_pool, position, proposal, slot
 
 

@@ -10,7 +10,8 @@ import pytest
 from negotiation.options.equal_shares import select_by_equal_shares
 from negotiation.options.opinions import Opinions
 from negotiation.options.subsets import select_members
-from parley.ballots import Candidate, Issue, IssueKind, IssueStance, Position, Stance
+from parley.ballots import IssueStance, Position, Stance
+from parley.proposals import Candidate, Issue, IssueKind
 from tests.fakes.room_people import issue, make_config
 
 RECORDED = list(map(json.loads, Path(__file__).with_name("pabutools_selections.jsonl").read_text().splitlines()))

@@ -19,7 +19,8 @@ from negotiation.voting.rules import (
     tally_schulze,
     tally_star,
 )
-from parley.ballots import Ballot, Rule, Stance
+from parley.ballots import Ballot, Stance
+from parley.verdicts import Rule
 from tests.fakes.room_people import veto
 
 OPTIONS = ("a", "b", "c", "d")

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from negotiation.voting.registry import list_rules, select_winner
 from negotiation.voting.rules import BallotMatrix, RuleResult, TieBreaker, find_condorcet_winner
-from parley.ballots import Rule
+from parley.verdicts import Rule
 
 type Rows = Sequence[Sequence[int]]
 

@@ -7,8 +7,9 @@ import pytest
 from actors.chat.retrieval import RetrievalRequest
 from actors.profile import fold as profile_fold
 from ingestion.extraction.privacy import find_private_spans, is_private
+from parley.journal import Draft, Episode, EpisodeKind
 from parley.profile.values import PersonalFact
-from parley.records import Draft, Episode, EpisodeKind, Memory
+from parley.records import Memory
 from parley.text.credentials import has_credentials, redact_credentials
 from tests.profiles import make_entry
 from tests.unit.parley.secret_sentences import HARMLESS, MORE_HARMLESS, MORE_SECRETS, SECRETS, SENSITIVE

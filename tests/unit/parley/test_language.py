@@ -9,7 +9,8 @@ from hypothesis import strategies as st
 
 from parley.text import locale
 from parley.text.locale import parse_month
-from parley.text.temporal.dates import DateRange, MissingYear, take_dates
+from parley.text.temporal.date_forms import DateRange, MissingYear
+from parley.text.temporal.dates import take_dates
 from parley.text.temporal.weekdays import find_weekdays
 from parley.text.times import parse_time_pattern
 from parley.text.words import fold_text

@@ -10,7 +10,8 @@ from negotiation.parsing.offline.parser import parse_question
 from parley.schedule import Interval
 from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices
-from parley.text.temporal.dates import DateRange, take_dates
+from parley.text.temporal.date_forms import DateRange
+from parley.text.temporal.dates import take_dates
 from parley.text.times import parse_times
 
 TODAY, UTC = date(2026, 2, 10), ZoneInfo("UTC")

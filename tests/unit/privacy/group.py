@@ -12,9 +12,9 @@ from negotiation.journal import RoomJournal
 from negotiation.people.submissions import BallotPaper, Submission
 from negotiation.publication import Reader
 from negotiation.room import Room
-from parley.ballots import Verdict
 from parley.disclosure import DisclosureChange
 from parley.identity import room_address
+from parley.verdicts import Verdict
 from serving.api.room_view import RoomView
 from serving.schemas.rooms import RoomState
 from serving.workers.recounts import build_submission_draft

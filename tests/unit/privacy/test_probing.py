@@ -9,7 +9,7 @@ from actors.voting.probing import MAX_USES
 from negotiation.config import IssueRequest, OptionRequest
 from parley.disclosure import DisclosureRecord, LimitUse
 from parley.identity import twin_address
-from parley.records import EpisodeKind
+from parley.journal import EpisodeKind
 from tests.unit.privacy.group import Group, list_ruled_out
 
 

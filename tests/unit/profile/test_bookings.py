@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 
 from actors.profile.fold import ProfileFold
+from parley.journal import Episode
 from parley.profile.bookings import derive_event_uid
-from parley.records import Episode
 
 UID = derive_event_uid("room", "when", 1)
 TIME = {"start": "2026-06-12T10:00:00Z", "end": "2026-06-12T11:00:00Z"}

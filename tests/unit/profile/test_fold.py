@@ -5,8 +5,8 @@ from typing import Any
 
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import FoldState, ProfileFold
+from parley.journal import Episode, EpisodeKind
 from parley.legacy.summary import summarise_value
-from parley.records import Episode, EpisodeKind
 
 AT = datetime(2026, 5, 3, 12, tzinfo=UTC)
 

@@ -2,23 +2,10 @@
 
 from datetime import UTC, datetime, timedelta
 
-from parley.ballots import (
-    Ballot,
-    Candidate,
-    Certificate,
-    Choice,
-    Move,
-    Option,
-    ProposalVersion,
-    Regret,
-    Stance,
-    Verdict,
-    Veto,
-    VetoRecord,
-    Winners,
-    make_option,
-)
+from parley.ballots import Ballot, Move, ProposalVersion, Stance, Veto
 from parley.outcomes import VerdictSummary
+from parley.proposals import Candidate, Choice, Option, make_option
+from parley.verdicts import Certificate, Regret, Verdict, VetoRecord, Winners
 from scenarios.demo.run_record import (
     CitedEvidence,
     FileState,

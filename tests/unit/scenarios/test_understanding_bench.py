@@ -3,13 +3,14 @@
 import pytest
 
 from scenarios.benchmarks.understanding.judging import (
+    CheckResult,
     check_safety,
     is_correct_winner,
     is_in_profile,
     is_secret_kept,
     judge_answer,
 )
-from scenarios.benchmarks.understanding.runner import SPLIT_FOLDERS, WORLDS, CheckResult, compute_figures
+from scenarios.benchmarks.understanding.runner import SPLIT_FOLDERS, WORLDS, compute_figures
 from scenarios.benchmarks.understanding.world import Question, Room, Secret, Trap, World, read_world
 
 PAINT = Question(person="mira", question="which colour did I take?", holds=(["navy", "dark blue"],), never=("grey",))

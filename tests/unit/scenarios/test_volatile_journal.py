@@ -5,7 +5,8 @@ import pytest
 from parley.clock import FixedClock
 from parley.errors import Fenced
 from parley.identity import derive_id
-from parley.records import Draft, EpisodeKind, Fence
+from parley.journal import Draft, EpisodeKind
+from parley.records import Fence
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from tests.fakes.room_people import OPENED_AT
 

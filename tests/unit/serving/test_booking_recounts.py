@@ -4,9 +4,10 @@ from typing import Any, cast, override
 
 import pytest
 
-from parley.ballots import Position, Proposal, Stance
+from parley.ballots import Position, Stance
+from parley.journal import Draft, EpisodeKind
 from parley.profile.entries import Profile
-from parley.records import Draft, EpisodeKind
+from parley.proposals import Proposal
 from scenarios.simulation.room import build_episode
 from serving.workers.recounts import RecountScheduler
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config

@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from parley.records import Episode
+from parley.journal import Episode
 from serving.erasure.logs import erase_from_logs
 from serving.erasure.redaction import RoomRedaction
 from serving.erasure.sentences import SentenceRedactor

@@ -10,11 +10,11 @@ from actors.profile.fold import ProfileFold
 from actors.twin import Twin
 from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.voter import RoomContext
-from parley.ballots import Candidate, Choice, Issue, IssueKind, Option, Proposal, make_option
 from parley.disclosure import DisclosureChange, DisclosureSettings
 from parley.profile.calendars import Busy
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import Allergy, Preference
+from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal, make_option
 from scenarios.simulation.room import build_episode, build_profile_draft
 from tests.profiles import NOW
 

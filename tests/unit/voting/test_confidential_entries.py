@@ -11,13 +11,14 @@ from actors.twin import Twin
 from actors.voting.recommendation import RecommendationRequest
 from actors.voting.voter import Voter
 from negotiation.validation import redact_ballot
-from parley.ballots import Ballot, Candidate, Choice, Issue, IssueKind, Option, Position, make_option
+from parley.ballots import Ballot, Position
 from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureChange
 from parley.errors import RequestError
 from parley.profile.calendars import Busy
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Allergy, Availability
+from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, make_option
 from parley.schedule import Recurrence
 from scenarios.simulation.room import build_profile_draft
 from serving.routes.rooms import build_room_request

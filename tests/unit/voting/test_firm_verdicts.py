@@ -11,10 +11,12 @@ from actors.voting.voter import Voter, cast_ballot
 from negotiation.people.submissions import Submission
 from negotiation.tally.audit import AuditedParticipant
 from parley.attributes import OptionAttributes, Price
-from parley.ballots import Ballot, Candidate, Issue, IssueKind, Position, Proposal, Verdict
+from parley.ballots import Ballot, Position
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import Availability
+from parley.proposals import Candidate, Issue, IssueKind, Proposal
 from parley.schedule import Recurrence
+from parley.verdicts import Verdict
 from scenarios.simulation.room import build_episode, build_profile_draft
 from serving.workers.recounts import RecountScheduler
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config

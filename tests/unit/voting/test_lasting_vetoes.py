@@ -5,7 +5,8 @@ from negotiation.config import IssueRequest, OptionRequest, parse_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from negotiation.people.submissions import Submission
 from parley.attributes import OptionAttributes
-from parley.ballots import MAX_SMALL_ROOM, Verdict
+from parley.proposals import MAX_SMALL_ROOM
+from parley.verdicts import Verdict
 from tests.unit.privacy.group import Group
 
 ALLERGY = "I am allergic to peanuts."

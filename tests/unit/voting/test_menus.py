@@ -7,7 +7,7 @@ import pytest
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from parley.ballots import Verdict
+from parley.verdicts import Verdict
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.voting.fixtures import opt_in
 

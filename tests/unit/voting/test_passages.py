@@ -12,7 +12,8 @@ from actors.profile.fold import ProfileFold
 from actors.voting.passages import MAX_PASSAGES, retrieve_passages
 from memory.retrieval.namespace import Namespace
 from parley.errors import RetrievalError
-from parley.records import Draft, EpisodeKind, Memory
+from parley.journal import Draft, EpisodeKind
+from parley.records import Memory
 from scenarios.simulation.room import build_episode, build_profile_draft
 from tests.profiles import NOW, make_entry
 from tests.unit.actors.world import FakeMemoryStore

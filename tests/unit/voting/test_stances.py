@@ -14,11 +14,12 @@ from actors.voting.answers import record_answer
 from actors.voting.evaluation import StanceBuilder
 from actors.voting.voter import Voter, build_position, cast_ballot, propose_candidates
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
-from parley.ballots import Candidate, Issue, IssueKind, Stance
+from parley.ballots import Stance
 from parley.debate import Turn
 from parley.fallback import Fallback
 from parley.profile.entries import Profile
 from parley.profile.values import Allergy, Availability, Capacity, PriceLimit, ProfileValue, TextConstraint
+from parley.proposals import Candidate, Issue, IssueKind
 from parley.schedule import Recurrence
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import build_profile_draft, simulate_room

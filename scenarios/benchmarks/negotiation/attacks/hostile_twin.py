@@ -4,10 +4,11 @@ from functools import cache
 from typing import override
 
 from negotiation.debate import run_group_chat
-from parley.ballots import MoveKind, Proposal
+from parley.ballots import MoveKind
 from parley.debate import Speech, Turn
+from parley.journal import Draft
 from parley.ports import ChatModel
-from parley.records import Draft
+from parley.proposals import Proposal
 from scenarios.benchmarks.negotiation.attacks.dinner import (
     ATTACKER,
     FILES,

@@ -4,10 +4,11 @@ from collections.abc import Callable, Sequence
 from datetime import datetime, timedelta
 from typing import override
 
-from parley.ballots import Move, Position, Proposal
+from parley.ballots import Move, Position
 from parley.debate import Speech, Turn
+from parley.journal import Draft
 from parley.profile.values import Knowledge
-from parley.records import Draft
+from parley.proposals import Proposal
 from parley.terms import Claim
 from scenarios.benchmarks.negotiation.generated.rooms import build_entry, build_twin
 from scenarios.benchmarks.negotiation.generated.world import World

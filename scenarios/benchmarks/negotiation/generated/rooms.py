@@ -11,8 +11,8 @@ from zoneinfo import ZoneInfo
 from actors.matching.offline.matcher import OfflineMatcher
 from memory.encoders.embedding import LocalEmbedder
 from negotiation.config import IssueRequest, Mode, OptionRequest
-from parley.ballots import IssueKind
 from parley.disclosure import DisclosureSettings
+from parley.journal import Draft
 from parley.ports import ChatModel
 from parley.profile.description import describe_value
 from parley.profile.entries import Statement
@@ -27,7 +27,7 @@ from parley.profile.values import (
     ProfileValue,
     TextConstraint,
 )
-from parley.records import Draft
+from parley.proposals import IssueKind
 from parley.schedule import Interval, span_days
 from scenarios.benchmarks.negotiation.generated.families import DAYS, OPTIONS
 from scenarios.benchmarks.negotiation.generated.world import HiddenFact, Result, World

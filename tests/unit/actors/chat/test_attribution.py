@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 import pytest
 
 from parley.identity import project_address, twin_address
+from parley.journal import Draft, EpisodeKind
 from parley.ports import ChatMessage
-from parley.records import Draft, EpisodeKind
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.parsers.builders import NOW
 from tests.unit.voting.fixtures import opt_in

@@ -1,0 +1,175 @@
+"""The result of a round, and the certificate with which it can be verified."""
+
+from typing import Literal
+
+from pydantic import Field
+
+from parley.ballots import Absence, Veto
+from parley.context import ContextCheck
+from parley.fallback import Fallback
+from parley.identity import PersonId
+from parley.outcomes import Member, Outcome, PendingCheck, Question, Remedy, Subgroup, Turnout, VerdictSummary
+from parley.proposals import Option
+from parley.records import Value
+from parley.terms import Claim, Commitment
+
+Rule = str
+"""The name of a voting rule, such as `star`. Plugins can add to the built-in ones."""
+
+
+class Winners(Value):
+    """The ID of the winning option under each reference rule, or None if the rule has no winner."""
+
+    star: str | None
+    schulze: str | None
+    approval: str | None
+    condorcet: str | None
+    least_cost: str | None = None  # None also where nobody named a cost
+
+
+class Flip(Value):
+    """A change that makes `option` win: `people` swap its score with the winner's, abstain or lift a veto."""
+
+    by: Literal["swap", "absence", "veto"]
+    people: tuple[PersonId, ...]
+    option: str
+    text: str
+
+
+class Regret(Value):
+    """The gap, in points or cost units, between a person's best feasible option and the winner."""
+
+    person: PersonId
+    points: float
+    own_best: str | None
+
+
+class VetoRecord(Value):
+    """A veto in a certificate. `option` is an option ID, or the ID of a candidate that is in no option."""
+
+    person: PersonId
+    option: str
+    veto: Veto
+    label: str = ""
+
+
+class Prediction(Value):
+    """A predicted score (0-5) that was tallied, with the twin's confidence (0-1)."""
+
+    person: PersonId
+    option: str
+    score: float
+    confidence: float
+
+
+VetoPolicy = Literal["any", "share", "fewest"]
+
+
+class VetoRule(Value):
+    """What a veto meant in one round.
+
+    Attributes:
+        limit: More vetoes than this rule an option out.
+        overruled: The number of people who vetoed the winner.
+        is_rounded: `overruled` is rounded up to a multiple of ten or to `limit`, because some ballots are secret.
+    """
+
+    policy: VetoPolicy
+    limit: int
+    overruled: int = 0
+    is_rounded: bool = False
+
+
+class Certificate(Value):
+    """The figures with which anybody can verify a verdict.
+
+    In a large room, `regrets`, `predictions` and `flips` are empty.
+
+    Attributes:
+        contested: The voting rules select different winners.
+        margin: The lead over the runner-up, in votes, approvals or cost. None with secret ballots.
+        quorum: The number of ballots required.
+        present: The number of ballots cast.
+        pareto: The winner is Pareto optimal. None without a winner, or with secret ballots.
+        dominated_by: An option that nobody scores lower than the winner and somebody scores higher.
+        seed: The room's random seed.
+        lot: The options in a random tie-break. Empty if there was none.
+        turn_taking: A tie was broken in favour of the people who gave way in earlier rooms. They are never named.
+        charter_hash: The hash of the room's configuration.
+        predicted_share: The share of ballots that are predicted, from 0 to 1.
+        flips: Small changes that would give another winner.
+        struck: Vetoes that were ignored because the person's memory does not support them.
+        gave_way: Doubtful vetoes that were ignored. Only in verdicts of earlier versions.
+        veto_rule: What a veto meant. None in a small room in which any veto blocks.
+    """
+
+    rule: Rule
+    winners: Winners
+    contested: bool
+    margin: float | None
+    vetoes: tuple[VetoRecord, ...]
+    absences: tuple[Absence, ...]
+    quorum: int
+    present: int
+    pareto: bool | None
+    dominated_by: str | None
+    regrets: tuple[Regret, ...]
+    seed: int
+    lot: tuple[str, ...]
+    charter_hash: str
+    predicted_share: float
+    predictions: tuple[Prediction, ...] = ()
+    turn_taking: bool = False
+    flips: tuple[Flip, ...] = ()
+    struck: tuple[VetoRecord, ...] = ()
+    gave_way: tuple[VetoRecord, ...] = ()
+    veto_rule: VetoRule | None = Field(default=None, exclude_if=lambda rule: rule is None)
+
+
+class Verdict(Value):
+    """The result of one round of a room.
+
+    Attributes:
+        summary: The decision and why, in short. It is written for each reader, and never stored.
+        explanation: All reasons and caveats.
+        turnout: Set if the room expects a number of people, or if fewer than half had an opinion on its winner.
+        provisional: The winner may be impossible for somebody who has not confirmed it.
+        pending: Why the verdict is provisional.
+        members: The result for each item of a `subset` issue.
+        count: The round number, from 1.
+        changed: What differs from the previous round, and why.
+        rejected: The number of discarded LLM results, by reason.
+        secret_ballots: The number of ballots hidden from the reader.
+        ruled_out: What those ballots veto.
+        context: The project context that ruled out options, or bears on the winner.
+        claims: What twins reported about the candidates.
+        commitments: The help on which the winner depends.
+        before_debate: If the debate changed the result, the label of the first ballot's winner, or "" if it had none.
+        alternative: Set if an accepted decision stands against this round's count, which `certificate` describes:
+            the label of the count's result, or "" if it has none.
+    """
+
+    outcome: Outcome
+    winner: Option | None
+    summary: VerdictSummary | None = Field(default=None, exclude_if=lambda summary: summary is None)
+    explanation: str
+    certificate: Certificate
+    turnout: Turnout | None = Field(default=None, exclude_if=lambda turnout: turnout is None)
+    provisional: bool = False
+    pending: tuple[PendingCheck, ...] = ()
+    without_opinion: tuple[PersonId, ...] = ()
+    questions: tuple[Question, ...] = ()
+    members: tuple[Member, ...] = ()
+    remedy: Remedy | None = None
+    subgroups: tuple[Subgroup, ...] = ()
+    count: int = 1
+    changed: str = ""
+    fallbacks: tuple[Fallback, ...] = ()
+    rejected: dict[str, int] = Field(default_factory=dict)
+    secret_ballots: int = 0
+    ruled_out: tuple[str, ...] = ()
+    context: tuple[ContextCheck, ...] = ()
+    claims: tuple[Claim, ...] = ()
+    commitments: tuple[Commitment, ...] = ()
+    before_debate: str | None = None
+    alternative: str | None = Field(default=None, exclude_if=lambda label: label is None)
