@@ -1,11 +1,15 @@
 """An event with its place in the journal."""
 
+from collections.abc import Iterable, Mapping
 from enum import StrEnum
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any, Generic, Self, cast, override
 from uuid import UUID
 
-from pydantic import AwareDatetime, Field
+from pydantic import AwareDatetime, Field, TypeAdapter, ValidationError, model_validator
+from typing_extensions import TypeVar
 
+from parley.events import JournalEvent
+from parley.events.base import Event
 from parley.identity import Address, derive_id
 from parley.records import Value
 
@@ -59,7 +63,29 @@ class EpisodeKind(StrEnum):
     ACTION = "action"
 
 
-class Draft(Value):
+class Untyped(Event):
+    """An event whose kind has no class yet."""
+
+    kind: EpisodeKind
+    payload: dict[str, Any]
+
+
+_EVENTS = TypeAdapter[JournalEvent](JournalEvent)
+
+E = TypeVar("E", bound=JournalEvent | Untyped, default=JournalEvent | Untyped, covariant=True)
+
+
+def parse_event(kind: str, payload: Mapping[str, Any]) -> JournalEvent | Untyped:
+    """Validate a stored event. Raises ValidationError."""
+    try:
+        return _EVENTS.validate_python({**payload, "kind": str(kind)})
+    except ValidationError as error:
+        if any(each["type"] == "union_tag_invalid" and not each["loc"] for each in error.errors()):
+            return Untyped(kind=EpisodeKind(kind), payload=dict(payload))
+        raise
+
+
+class Draft(Value, Generic[E]):
     """An event that has not been appended to the journal yet.
 
     Attributes:
@@ -68,10 +94,38 @@ class Draft(Value):
     """
 
     stream: Address
-    kind: EpisodeKind
     key: Annotated[str, Field(min_length=1, max_length=512)]
     occurred_at: AwareDatetime
-    payload: dict[str, Any]
+    event: E
+
+    # From here to `id`: for callers that still use dictionaries.
+    if TYPE_CHECKING:
+
+        def __init__(self, *, event: E = ..., **fields: Any) -> None: ...
+
+    @model_validator(mode="before")
+    @classmethod
+    def _parse_payload(cls, data: Any) -> Any:
+        if isinstance(data, dict) and "payload" in data:
+            data = dict(data)
+            data["event"] = parse_event(data.pop("kind", None) or data["event"].kind, data.pop("payload"))
+        return data
+
+    @override
+    def model_copy(self, *, update: Mapping[str, Any] | None = None, deep: bool = False) -> Self:
+        return self.replace(**(update or {}))
+
+    @property
+    def kind(self) -> Any:
+        """The event's tag."""
+        return EpisodeKind(self.event.kind) if self.event.kind in EpisodeKind else self.event.kind
+
+    @property
+    def payload(self) -> dict[str, Any]:
+        """The event as JSON data."""
+        if isinstance(self.event, Untyped):
+            return self.event.payload
+        return self.event.model_dump(mode="json", exclude={"kind"})
 
     @property
     def id(self) -> UUID:
@@ -79,9 +133,18 @@ class Draft(Value):
         return derive_id("episode", self.stream, self.key)
 
 
-class Episode(Draft):
+class Episode(Draft[E], Generic[E]):
     """A stored journal event. `version` numbers the events of a stream from 1, without gaps."""
 
     version: int
     recorded_at: AwareDatetime
     transaction_id: str
+
+    if TYPE_CHECKING:
+
+        def __init__(self, *, event: E = ..., **fields: Any) -> None: ...
+
+
+def select[Selected: JournalEvent](episodes: Iterable[Episode], *types: type[Selected]) -> "list[Episode[Selected]]":
+    """Return the episodes whose event has one of these types, in their order."""
+    return [cast("Episode[Selected]", each) for each in episodes if isinstance(each.event, types)]

@@ -1,7 +1,7 @@
 """Core records: memories, graph facts and the evidence that refers to them."""
 
 from datetime import datetime
-from typing import Any, Literal
+from typing import Any, Literal, Self
 
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
 
@@ -12,6 +12,15 @@ class Value(BaseModel):
     """Base class of immutable models that reject unknown fields."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
+
+    def replace(self, **changes: object) -> Self:
+        """Return a validated copy with these fields changed.
+
+        Raises:
+            ValidationError: A field is unknown, or a value is invalid.
+        """
+        fields = {name: getattr(self, name) for name in self.model_fields_set}
+        return self.model_validate(fields | changes, by_name=True)
 
 
 class Span(Value):

@@ -378,7 +378,7 @@ class _EventWriter:
         heads = {row[0]: row[1] for row in await (await connection.execute(SQL["write_events"], parameters)).fetchall()}
         return {
             (draft.stream, draft.key): Episode(
-                **{field: getattr(draft, field) for field in Draft.model_fields},
+                **dict(draft),
                 version=heads[draft.stream] + offset,
                 recorded_at=self.at,
                 transaction_id=self.transaction_id,
@@ -396,7 +396,7 @@ def _build_row(draft: Draft, offset: int) -> dict[str, object]:
         "stream": draft.stream,
         "place": offset,
         "id": str(draft.id),
-        "kind": draft.kind.value,
+        "kind": str(draft.kind),
         "key": draft.key,
         "occurred_at": draft.occurred_at.isoformat(),
         "payload": to_json(payload).decode(),
