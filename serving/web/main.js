@@ -37,7 +37,10 @@ const VIEWS = new Map([
   ["privacy", { draw: privacyView, under: "chat", tab: "Privacy" }],
   ["sharing", { draw: sharingView }],
   ["limits", { draw: firstRunView, under: "chat" }],
-  ["projects", { draw: (context) => (context.id ? projectView(context) : projectListView(context)), under: "projects" }],
+  [
+    "projects",
+    { draw: (context) => (context.id ? projectView(context) : projectListView(context)), under: "projects" },
+  ],
   ["ask", { draw: askView, under: "projects" }],
   ["join", { draw: joinView, isPublic: true }],
   ["sign-in", { draw: signInView, isPublic: true }],
@@ -53,18 +56,28 @@ const main = document.querySelector("main");
 const navigation = document.getElementById("navigation");
 let viewController;
 
-const link = (name, label, current) =>
-  h("a", { href: `#/${name}`, "aria-current": name === current && "page" }, label);
+const link = (name, label, current) => h("a", { href: `#/${name}`, "aria-current": name === current && "page" }, label);
 
 const renderMasthead = (me, current, badge) => [
   link("chat", "My twin", current),
   link("projects", "Our projects", current),
   link("inbox", ["Inbox", badge], current),
-  link("account", [h("span.visually-hidden", `Account of ${me.name}`), h("span.person", { "aria-hidden": "true" }, [...personBadge(me.name).children])], current),
+  link(
+    "account",
+    [
+      h("span.visually-hidden", `Account of ${me.name}`),
+      h("span.person", { "aria-hidden": "true" }, [...personBadge(me.name).children]),
+    ],
+    current,
+  ),
 ];
 
 const renderTabs = (current) =>
-  h("nav.tabs", { "aria-label": "My twin" }, [...VIEWS].map(([name, { tab }]) => tab && link(name, tab, current)));
+  h(
+    "nav.tabs",
+    { "aria-label": "My twin" },
+    [...VIEWS].map(([name, { tab }]) => tab && link(name, tab, current)),
+  );
 
 async function renderView(signal) {
   const me = await loadSession();
@@ -82,7 +95,11 @@ async function renderView(signal) {
 
 function renderError(error) {
   if (!(error instanceof Problem)) Promise.reject(error); // A bug: report it to the console too.
-  return [h("h1", "This page could not be loaded"), h("p.lead", error.message), actions(button("Try again", () => navigate()))];
+  return [
+    h("h1", "This page could not be loaded"),
+    h("p.lead", error.message),
+    actions(button("Try again", () => navigate())),
+  ];
 }
 
 async function route() {

@@ -2,24 +2,52 @@
 
 import { del, download, fieldProblem, path, post, put, upload } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
-import { actions, button, field, form, input, openDialog, openFormDialog, quietButton, section, select, submitButton, toast } from "../lib/widgets.js";
+import {
+  actions,
+  button,
+  field,
+  form,
+  input,
+  openDialog,
+  openFormDialog,
+  quietButton,
+  section,
+  select,
+  submitButton,
+  toast,
+} from "../lib/widgets.js";
 import { capitalise, formatNumber, splitItems } from "../lib/format.js";
 import { signOut } from "./session.js";
 import { confirmSignOut, renderDevices } from "./sign-in.js";
 
 export function accountView({ me }) {
   return [
-    h(".spread", h("h1", me.name), button(me.owner ? "Switch person" : "Sign out", () => confirmSignOut(me))),
+    h(
+      ".spread",
+      h("h1", me.name),
+      button(me.owner ? "Switch person" : "Sign out", () => confirmSignOut(me)),
+    ),
     h("p.lead", "Your ID is ", h("code", me.uid), "."),
     h(".card", renderDetailsForm(me)),
     me.auth.has_session && renderDevices(me),
-    section("Decisions in your calendar", "Subscribe once, and your calendar updates when a decision changes. Anybody with the link can read it. A new link replaces the old one.", renderFeed(me)),
-    section("Your data", "Export it as a zip that you can read or import into another Parley, or erase it.",
+    section(
+      "Decisions in your calendar",
+      "Subscribe once, and your calendar updates when a decision changes. Anybody with the link can read it. A new link replaces the old one.",
+      renderFeed(me),
+    ),
+    section(
+      "Your data",
+      "Export it as a zip that you can read or import into another Parley, or erase it.",
       actions(
         button("Export everything", () => download(path`people/${me.uid}/export`, `parley-${me.uid}.zip`)),
         button("Import an export", () => openImportDialog(me)),
-        button("Erase my account", () => openEraseDialog(me)))),
-    h("section", h("small", "Everything on this page is also available through ", h("a", { href: "docs" }, "the HTTP API"), ".")),
+        button("Erase my account", () => openEraseDialog(me)),
+      ),
+    ),
+    h(
+      "section",
+      h("small", "Everything on this page is also available through ", h("a", { href: "docs" }, "the HTTP API"), "."),
+    ),
   ];
 }
 
@@ -30,12 +58,20 @@ function renderDetailsForm(me) {
     navigate();
   };
   const zones = [...new Set([me.timezone, ...Intl.supportedValuesOf("timeZone")])].map((zone) => [zone, zone]);
-  return form(save,
-    h(".grid",
+  return form(
+    save,
+    h(
+      ".grid",
       field("Name", input("name", { value: me.name, required: true, maxlength: 120 })),
-      field("Also called", input("aliases", { value: me.aliases.join(", ") }), "Other names used in your chats and emails, separated by commas."),
-      field("Time zone", select("timezone", zones, { chosen: me.timezone }))),
-    submitButton("Save"));
+      field(
+        "Also called",
+        input("aliases", { value: me.aliases.join(", ") }),
+        "Other names used in your chats and emails, separated by commas.",
+      ),
+      field("Time zone", select("timezone", zones, { chosen: me.timezone })),
+    ),
+    submitButton("Save"),
+  );
 }
 
 function renderFeed(me) {
@@ -60,7 +96,13 @@ function openImportDialog(me) {
     await upload(path`people/${me.uid}/import`, data, (share) => (progress.value = share));
     toast("Import complete.");
   };
-  openFormDialog("Import an export", send, field("Zip file", input("file", { type: "file", accept: ".zip", required: true })), progress, submitButton("Import"));
+  openFormDialog(
+    "Import an export",
+    send,
+    field("Zip file", input("file", { type: "file", accept: ".zip", required: true })),
+    progress,
+    submitButton("Import"),
+  );
 }
 
 function openEraseDialog(me) {
@@ -68,17 +110,36 @@ function openEraseDialog(me) {
     if (data.get("uid").trim() !== me.uid) throw fieldProblem("uid", `Type “${me.uid}” to confirm.`);
     showReceipt(await del(path`people/${me.uid}`)).addEventListener("close", signOut);
   };
-  openFormDialog("Erase your account and your twin?", confirm,
-    h("p", "Your files, your chats and everything learned from them are erased permanently. Rooms keep their decisions, with your part made anonymous."),
+  openFormDialog(
+    "Erase your account and your twin?",
+    confirm,
+    h(
+      "p",
+      "Your files, your chats and everything learned from them are erased permanently. Rooms keep their decisions, with your part made anonymous.",
+    ),
     field(`Type “${me.uid}” to confirm`, input("uid", { required: true, autocapitalize: "none" })),
-    actions(h("button.primary.bad", "Erase permanently")));
+    actions(h("button.primary.bad", "Erase permanently")),
+  );
 }
 
 function showReceipt({ id, removed, remains }) {
-  const row = ([store, total]) => total > 0 && h("li.spread", h("span", capitalise(store.replaceAll("_", " "))), formatNumber(total));
-  return openDialog("Account erased",
-    h(".stack",
+  const row = ([store, total]) =>
+    total > 0 && h("li.spread", h("span", capitalise(store.replaceAll("_", " "))), formatNumber(total));
+  return openDialog(
+    "Account erased",
+    h(
+      ".stack",
       h("p", "Your twin and its data have been erased. Your receipt: ", h("code", id)),
-      remains.length > 0 && h("div", h("h3", "What may remain"), h("ul", remains.map((where) => h("li", where)))),
-      h("details", h("summary", "Removed items by store"), h("ul.rows", Object.entries(removed).map(row)))));
+      remains.length > 0 &&
+        h(
+          "div",
+          h("h3", "What may remain"),
+          h(
+            "ul",
+            remains.map((where) => h("li", where)),
+          ),
+        ),
+      h("details", h("summary", "Removed items by store"), h("ul.rows", Object.entries(removed).map(row))),
+    ),
+  );
 }

@@ -56,7 +56,11 @@ export async function signOut({ next = "#/" } = {}) {
   navigate(next);
 }
 
-const base64url = (bytes) => btoa(String.fromCharCode(...bytes)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+const base64url = (bytes) =>
+  btoa(String.fromCharCode(...bytes))
+    .replaceAll("+", "-")
+    .replaceAll("/", "_")
+    .replaceAll("=", "");
 const getRedirectUri = () => location.origin + location.pathname;
 
 /** Redirect to the identity provider: the OAuth authorization code flow with PKCE (RFC 7636). */
@@ -65,7 +69,12 @@ export async function signIn() {
   const [state, verifier] = [randomId(16), randomId(32)];
   const digest = await crypto.subtle.digest("SHA-256", new TextEncoder().encode(verifier));
   sessionStorage.setItem("signing-in", JSON.stringify({ state, verifier, hash: location.hash }));
-  const body = { state, code_challenge: base64url(new Uint8Array(digest)), redirect_uri: getRedirectUri(), prompt: localStorage.getItem("prompt") };
+  const body = {
+    state,
+    code_challenge: base64url(new Uint8Array(digest)),
+    redirect_uri: getRedirectUri(),
+    prompt: localStorage.getItem("prompt"),
+  };
   location.assign((await post("auth/authorize", body)).url);
 }
 
@@ -76,7 +85,8 @@ export async function completeSignIn() {
   const { state, verifier, hash = "" } = JSON.parse(sessionStorage.getItem("signing-in")) ?? {};
   sessionStorage.removeItem("signing-in");
   history.replaceState(null, "", getRedirectUri() + hash);
-  if (params.get("state") !== state) throw new Problem({ detail: "This sign-in was not started here. Please sign in again." });
+  if (params.get("state") !== state)
+    throw new Problem({ detail: "This sign-in was not started here. Please sign in again." });
   if (!params.has("code")) throw new Problem({ detail: params.get("error_description") ?? "You were not signed in." });
   const body = { code: params.get("code"), code_verifier: verifier, redirect_uri: getRedirectUri() };
   token.set((await post("auth/token", body)).access_token);

@@ -4,11 +4,28 @@ import { askQuestion, questionField } from "../invitations/ask.js";
 import { renderScannableLink } from "../invitations/share.js";
 import { del, path, post, token } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
-import { actions, button, field, form, input, openDialog, openFormDialog, personBadge, quietButton, section, submitButton, toast } from "../lib/widgets.js";
+import {
+  actions,
+  button,
+  field,
+  form,
+  input,
+  openDialog,
+  openFormDialog,
+  personBadge,
+  quietButton,
+  section,
+  submitButton,
+  toast,
+} from "../lib/widgets.js";
 import { getTimezone, signIn, signOut } from "./session.js";
 
 export const nameField = (hint) =>
-  field("What is your name?", input("name", { required: true, maxlength: 120, autocomplete: "name", "data-missing": "Enter your name." }), hint);
+  field(
+    "What is your name?",
+    input("name", { required: true, maxlength: 120, autocomplete: "name", "data-missing": "Enter your name." }),
+    hint,
+  );
 
 /** A newcomer's name and first question. `create(name)` registers them. Without a question they go to `next`. */
 export function renderRegistration(create, next = "#/limits") {
@@ -17,10 +34,15 @@ export function renderRegistration(create, next = "#/limits") {
     if (data.get("question").trim()) askQuestion(data.get("question"));
     else navigate(next);
   };
-  return form(start,
+  return form(
+    start,
     nameField("As your friends know it, and as your chats show it."),
-    questionField("", { required: false, hint: "You get a link to send around. Leave it empty to set up your twin first." }),
-    submitButton("Get started"));
+    questionField("", {
+      required: false,
+      hint: "You get a link to send around. Leave it empty to set up your twin first.",
+    }),
+    submitButton("Get started"),
+  );
 }
 
 export function renderSignInOptions(me) {
@@ -28,7 +50,8 @@ export function renderSignInOptions(me) {
   if (client_id && !me.offered) return button("Continue to sign-in", signIn, { class: "primary" });
   if (issuer !== "local" || me.offered) return renderTokenForm(me);
   return [
-    needs_setup && h("p", "If this is your server, run ", h("code", "parley sign-in"), " and open the link that it prints."),
+    needs_setup &&
+      h("p", "If this is your server, run ", h("code", "parley sign-in"), " and open the link that it prints."),
     sends_email && renderEmailSignIn(),
     h("small", "Where you are already signed in, open your account and choose “Add a device”."),
     h("details", h("summary", "Use a token"), renderTokenForm(me)),
@@ -42,7 +65,14 @@ function renderEmailSignIn() {
     localStorage.setItem("after-sign-in", location.hash);
     fill(status, "If you have confirmed this address here, a link is on its way. Open it on this device.");
   };
-  return [form(send, field("E-mail address", input("address", { type: "email", required: true, autocomplete: "email" })), submitButton("Send me a sign-in link")), status];
+  return [
+    form(
+      send,
+      field("E-mail address", input("address", { type: "email", required: true, autocomplete: "email" })),
+      submitButton("Send me a sign-in link"),
+    ),
+    status,
+  ];
 }
 
 /** A link only fills in the field. It could hold an attacker's token, who could then read the user's messages. */
@@ -59,11 +89,17 @@ function renderTokenForm({ auth, offered }) {
 
 export function renderDeadLink(error) {
   if (![404, 409, 422].includes(error.status)) throw error;
-  return h(".narrow", h("h1", "This link does not work"), h("p.lead", error.status === 422 ? "A part of it is missing." : error.message), h("a", { href: "#/projects" }, "Open Parley"));
+  return h(
+    ".narrow",
+    h("h1", "This link does not work"),
+    h("p.lead", error.status === 422 ? "A part of it is missing." : error.message),
+    h("a", { href: "#/projects" }, "Open Parley"),
+  );
 }
 
 /** The link is used only by a click: mail scanners open links, and it may be somebody else's. */
-export const signInView = ({ id }) => post("auth/session/preview", { token: id }).then((choices) => renderChoices(id, choices), renderDeadLink);
+export const signInView = ({ id }) =>
+  post("auth/session/preview", { token: id }).then((choices) => renderChoices(id, choices), renderDeadLink);
 
 function renderChoices(id, { is_setup, people }) {
   const start = (body) => post("auth/session", { token: id, timezone: getTimezone(), ...body }).then(token.drop);
@@ -75,28 +111,66 @@ function renderChoices(id, { is_setup, people }) {
   const known = Object.entries(people);
   if (!is_setup) {
     const [[uid, name]] = known;
-    return h(".narrow", h("h1", "Sign in on this device"), h("p.lead", "Continue only if you asked for this link yourself."), button(`Continue as ${name}`, () => continueAs(uid), { class: "primary" }));
+    return h(
+      ".narrow",
+      h("h1", "Sign in on this device"),
+      h("p.lead", "Continue only if you asked for this link yourself."),
+      button(`Continue as ${name}`, () => continueAs(uid), { class: "primary" }),
+    );
   }
   const registration = renderRegistration((name) => start({ name }));
   const choice = ([uid, name], index) => button([personBadge(name, index), h("small.uid", uid)], () => continueAs(uid));
-  return h(".narrow",
+  return h(
+    ".narrow",
     h("h1", "Your Parley is ready to share"),
     h("p.lead", "You become its operator. Everybody else needs an invitation link."),
-    h(".card.stack", known.length ? [h("h2", "Which twin is yours?"), actions(known.map(choice)), h("details", h("summary", "None of them"), registration)] : registration));
+    h(
+      ".card.stack",
+      known.length
+        ? [
+            h("h2", "Which twin is yours?"),
+            actions(known.map(choice)),
+            h("details", h("summary", "None of them"), registration),
+          ]
+        : registration,
+    ),
+  );
 }
 
 export function confirmSignOut(me, next) {
   if (!me.auth.has_session) return signOut({ next });
-  openFormDialog("Sign out?", () => signOut({ next }),
-    h("p", `To sign in as ${me.name} again, you need a confirmed e-mail address, another device, or a link from the server’s operator.`),
-    submitButton("Sign out now"));
+  openFormDialog(
+    "Sign out?",
+    () => signOut({ next }),
+    h(
+      "p",
+      `To sign in as ${me.name} again, you need a confirmed e-mail address, another device, or a link from the server’s operator.`,
+    ),
+    submitButton("Sign out now"),
+  );
 }
 
 export function renderDevices(me) {
   const add = async () =>
-    openDialog("Add a device", h(".stack",
-      h("p", "Scan the code with your other device. It signs in as you, so do not pass it on. It works once, for 15 minutes."),
-      renderScannableLink("Sign-in link", await post(path`people/${me.uid}/sign-in-links`))));
-  return section("Devices", "You have no password. Add a second device or an e-mail address, so that you can get back in if you sign out or lose this one.",
-    actions(button("Add a device", add), quietButton("Sign out everywhere else", () => del(path`people/${me.uid}/browser-sessions`).then(() => toast("Your other devices are signed out.")))));
+    openDialog(
+      "Add a device",
+      h(
+        ".stack",
+        h(
+          "p",
+          "Scan the code with your other device. It signs in as you, so do not pass it on. It works once, for 15 minutes.",
+        ),
+        renderScannableLink("Sign-in link", await post(path`people/${me.uid}/sign-in-links`)),
+      ),
+    );
+  return section(
+    "Devices",
+    "You have no password. Add a second device or an e-mail address, so that you can get back in if you sign out or lose this one.",
+    actions(
+      button("Add a device", add),
+      quietButton("Sign out everywhere else", () =>
+        del(path`people/${me.uid}/browser-sessions`).then(() => toast("Your other devices are signed out.")),
+      ),
+    ),
+  );
 }

@@ -7,28 +7,57 @@ import { actAs, createPerson, signOut } from "./session.js";
 import { renderRegistration, renderSignInOptions } from "./sign-in.js";
 
 const STEPS = [
-  ["Ask, and share one link", "Which day, what to cook, who does what. Your friends give a name and mark what works for them."],
-  ["Let your twins answer next time", "Each twin learns from its person’s votes, notes and calendar, and shows the source of everything it knows."],
-  ["Get a decision you can check", "See which option won, why, and what would change it. Your own vote always overrules your twin’s."],
+  [
+    "Ask, and share one link",
+    "Which day, what to cook, who does what. Your friends give a name and mark what works for them.",
+  ],
+  [
+    "Let your twins answer next time",
+    "Each twin learns from its person’s votes, notes and calendar, and shows the source of everything it knows.",
+  ],
+  [
+    "Get a decision you can check",
+    "See which option won, why, and what would change it. Your own vote always overrules your twin’s.",
+  ],
 ];
 
 export function welcomeView(me) {
   return [
-    h(".columns.welcome",
-      h("div",
+    h(
+      ".columns.welcome",
+      h(
+        "div",
         h("h1", "Decide together, ", h("em", "without the forty messages.")),
-        h("p.lead", "Your twin learns what you like and when you are free, and speaks for you when your group has something to settle.")),
-      h(".card.stack", renderFirstStep(me))),
-    h("ol.grid.steps", STEPS.map(([title, text]) => h("li", h("h3", title), h("p", text)))),
+        h(
+          "p.lead",
+          "Your twin learns what you like and when you are free, and speaks for you when your group has something to settle.",
+        ),
+      ),
+      h(".card.stack", renderFirstStep(me)),
+    ),
+    h(
+      "ol.grid.steps",
+      STEPS.map(([title, text]) => h("li", h("h3", title), h("p", text))),
+    ),
   ];
 }
 
 function renderFirstStep(me) {
   const next = location.hash.length > "#/".length ? location.hash : undefined; // a link to a project or room comes first
-  const invitationHint = me.auth.issuer === "local" && h("p", "New here? Ask your organiser for the link under “Invite people”.");
+  const invitationHint =
+    me.auth.issuer === "local" && h("p", "New here? Ask your organiser for the link under “Invite people”.");
   if (me.signedOut) return [h("h2", "Sign in"), invitationHint, renderSignInOptions(me)];
-  if (me.owner || me.person) return [h("h2", "Start here"), renderRegistration((name) => createPerson(me, name), next), me.people?.length > 0 && renderPersonSwitcher("Or continue as", me.people)];
-  return [h("h2", "This token belongs to a program"), h("p", "Only a person can have a twin."), button("Sign out", signOut)];
+  if (me.owner || me.person)
+    return [
+      h("h2", "Start here"),
+      renderRegistration((name) => createPerson(me, name), next),
+      me.people?.length > 0 && renderPersonSwitcher("Or continue as", me.people),
+    ];
+  return [
+    h("h2", "This token belongs to a program"),
+    h("p", "Only a person can have a twin."),
+    button("Sign out", signOut),
+  ];
 }
 
 /** Buttons with which the local owner can act as any of `people`. */
@@ -37,5 +66,11 @@ export function renderPersonSwitcher(label, people) {
     actAs(uid);
     navigate();
   };
-  return [h("small", label), withSearch(people.map(({ name }) => name), actions(people.map(({ uid, name }, index) => button(personBadge(name, index), () => choose(uid)))))];
+  return [
+    h("small", label),
+    withSearch(
+      people.map(({ name }) => name),
+      actions(people.map(({ uid, name }, index) => button(personBadge(name, index), () => choose(uid)))),
+    ),
+  ];
 }

@@ -13,8 +13,23 @@ const USUAL_GROUP_SIZE = 4;
 let handedOver = "";
 
 export const questionField = (text, { required = true, hint } = {}) =>
-  field("What shall we decide?",
-    h("textarea", { name: "question", rows: 2, required, minlength: 3, maxlength: 1000, placeholder: "Dinner on Thursday, Friday or Saturday?", "data-missing": "Type your question." }, text), hint);
+  field(
+    "What shall we decide?",
+    h(
+      "textarea",
+      {
+        name: "question",
+        rows: 2,
+        required,
+        minlength: 3,
+        maxlength: 1000,
+        placeholder: "Dinner on Thursday, Friday or Saturday?",
+        "data-missing": "Type your question.",
+      },
+      text,
+    ),
+    hint,
+  );
 
 /** Continue with a question that was typed in another view. Without `project`, it gets a new one. */
 export function askQuestion(question, project = "") {
@@ -24,18 +39,39 @@ export function askQuestion(question, project = "") {
 
 export async function askView({ me, id }) {
   const view = h(".narrow");
-  const groups = id ? [] : (await get(path`people/${me.uid}/projects`)).filter(({ members }) => Object.keys(members).length > 1);
-  const showQuestion = (text) => fill(view,
-    h("p.kicker", "Step 1 of 2"),
-    h("h1", "Ask your group"),
-    h("p.lead", "You get one link to send around. List the options, or leave them to the group."),
-    h(".card", form((data) => showReview(data.get("question")), questionField(text), submitButton("Continue"))),
-    groups.length > 0 && h("section.stack", h("h2", "The same people again?"), h("p", "Ask in their project, and their twins answer at once."),
-      actions(groups.map((each) => h("a.button", { href: path`#/projects/${each.id}` }, each.title)))));
+  const groups = id
+    ? []
+    : (await get(path`people/${me.uid}/projects`)).filter(({ members }) => Object.keys(members).length > 1);
+  const showQuestion = (text) =>
+    fill(
+      view,
+      h("p.kicker", "Step 1 of 2"),
+      h("h1", "Ask your group"),
+      h("p.lead", "You get one link to send around. List the options, or leave them to the group."),
+      h(
+        ".card",
+        form((data) => showReview(data.get("question")), questionField(text), submitButton("Continue")),
+      ),
+      groups.length > 0 &&
+        h(
+          "section.stack",
+          h("h2", "The same people again?"),
+          h("p", "Ask in their project, and their twins answer at once."),
+          actions(groups.map((each) => h("a.button", { href: path`#/projects/${each.id}` }, each.title))),
+        ),
+    );
   const showReview = async (question) => {
     const draft = await post(path`people/${me.uid}/question-drafts`, { question });
     const heading = h("h1", { tabindex: -1 }, question);
-    fill(view, h("p.kicker", "Step 2 of 2"), heading, h(".card", renderReview(me, id, question, draft, () => showQuestion(question))));
+    fill(
+      view,
+      h("p.kicker", "Step 2 of 2"),
+      heading,
+      h(
+        ".card",
+        renderReview(me, id, question, draft, () => showQuestion(question)),
+      ),
+    );
     heading.focus();
   };
   showQuestion(handedOver);
@@ -50,38 +86,74 @@ function renderReview(me, given, question, { title, understanding }, goBack) {
   let editor;
   const edit = () => {
     editor = createIssueEditor(understanding.issues.map(toIssueRequest));
-    fill(understood, editor.element, actions(quietButton("Add another issue", editor.add))).querySelector("textarea")?.focus();
+    fill(understood, editor.element, actions(quietButton("Add another issue", editor.add)))
+      .querySelector("textarea")
+      ?.focus();
   };
-  const understood = h(".stack", renderUnderstanding(understanding, me.timezone), actions(button("Edit the options", edit)));
+  const understood = h(
+    ".stack",
+    renderUnderstanding(understanding, me.timezone),
+    actions(button("Edit the options", edit)),
+  );
   const create = async (data) => {
     if (!given) await put(path`projects/${project}`, { title: data.get("title"), members: [me.uid] });
     const hasTasks = understanding.issues.some(({ kind }) => kind === "assignment");
-    const request = { project, question, participants: [me.uid], expected: data.get("expected"), issues: editor?.issues(), rule: hasTasks ? null : "approval" };
-    const { room_id: room, understanding: { unused } } = await post("rooms", request, { "idempotency-key": attempt });
-    if (unused.length && unused.every((part) => understanding.unused.includes(part))) await put(path`rooms/${room}/understanding`, {});
+    const request = {
+      project,
+      question,
+      participants: [me.uid],
+      expected: data.get("expected"),
+      issues: editor?.issues(),
+      rule: hasTasks ? null : "approval",
+    };
+    const {
+      room_id: room,
+      understanding: { unused },
+    } = await post("rooms", request, { "idempotency-key": attempt });
+    if (unused.length && unused.every((part) => understanding.unused.includes(part)))
+      await put(path`rooms/${room}/understanding`, {});
     await post(path`projects/${project}/links`, { room });
     navigate(path`#/rooms/${room}`);
   };
-  return form(create,
+  return form(
+    create,
     h("h2", "Is this what you meant?"),
     understood,
-    h(".grid",
+    h(
+      ".grid",
       groupSizeField(USUAL_GROUP_SIZE),
-      !given && field("Name of the group", input("title", { required: true, maxlength: 200, value: title || `${me.name}’s group` }))),
-    actions(h("button.primary", "Get the link"), quietButton("Change the question", goBack)));
+      !given &&
+        field(
+          "Name of the group",
+          input("title", { required: true, maxlength: 200, value: title || `${me.name}’s group` }),
+        ),
+    ),
+    actions(h("button.primary", "Get the link"), quietButton("Change the question", goBack)),
+  );
 }
 
 function renderUnderstanding(understanding, timezone) {
   const { issues, text } = understanding;
   const renderIssue = ({ name, kind, candidates }) =>
-    h("div", h("h3.kicker", name),
-      kind === "assignment" ? h("p", "One of you takes this on.")
-      : candidates.length ? h("ul.option-tiles", candidates.map((each) => h("li", describeOption(each, timezone))))
-      : h("p", "Everybody can suggest something."));
+    h(
+      "div",
+      h("h3.kicker", name),
+      kind === "assignment"
+        ? h("p", "One of you takes this on.")
+        : candidates.length
+          ? h(
+              "ul.option-tiles",
+              candidates.map((each) => h("li", describeOption(each, timezone))),
+            )
+          : h("p", "Everybody can suggest something."),
+    );
   const notes = text.split("\n").slice(issues.length).filter(Boolean);
   return [
     issues.length ? issues.map(renderIssue) : h("p", "This is a whole proposal, which everybody accepts or rejects."),
-    h("ul", notes.map((line) => h("li", h("small", capitalise(line))))),
+    h(
+      "ul",
+      notes.map((line) => h("li", h("small", capitalise(line)))),
+    ),
     renderFallbacks(understanding),
   ];
 }

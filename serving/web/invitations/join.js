@@ -11,14 +11,19 @@ import { describeTurnout } from "../room/participation.js";
 export const joinView = ({ me, id: token }) =>
   post("invitations/preview", { token }).then((invitation) => renderInvitation(me, token, invitation), renderDeadLink);
 
-function renderInvitation(me, token, { project, title, invited_by, has_joined, room, question, timezone, turnout, ballot: sections }) {
+function renderInvitation(
+  me,
+  token,
+  { project, title, invited_by, has_joined, room, question, timezone, turnout, ballot: sections },
+) {
   const enter = () => location.replace(room ? path`#/rooms/${room}` : path`#/projects/${project}`);
   if (has_joined) {
     enter();
     return h("h1", question ?? title);
   }
   const ballot = createBallot();
-  const register = async (name) => (me.signedOut ? (await post("auth/register", { token, name, timezone: getTimezone() })).uid : createPerson(me, name));
+  const register = async (name) =>
+    me.signedOut ? (await post("auth/register", { token, name, timezone: getTimezone() })).uid : createPerson(me, name);
   let { uid } = me;
   const join = async (data) => {
     const answers = !ballot.isEmpty() && ballot.read();
@@ -29,14 +34,34 @@ function renderInvitation(me, token, { project, title, invited_by, has_joined, r
     enter();
   };
   const needsProvider = me.signedOut && me.auth.issuer !== "local";
-  return h(".narrow",
+  return h(
+    ".narrow",
     h("p.asker", personBadge(invited_by), room ? "asks" : "invites you to"),
     h("h1", question ?? title),
     turnout?.answered > 0 && h("p.lead", `${describeTurnout(turnout)}.`),
-    h(".card.stack", needsProvider ? renderSignInOptions(me) : form(join,
-      ballot.render(sections, timezone),
-      uid ? h(".spread", h("span", "You are ", h("b", me.name), "."), quietButton("Not you?", () => confirmSignOut(me, location.hash))) : nameField("No password needed. This browser remembers you."),
-      submitButton(ballot.isEmpty() ? "Join" : "Send my answer"),
-      h("small", `You join “${title}”, where your twin, a private assistant, votes for you from what you tell it. Members see your name and the results. Your ballot is secret unless you open it.`))),
-    me.signedOut && !needsProvider && h("details.aside", h("summary", "Used Parley on another device?"), h(".card.stack", renderSignInOptions(me))));
+    h(
+      ".card.stack",
+      needsProvider
+        ? renderSignInOptions(me)
+        : form(
+            join,
+            ballot.render(sections, timezone),
+            uid
+              ? h(
+                  ".spread",
+                  h("span", "You are ", h("b", me.name), "."),
+                  quietButton("Not you?", () => confirmSignOut(me, location.hash)),
+                )
+              : nameField("No password needed. This browser remembers you."),
+            submitButton(ballot.isEmpty() ? "Join" : "Send my answer"),
+            h(
+              "small",
+              `You join “${title}”, where your twin, a private assistant, votes for you from what you tell it. Members see your name and the results. Your ballot is secret unless you open it.`,
+            ),
+          ),
+    ),
+    me.signedOut &&
+      !needsProvider &&
+      h("details.aside", h("summary", "Used Parley on another device?"), h(".card.stack", renderSignInOptions(me))),
+  );
 }

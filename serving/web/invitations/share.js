@@ -10,29 +10,52 @@ export function renderScannableLink(label, { url, qr_code }, ...buttons) {
   const copy = async () => {
     address.select();
     // The Clipboard API needs HTTPS, which a home network does not have.
-    const copied = await (navigator.clipboard?.writeText(url).then(() => true, () => false) ?? document.execCommand("copy"));
+    const copied = await (navigator.clipboard?.writeText(url).then(
+      () => true,
+      () => false,
+    ) ?? document.execCommand("copy"));
     toast(copied ? "Link copied." : "Copy the selected link.");
   };
-  return h(".scannable",
+  return h(
+    ".scannable",
     h(".stack", field(label, address), actions(button("Copy link", copy, { class: "primary" }), buttons)),
-    h("img", { src: qr_code, alt: "QR code of the link" }));
+    h("img", { src: qr_code, alt: "QR code of the link" }),
+  );
 }
 
 /** The link to a project or, with `room`, to one of its rooms. `subject` accompanies it in messages. */
 export function renderInvitationLink(me, project, subject, room = null) {
   const [element, endpoint] = [h(".stack"), path`projects/${project}/links`];
   const renderLink = (link) => [
-    renderScannableLink("Invitation link", link,
+    renderScannableLink(
+      "Invitation link",
+      link,
       navigator.share && button("Share", () => navigator.share({ text: subject, url: link.url })),
-      h("a.button", { href: path`mailto:?subject=${subject}&body=${link.url}` }, "Send by e-mail")),
-    h(".spread", h("small", `Works until ${formatDate(link.expires_at)}.`), quietButton("Revoke link", () => del(`${endpoint}/${link.id}`).then(load))),
+      h("a.button", { href: path`mailto:?subject=${subject}&body=${link.url}` }, "Send by e-mail"),
+    ),
+    h(
+      ".spread",
+      h("small", `Works until ${formatDate(link.expires_at)}.`),
+      quietButton("Revoke link", () => del(`${endpoint}/${link.id}`).then(load)),
+    ),
   ];
   const load = async () => {
     const link = (await get(endpoint)).find((each) => each.room === room);
-    fill(element,
-      me.owner && h("p.inset", h("b", "Links work only on this computer for now. "), "To let friends answer on their phones, run ", h("code", "parley serve --share"), ". You keep your twin and your rooms."),
-      link ? renderLink(link) : actions(button("Create a link", () => post(endpoint, { room }).then(load), { class: "primary" })),
-      h("small", "Anybody with the link can join this project, and then sees its members, notes and decisions."));
+    fill(
+      element,
+      me.owner &&
+        h(
+          "p.inset",
+          h("b", "Links work only on this computer for now. "),
+          "To let friends answer on their phones, run ",
+          h("code", "parley serve --share"),
+          ". You keep your twin and your rooms.",
+        ),
+      link
+        ? renderLink(link)
+        : actions(button("Create a link", () => post(endpoint, { room }).then(load), { class: "primary" })),
+      h("small", "Anybody with the link can join this project, and then sees its members, notes and decisions."),
+    );
   };
   load();
   return element;

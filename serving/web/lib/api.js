@@ -11,7 +11,12 @@ export const token = {
 
 /** An API error (RFC 9457). `status` is 0 if the server could not be reached. */
 export class Problem extends Error {
-  constructor({ status = 0, detail = "Parley cannot be reached. Try again in a moment.", what_to_do = "", errors = [] } = {}) {
+  constructor({
+    status = 0,
+    detail = "Parley cannot be reached. Try again in a moment.",
+    what_to_do = "",
+    errors = [],
+  } = {}) {
     super(`${detail} ${what_to_do}`.trim());
     this.status = status;
     this.errors = errors;
@@ -26,7 +31,8 @@ export const fieldProblem = (field, message) => new Problem({ detail: message, e
 export const path = (parts, ...values) => String.raw(parts, ...values.map(encodeURIComponent));
 
 /** Without a token, the header proves that a request with the session cookie comes from this page. */
-const getAuthHeaders = () => (token.get() ? { authorization: `Bearer ${token.get()}` } : { "x-requested-with": "parley" });
+const getAuthHeaders = () =>
+  token.get() ? { authorization: `Bearer ${token.get()}` } : { "x-requested-with": "parley" };
 
 async function request(method, url, body, signal, extraHeaders) {
   const headers = { ...extraHeaders, ...getAuthHeaders(), ...(body && { "content-type": "application/json" }) };
@@ -48,7 +54,8 @@ export const [get, post, put, patch, del] = ["GET", "POST", "PUT", "PATCH", "DEL
 export async function poll(load, seconds, signal) {
   for (let second = 1; ; second++) {
     await sleep(1000, signal);
-    if (!document.hidden && second % seconds() === 0) await load().catch((error) => error.retryable || Promise.reject(error));
+    if (!document.hidden && second % seconds() === 0)
+      await load().catch((error) => error.retryable || Promise.reject(error));
   }
 }
 

@@ -4,7 +4,10 @@ import { h } from "./dom.js";
 import { pluralise } from "./format.js";
 
 export const JOBS = {
-  extract: "reading your text", match: "judging options", parse: "reading the question", answer: "answering",
+  extract: "reading your text",
+  match: "judging options",
+  parse: "reading the question",
+  answer: "answering",
   debate: "debating",
 };
 
@@ -12,7 +15,9 @@ export const JOBS = {
 export function renderFallbacks({ fallbacks = [], rejected = {} }) {
   const notes = [
     ...fallbacks.map(({ job, reason }) => `Offline mode was used for ${JOBS[job]}: ${reason}`),
-    ...Object.entries(rejected).map(([reason, times]) => `${pluralise(times, "LLM result")} rejected: ${reason.replaceAll("_", " ")}`),
+    ...Object.entries(rejected).map(
+      ([reason, times]) => `${pluralise(times, "LLM result")} rejected: ${reason.replaceAll("_", " ")}`,
+    ),
   ];
   return [...new Set(notes)].map((note) => h("p.fallback", note));
 }

@@ -2,13 +2,17 @@
 
 import { h, randomId } from "./dom.js";
 
-const EXAMPLES = { email: "an e-mail address, such as ana@example.org", url: "a web address, such as https://example.org" };
+const EXAMPLES = {
+  email: "an e-mail address, such as ana@example.org",
+  url: "a web address, such as https://example.org",
+};
 
 function describeInvalid(control) {
   const { validity, type, required, value, title } = control;
   if (!control.willValidate) return "";
   if (validity.badInput) return `Enter a complete ${type}.`;
-  if (validity.valueMissing || (required && !value.trim())) return control.dataset.missing ?? (type === "file" ? "Choose a file." : "Fill in this field.");
+  if (validity.valueMissing || (required && !value.trim()))
+    return control.dataset.missing ?? (type === "file" ? "Choose a file." : "Fill in this field.");
   if (validity.typeMismatch) return `Enter ${EXAMPLES[type]}.`;
   if (validity.tooShort) return `Use at least ${control.minLength} characters.`;
   if (validity.rangeUnderflow) return `Enter ${control.min} or more.`;
@@ -38,14 +42,19 @@ function clear(control) {
 /** Check the constraints in the form's markup, and return whether any is broken. */
 export function showInvalidFields(form) {
   form.querySelectorAll("[aria-invalid]").forEach(clear);
-  return show([...form.elements].map((control) => [control, describeInvalid(control)]).filter(([, sentence]) => sentence));
+  return show(
+    [...form.elements].map((control) => [control, describeInvalid(control)]).filter(([, sentence]) => sentence),
+  );
 }
 
 /** Show a `Problem` at the controls that its errors name. Return the text that belongs to none of them. */
 export function showProblem(form, { errors, message }) {
   const [placed, rest] = [new Map(), new Set()];
   for (const error of errors) {
-    const names = error.field.split(".").filter((part) => /^[a-z_]+$/.test(part) && part !== "body").reverse();
+    const names = error.field
+      .split(".")
+      .filter((part) => /^[a-z_]+$/.test(part) && part !== "body")
+      .reverse();
     const control = names.map((name) => form.querySelector(`[name="${name}"]`)).find(Boolean);
     if (control) placed.set(control, error.message);
     else rest.add(names.length ? `Check the ${names[0].replaceAll("_", " ")}. ${error.message}` : error.message);

@@ -15,7 +15,8 @@ const describeRest = (people) => `${formatNumber(people.length - PREVIEW_LENGTH)
 /** "Ana, Ben and Cleo", or the first few "and 994 more". */
 export const formatNames = (names) => formatList(isLarge(names) ? [...preview(names), describeRest(names)] : names);
 
-export const renderBadges = (names) => actions(preview(names).map(personBadge), isLarge(names) && h("small", `and ${describeRest(names)}`));
+export const renderBadges = (names) =>
+  actions(preview(names).map(personBadge), isLarge(names) && h("small", `and ${describeRest(names)}`));
 
 /**
  * Add a search field to a long `list`, whose children stand for `names`, and show only the first matches.
@@ -28,9 +29,17 @@ export function withSearch(names, list) {
     const matches = rows.filter((_, index) => names[index].toLowerCase().includes(query.trim().toLowerCase()));
     const shown = matches.slice(0, PREVIEW_LENGTH);
     for (const row of rows) row.hidden = !shown.includes(row);
-    fill(status, matches.length ? `Showing ${shown.length} of ${formatNumber(matches.length)}` : "Nobody has that name.");
+    fill(
+      status,
+      matches.length ? `Showing ${shown.length} of ${formatNumber(matches.length)}` : "Nobody has that name.",
+    );
   };
   const onkeydown = (event) => event.key === "Enter" && event.preventDefault(); // It would submit the form around it.
   show("");
-  return h(".stack", field("Find a person", input("", { type: "search", oninput: ({ target }) => show(target.value), onkeydown })), list, status);
+  return h(
+    ".stack",
+    field("Find a person", input("", { type: "search", oninput: ({ target }) => show(target.value), onkeydown })),
+    list,
+    status,
+  );
 }

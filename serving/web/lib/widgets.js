@@ -56,7 +56,11 @@ export const section = (title, lead, ...children) => h("section", h("h2", title)
 
 /** `choices`: [value, label] pairs. */
 export const select = (name, choices, { chosen, ...attributes } = {}) =>
-  h("select", { name, ...attributes }, choices.map(([value, label]) => h("option", { value: String(value), selected: value === chosen }, label)));
+  h(
+    "select",
+    { name, ...attributes },
+    choices.map(([value, label]) => h("option", { value: String(value), selected: value === chosen }, label)),
+  );
 
 /** A decorative bar for a fraction from 0 to 1. */
 export const bar = (fraction, kind = "") => h("span.bar", { class: kind, "--share": fraction, "aria-hidden": "true" });
@@ -70,9 +74,12 @@ export const personBadge = (name, index) => h("span.person", avatar(name, index)
 export function openDialog(title, ...children) {
   const id = `dialog-${randomId()}`;
   const closeButton = quietButton("×", () => element.close(), { "aria-label": "Close" });
-  const element = h("dialog", { "aria-labelledby": id, closedby: "any", onclose: () => element.remove() },
+  const element = h(
+    "dialog",
+    { "aria-labelledby": id, closedby: "any", onclose: () => element.remove() },
     h("header", h("h2", { id }, title), closeButton),
-    children);
+    children,
+  );
   document.querySelector("main").append(element);
   element.showModal();
   element.querySelector("input, textarea, select")?.focus();
@@ -81,17 +88,32 @@ export function openDialog(title, ...children) {
 
 /** A form in a dialog, which closes once `action(FormData)` has succeeded. */
 export function openFormDialog(title, action, ...children) {
-  const element = openDialog(title, form(async (data) => {
-    await action(data);
-    element.close();
-  }, children));
+  const element = openDialog(
+    title,
+    form(async (data) => {
+      await action(data);
+      element.close();
+    }, children),
+  );
 }
 
 /** Show an erasure's receipt, if there is one. */
 export function showErasureResult(receipt) {
-  if (receipt?.remains.length) openDialog("Erased, but something may remain", h("ul.stack", receipt.remains.map((where) => h("li", where))));
+  if (receipt?.remains.length)
+    openDialog(
+      "Erased, but something may remain",
+      h(
+        "ul.stack",
+        receipt.remains.map((where) => h("li", where)),
+      ),
+    );
   else if (receipt) toast("Erased.");
 }
 
 export const confirmErasure = (what, consequence, url, reload) =>
-  openFormDialog(`Erase ${what}?`, () => del(url).then(showErasureResult).then(reload), h("p", consequence), actions(h("button.primary.bad", "Erase permanently")));
+  openFormDialog(
+    `Erase ${what}?`,
+    () => del(url).then(showErasureResult).then(reload),
+    h("p", consequence),
+    actions(h("button.primary.bad", "Erase permanently")),
+  );

@@ -22,15 +22,25 @@ export function renderBadge(me, room, signal) {
   };
   refresh();
   // An open dialog covers the badge, and may have erased the account.
-  poll(async () => document.querySelector("dialog[open]") ?? refresh(), () => POLL_SECONDS, signal);
+  poll(
+    async () => document.querySelector("dialog[open]") ?? refresh(),
+    () => POLL_SECONDS,
+    signal,
+  );
   return badge;
 }
 
 const renderNotification = ({ heading, title, text, link, created_at, read }) =>
-  h("li", { "aria-label": `${heading}: ${title}` },
-    h("a.spread", { href: link },
+  h(
+    "li",
+    { "aria-label": `${heading}: ${title}` },
+    h(
+      "a.spread",
+      { href: link },
       h("div", h("small", joinParts(heading, formatTime(created_at))), h("h3", title), h("p", text)),
-      !read && tag("New", "chosen")));
+      !read && tag("New", "chosen"),
+    ),
+  );
 
 export async function inboxView({ me }) {
   const url = path`people/${me.uid}/notifications?limit=${PAGE_SIZE}`;
@@ -38,12 +48,28 @@ export async function inboxView({ me }) {
   const [list, more] = [h("ul.rows"), actions()];
   const append = ({ notifications }) => {
     list.append(...notifications.map(renderNotification));
-    fill(more, notifications.length === PAGE_SIZE && button("Show older", () => get(`${url}&before=${notifications.at(-1).id}`).then(append)));
+    fill(
+      more,
+      notifications.length === PAGE_SIZE &&
+        button("Show older", () => get(`${url}&before=${notifications.at(-1).id}`).then(append)),
+    );
   };
   append(inbox);
   const [newest] = inbox.notifications;
   return [
-    h(".spread", h("h1", "Inbox"), newest && inbox.unread > 0 && button("Mark all as read", () => markRead(me, { up_to: newest.id }).then(() => navigate()))),
-    h(".columns", newest ? h(".stack", list, more) : h("p.lead", "Nothing yet. Invitations, questions for you and decisions appear here."), settings),
+    h(
+      ".spread",
+      h("h1", "Inbox"),
+      newest &&
+        inbox.unread > 0 &&
+        button("Mark all as read", () => markRead(me, { up_to: newest.id }).then(() => navigate())),
+    ),
+    h(
+      ".columns",
+      newest
+        ? h(".stack", list, more)
+        : h("p.lead", "Nothing yet. Invitations, questions for you and decisions appear here."),
+      settings,
+    ),
   ];
 }

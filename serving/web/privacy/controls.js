@@ -23,19 +23,37 @@ export const disclosurePath = (me, project) => path`people/${me.uid}/projects/${
 
 /** Controls that show `settings`. Without any, they show the private defaults. */
 export function settingsFields({ open_ballot = false, categories = {} } = {}) {
-  const ballot = (value, title, hint, checked) => checkbox(h("span", title, h("small", hint)), { type: "radio", name: "ballot", value, checked });
+  const ballot = (value, title, hint, checked) =>
+    checkbox(h("span", title, h("small", hint)), { type: "radio", name: "ballot", value, checked });
   const category = ([name, { title, sensitive }]) => {
     const levels = Object.entries(LEVELS).filter(([level]) => !(sensitive && level === "named"));
     return h("label.level", h("span", title), select(name, levels, { chosen: categories[name] ?? "counts" }));
   };
   return [
-    h("fieldset.ballots", h("legend", "Your ballot"),
-      ballot("secret", "Secret", "Others see rough totals, and that an option does not work for somebody. In a small group they may guess who.", !open_ballot),
-      ballot("open", "Open", "Others in a room see your scores, and your twin joins the debate.", open_ballot)),
-    h("fieldset", h("legend", "What your twin knows"),
-      h("p.hint", "Entries that count affect your vote. If they may be named, your twin can also propose them and, with an open ballot, give them as reasons."),
+    h(
+      "fieldset.ballots",
+      h("legend", "Your ballot"),
+      ballot(
+        "secret",
+        "Secret",
+        "Others see rough totals, and that an option does not work for somebody. In a small group they may guess who.",
+        !open_ballot,
+      ),
+      ballot("open", "Open", "Others in a room see your scores, and your twin joins the debate.", open_ballot),
+    ),
+    h(
+      "fieldset",
+      h("legend", "What your twin knows"),
+      h(
+        "p.hint",
+        "Entries that count affect your vote. If they may be named, your twin can also propose them and, with an open ballot, give them as reasons.",
+      ),
       h(".levels", Object.entries(CATEGORIES).map(category)),
-      h("p.hint", "“May be named” never covers opinions about people or sensitive entries. You can allow those only one by one.")),
+      h(
+        "p.hint",
+        "“May be named” never covers opinions about people or sensitive entries. You can allow those only one by one.",
+      ),
+    ),
   ];
 }
 

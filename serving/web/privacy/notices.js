@@ -4,16 +4,28 @@ import { get, path } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { actions } from "../lib/widgets.js";
 
-const TITLES = { probing: "Rooms are testing one of your limits", conflict: "A decision may not work for you", overruled: "Your veto was overruled" };
+const TITLES = {
+  probing: "Rooms are testing one of your limits",
+  conflict: "A decision may not work for you",
+  overruled: "Your veto was overruled",
+};
 
 /** An element that fills itself once, since the check may need an LLM. With `room`, only that room's notices. */
 export function renderNotices(me, room) {
   const element = h(".stack.notices", { "aria-live": "polite" });
   const card = ({ kind, text, room_id, project }) =>
-    h(".card.notice.fair.stack",
+    h(
+      ".card.notice.fair.stack",
       h("h3", TITLES[kind]),
       h("p", text),
-      actions(h("a", { href: path`#/privacy/${project}` }, "Privacy settings"), !room && h("a", { href: path`#/rooms/${room_id}` }, "Open the room"), h("small", "Only you see this.")));
-  get(path`people/${me.uid}/notices`).then((all) => fill(element, all.filter(({ room_id }) => !room || room_id === room).map(card)));
+      actions(
+        h("a", { href: path`#/privacy/${project}` }, "Privacy settings"),
+        !room && h("a", { href: path`#/rooms/${room_id}` }, "Open the room"),
+        h("small", "Only you see this."),
+      ),
+    );
+  get(path`people/${me.uid}/notices`).then((all) =>
+    fill(element, all.filter(({ room_id }) => !room || room_id === room).map(card)),
+  );
   return element;
 }

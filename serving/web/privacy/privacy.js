@@ -17,38 +17,67 @@ export async function privacyView({ me, id }) {
   if (id && !project) throw new Problem({ detail: "You are not a member of this project." });
   const log = await get(path`people/${me.uid}/disclosures?limit=${MAX_LOGGED_ROOMS}`);
   const inFormerProjects = log.filter((each) => !projects.some(({ id }) => id === each.project));
-  const former = inFormerProjects.length > 0 && section("In projects that you have left", "", renderLog(inFormerProjects));
+  const former =
+    inFormerProjects.length > 0 && section("In projects that you have left", "", renderLog(inFormerProjects));
   if (!project) {
     return [
       h("h1", "Privacy"),
-      h("p.lead", "You choose what your twin shares in each project, and you have none yet. ", h("a", { href: "#/projects" }, "Create or join one"), "."),
+      h(
+        "p.lead",
+        "You choose what your twin shares in each project, and you have none yet. ",
+        h("a", { href: "#/projects" }, "Create or join one"),
+        ".",
+      ),
       former,
     ];
   }
-  const [overview, profile] = await Promise.all([get(disclosurePath(me, project.id)), get(path`twin/${me.uid}/profile`)]);
+  const [overview, profile] = await Promise.all([
+    get(disclosurePath(me, project.id)),
+    get(path`twin/${me.uid}/profile`),
+  ]);
   const entries = createEntryLevels(me, project, overview, profile);
   const save = async (data) => {
     await setConfidentialUse(me, project, data.has("confided"));
     await entries.change(readSettings(data));
   };
-  const projectLink = ({ id, title }) => h("a", { href: path`#/privacy/${id}`, "aria-current": id === project.id && "page" }, title);
+  const projectLink = ({ id, title }) =>
+    h("a", { href: path`#/privacy/${id}`, "aria-current": id === project.id && "page" }, title);
   const logged = log.filter((each) => each.project === project.id);
   return [
     h("h1", `Privacy in ${project.title}`),
-    h("p.lead", "Only you see this page. Withdrawing a permission also applies to earlier rooms. ", h("a", { href: path`#/projects/${project.id}` }, "Go to the project"), "."),
+    h(
+      "p.lead",
+      "Only you see this page. Withdrawing a permission also applies to earlier rooms. ",
+      h("a", { href: path`#/projects/${project.id}` }, "Go to the project"),
+      ".",
+    ),
     projects.length > 1 && h("nav.tabs.projects", { "aria-label": "Projects" }, projects.map(projectLink)),
-    h(".columns.privacy",
-      h("div",
-        h(".card", form(save,
-          settingsFields(overview.settings),
-          checkbox("My confidential entries may count here, without being named", { name: "confided", checked: project.confided }),
-          submitButton("Save"))),
-        entries.element),
-      h("aside",
+    h(
+      ".columns.privacy",
+      h(
+        "div",
+        h(
+          ".card",
+          form(
+            save,
+            settingsFields(overview.settings),
+            checkbox("My confidential entries may count here, without being named", {
+              name: "confided",
+              checked: project.confided,
+            }),
+            submitButton("Save"),
+          ),
+        ),
+        entries.element,
+      ),
+      h(
+        "aside",
         h("h2", "What your twin has disclosed"),
         logged.length ? renderLog(logged, project.members) : h("p.hint", "Nothing in this project lately."),
         log.length === MAX_LOGGED_ROOMS && h("p.hint", `From your latest ${MAX_LOGGED_ROOMS} rooms in all projects.`),
-        former)),
+        former,
+      ),
+    ),
   ];
 }
 
@@ -84,32 +113,89 @@ function createEntryLevels(me, project, overview, profile) {
   const row = ({ id, level, chosen, sensitive }) => {
     const text = described.get(id);
     const onchange = ({ target }) => change({ entries: { [id]: target.value || null } });
-    return h("li.level", { "aria-label": text },
+    return h(
+      "li.level",
+      { "aria-label": text },
       h("div", text, " ", sensitive && tag("sensitive", "fair"), !chosen && h("small", LEVELS[level])),
-      select("", [["", "As set above"], ...Object.entries(LEVELS)], { chosen: chosen ? level : "", "aria-label": `Level of ${text}`, onchange }));
+      select("", [["", "As set above"], ...Object.entries(LEVELS)], {
+        chosen: chosen ? level : "",
+        "aria-label": `Level of ${text}`,
+        onchange,
+      }),
+    );
   };
   const draw = () => {
     const wanted = search.value.trim().toLowerCase();
     const found = overview.entries.filter(({ id }) => described.get(id)?.toLowerCase().includes(wanted));
     const group = ([name, { title }]) => {
       const subset = found.filter(({ category }) => category === name);
-      return subset.length > 0 && section(title, subset.length > MAX_ROWS && `${MAX_ROWS} of ${subset.length}: search for the others.`, h("ul.rows", subset.slice(0, MAX_ROWS).map(row)));
+      return (
+        subset.length > 0 &&
+        section(
+          title,
+          subset.length > MAX_ROWS && `${MAX_ROWS} of ${subset.length}: search for the others.`,
+          h("ul.rows", subset.slice(0, MAX_ROWS).map(row)),
+        )
+      );
     };
-    redraw(list, [found, failures], () => (found.length ? Object.entries(CATEGORIES).map(group) : h("p.hint", "No entries.")));
+    redraw(list, [found, failures], () =>
+      found.length ? Object.entries(CATEGORIES).map(group) : h("p.hint", "No entries."),
+    );
   };
-  const search = input("search", { type: "search", placeholder: "Search", "aria-label": "Search entries", oninput: draw });
+  const search = input("search", {
+    type: "search",
+    placeholder: "Search",
+    "aria-label": "Search entries",
+    oninput: draw,
+  });
   draw();
-  return { change, element: section("Individual entries", "A choice here overrides its category, and is saved at once.", search, list) };
+  return {
+    change,
+    element: section("Individual entries", "A choice here overrides its category, and is saved at once.", search, list),
+  };
 }
 
 function renderLog(log, names = {}) {
-  const items = (title, subset) => subset.length > 0 && h("div", h("small", title), h("ul", subset.map((text) => h("li", text))));
+  const items = (title, subset) =>
+    subset.length > 0 &&
+    h(
+      "div",
+      h("small", title),
+      h(
+        "ul",
+        subset.map((text) => h("li", text)),
+      ),
+    );
   const row = ({ room_id, at, question, brief, audience, room_size, open_ballot, named, checked }) =>
-    h("li.stack.entry",
-      h("h3", brief ? "A planner’s brief" : question === null ? "A deleted room" : h("a", { href: path`#/rooms/${room_id}` }, question)),
-      h("small", joinParts(formatDate(at), room_size ? `to a room of ${room_size} people` : audience.length && `to ${formatNames(audience.map((uid) => (Object.hasOwn(names, uid) ? names[uid] : uid)))}`)),
-      !brief && h("p", open_ballot ? tag("open ballot", "fair") : tag("secret ballot", "good"), " ", !named.length && tag("nothing named", "good")),
+    h(
+      "li.stack.entry",
+      h(
+        "h3",
+        brief
+          ? "A planner’s brief"
+          : question === null
+            ? "A deleted room"
+            : h("a", { href: path`#/rooms/${room_id}` }, question),
+      ),
+      h(
+        "small",
+        joinParts(
+          formatDate(at),
+          room_size
+            ? `to a room of ${room_size} people`
+            : audience.length &&
+                `to ${formatNames(audience.map((uid) => (Object.hasOwn(names, uid) ? names[uid] : uid)))}`,
+        ),
+      ),
+      !brief &&
+        h(
+          "p",
+          open_ballot ? tag("open ballot", "fair") : tag("secret ballot", "good"),
+          " ",
+          !named.length && tag("nothing named", "good"),
+        ),
       items("Named", named),
-      items("Checked against the options, not named", checked));
+      items("Checked against the options, not named", checked),
+    );
   return h("ul.rows.log", log.map(row));
 }

@@ -13,7 +13,9 @@ import { disclosurePath, readSettings, settingsFields } from "./controls.js";
 export async function sharingView({ me, id, signal }) {
   const projects = (await get(path`people/${me.uid}/projects`)).filter((each) => !id || each.id === id);
   const stored = await Promise.all(projects.map(async (each) => (await get(disclosurePath(me, each.id))).settings));
-  const unset = projects.filter((_, index) => !stored[index].open_ballot && !Object.keys(stored[index].categories).length);
+  const unset = projects.filter(
+    (_, index) => !stored[index].open_ballot && !Object.keys(stored[index].categories).length,
+  );
   const draftKey = `sharing:${me.uid}`;
   const draft = JSON.parse(sessionStorage.getItem(draftKey)) ?? undefined;
   const leave = () => signal.aborted || location.replace(id ? path`#/projects/${id}` : "#/chat");
@@ -31,8 +33,10 @@ export async function sharingView({ me, id, signal }) {
   const lead = unset.length
     ? `This applies to ${formatList(unset.map(({ title }) => title))}. You can change it at any time under Privacy.`
     : "Each project has its own settings. You confirm these when you create or join your first one.";
-  return h(".first-run",
+  return h(
+    ".first-run",
     h("h1", "What may your twin share?"),
     h("p.lead", lead),
-    h(".card", form(save, settingsFields(draft), submitButton("Continue"))));
+    h(".card", form(save, settingsFields(draft), submitButton("Continue"))),
+  );
 }

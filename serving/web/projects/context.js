@@ -2,14 +2,24 @@
 
 import { get, path, post } from "../lib/api.js";
 import { fill, h, redraw } from "../lib/dom.js";
-import { confirmErasure, field, form, input, openFormDialog, quietButton, select, submitButton } from "../lib/widgets.js";
+import {
+  confirmErasure,
+  field,
+  form,
+  input,
+  openFormDialog,
+  quietButton,
+  select,
+  submitButton,
+} from "../lib/widgets.js";
 import { splitItems } from "../lib/format.js";
 import { CURRENCIES } from "../twin/entry-editor.js";
 
 const UNITS = { group: "In total", person: "Per person", night: "Per person and night", day: "Per person and day" };
 
 const line = (label, name, value, attributes) => field(label, input(name, { value, maxlength: 300, ...attributes }));
-const lines = (label, values = [], required) => field(label, h("textarea", { name: "options", rows: 3, required }, values.join("\n")), "One per line.");
+const lines = (label, values = [], required) =>
+  field(label, h("textarea", { name: "options", rows: 3, required }, values.join("\n")), "One per line.");
 
 const priceFields = (label, { amount, currency, per = "group" } = {}, required) => [
   line(label, "amount", amount, { type: "number", min: 0, step: "any", required }),
@@ -21,12 +31,18 @@ const priceFields = (label, { amount, currency, per = "group" } = {}, required) 
 const TYPES = {
   budget: {
     name: "Budget",
-    render: ({ limit, topic }) => [priceFields("At most", limit, true), line("Only for", "topic", topic, { placeholder: "Everything" })],
+    render: ({ limit, topic }) => [
+      priceFields("At most", limit, true),
+      line("Only for", "topic", topic, { placeholder: "Everything" }),
+    ],
     read: ({ amount, currency, per, topic }) => ({ limit: { amount, currency, per }, topic }),
   },
   shortlist: {
     name: "Shortlist",
-    render: ({ options, topic }) => [line("Topic", "topic", topic, { placeholder: "destination" }), lines("The only options", options, true)],
+    render: ({ options, topic }) => [
+      line("Topic", "topic", topic, { placeholder: "destination" }),
+      lines("The only options", options, true),
+    ],
     read: ({ options = "", topic }) => ({ options: splitItems(options), topic }),
   },
   exclusion: {
@@ -45,11 +61,17 @@ const TYPES = {
       line("What is known", "text", text, { required: true, placeholder: "The cottage has a pool" }),
       priceFields("Its price, if known", attributes?.prices[0]),
     ],
-    read: ({ option, amount, currency, per }, { attributes }) => ({ option, attributes: { ...attributes, prices: amount ? [{ amount, currency, per }] : [] } }),
+    read: ({ option, amount, currency, per }, { attributes }) => ({
+      option,
+      attributes: { ...attributes, prices: amount ? [{ amount, currency, per }] : [] },
+    }),
   },
   decision: {
     name: "Already decided",
-    render: ({ topic, choice }) => [line("Topic", "topic", topic, { required: true, placeholder: "destination" }), line("Choice", "choice", choice, { required: true })],
+    render: ({ topic, choice }) => [
+      line("Topic", "topic", topic, { required: true, placeholder: "destination" }),
+      line("Choice", "choice", choice, { required: true }),
+    ],
     read: ({ topic, choice }) => ({ topic, choice }),
   },
   note: {
@@ -77,19 +99,45 @@ export async function renderContext(project) {
   const endpoint = path`projects/${project}/context`;
   const list = h("ul.stack");
   const save = (body) => post(endpoint, body).then(load);
-  const erase = (id) => confirmErasure("this entry", "It is erased for all members, with its earlier versions.", endpoint + path`/${id}`, load);
+  const erase = (id) =>
+    confirmErasure(
+      "this entry",
+      "It is erased for all members, with its earlier versions.",
+      endpoint + path`/${id}`,
+      load,
+    );
   const row = (entry) =>
-    h("li", h("p", entry.text), h(".actions.corrections", quietButton("Change", () => editEntry(save, entry)), quietButton("Erase", () => erase(entry.id))));
+    h(
+      "li",
+      h("p", entry.text),
+      h(
+        ".actions.corrections",
+        quietButton("Change", () => editEntry(save, entry)),
+        quietButton("Erase", () => erase(entry.id)),
+      ),
+    );
   const load = async () => {
     const found = await get(`${endpoint}?limit=200`);
     redraw(list, found, () => found.map(row));
   };
   const addNote = (data, element) => save({ text: data.get("text") }).then(() => element.reset());
   await load();
-  return h(".card.stack",
+  return h(
+    ".card.stack",
     h("h2.kicker", "Project context"),
     h("small", "Rooms keep to rules, such as a budget or a shortlist. Notes bind only if an LLM is connected."),
     list,
-    form(addNote, h(".spread", input("text", { required: true, "aria-label": "New note", placeholder: "The garden seats eight" }), h("button", "Add"))),
-    h(".actions.corrections", quietButton("New rule", () => editEntry(save))));
+    form(
+      addNote,
+      h(
+        ".spread",
+        input("text", { required: true, "aria-label": "New note", placeholder: "The garden seats eight" }),
+        h("button", "Add"),
+      ),
+    ),
+    h(
+      ".actions.corrections",
+      quietButton("New rule", () => editEntry(save)),
+    ),
+  );
 }

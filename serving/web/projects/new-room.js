@@ -9,19 +9,73 @@ import { createIssueEditor } from "../room/issues.js";
 
 /** The room settings offered to users. The first choice of each is the server's default. */
 const listSettings = (votingRules) => ({
-  mode: ["Mode", [["", "Automatic"], ["deliberate", "Vote, debate, vote again"], ["poll", "A quick poll"], ["schedule", "Find a time"], ["assign", "Assign tasks"], ["bargain", "Bargain, between two"]]],
+  mode: [
+    "Mode",
+    [
+      ["", "Automatic"],
+      ["deliberate", "Vote, debate, vote again"],
+      ["poll", "A quick poll"],
+      ["schedule", "Find a time"],
+      ["assign", "Assign tasks"],
+      ["bargain", "Bargain, between two"],
+    ],
+  ],
   rule: ["Voting rule", [["", "Automatic"], ...Object.entries(votingRules)]],
-  vetoes: ["A veto", [["", "Automatic"], ["any", "Always blocks"], ["share", "Blocks if over 10 % veto"], ["fewest", "Exclude as few as possible"]],
-    "Automatic: it always blocks up to 24 people. A larger room can overrule it, even for an allergy, and tells that person."],
-  autonomy: ["Twins may", [["", "Decide for us"], ["ask_first", "Vote once we have agreed"], ["advise", "Only advise: we vote ourselves"]]],
-  on_unknown: ["When a twin does not know", [["", "It guesses, and says so"], ["wait", "The room waits for its person"]]],
-  disclosure: ["Others learn", [["", "What each person allows"], ["scores", "At most scores, no reasons"], ["totals", "Totals only: all ballots secret"]]],
+  vetoes: [
+    "A veto",
+    [
+      ["", "Automatic"],
+      ["any", "Always blocks"],
+      ["share", "Blocks if over 10 % veto"],
+      ["fewest", "Exclude as few as possible"],
+    ],
+    "Automatic: it always blocks up to 24 people. A larger room can overrule it, even for an allergy, and tells that person.",
+  ],
+  autonomy: [
+    "Twins may",
+    [
+      ["", "Decide for us"],
+      ["ask_first", "Vote once we have agreed"],
+      ["advise", "Only advise: we vote ourselves"],
+    ],
+  ],
+  on_unknown: [
+    "When a twin does not know",
+    [
+      ["", "It guesses, and says so"],
+      ["wait", "The room waits for its person"],
+    ],
+  ],
+  disclosure: [
+    "Others learn",
+    [
+      ["", "What each person allows"],
+      ["scores", "At most scores, no reasons"],
+      ["totals", "Totals only: all ballots secret"],
+    ],
+  ],
 });
 
 export const renderParticipants = (members) => [
   h("legend", "Participants"),
-  withSearch(Object.values(members), h("div", Object.entries(members).map(([uid, name]) => checkbox(name, { name: "participant", value: uid, checked: true })))),
-  h("details", h("summary", "Some need not attend"), withSearch(Object.values(members), h("div", Object.entries(members).map(([uid, name]) => optionalCheckbox(uid, name))))),
+  withSearch(
+    Object.values(members),
+    h(
+      "div",
+      Object.entries(members).map(([uid, name]) => checkbox(name, { name: "participant", value: uid, checked: true })),
+    ),
+  ),
+  h(
+    "details",
+    h("summary", "Some need not attend"),
+    withSearch(
+      Object.values(members),
+      h(
+        "div",
+        Object.entries(members).map(([uid, name]) => optionalCheckbox(uid, name)),
+      ),
+    ),
+  ),
 ];
 
 /** The caller updates `participantFields` when somebody joins, so that typed text is kept. */
@@ -38,23 +92,37 @@ export function renderRoomForm(project, participantFields, votingRules) {
       optional: data.getAll("optional").filter((uid) => data.getAll("participant").includes(uid)),
       expected: data.getAll("participant").length,
       ...(issues.length > 0 && { issues }),
-      ...Object.fromEntries([...data].filter(([name, value]) => value && [...Object.keys(settings), "confirm", "may_split"].includes(name))),
+      ...Object.fromEntries(
+        [...data].filter(([name, value]) => value && [...Object.keys(settings), "confirm", "may_split"].includes(name)),
+      ),
     });
     navigate(path`#/rooms/${room_id}`);
   };
   const placeholder = "Which weekend in June shall we meet, and what should we cook?";
-  return form(open,
-    field("What shall we decide?", h("textarea", { name: "question", rows: 2, required: true, minlength: 3, maxlength: 1000, placeholder })),
+  return form(
+    open,
+    field(
+      "What shall we decide?",
+      h("textarea", { name: "question", rows: 2, required: true, minlength: 3, maxlength: 1000, placeholder }),
+    ),
     editor.element,
     h("details", h("summary", "Participants and rules"), renderSettings(settings, participantFields)),
-    actions(h("button.primary", "Open the room"), quietButton("Add options", editor.add)));
+    actions(h("button.primary", "Open the room"), quietButton("Add options", editor.add)),
+  );
 }
 
 function renderSettings(settings, participantFields) {
-  return h(".stack.inset",
+  return h(
+    ".stack.inset",
     participantFields,
-    h(".grid", Object.entries(settings).map(([name, [label, choices, hint]]) => field(label, select(name, choices), hint))),
-    h("div",
+    h(
+      ".grid",
+      Object.entries(settings).map(([name, [label, choices, hint]]) => field(label, select(name, choices), hint)),
+    ),
+    h(
+      "div",
       checkbox("Show how it was understood before anybody votes", { name: "confirm" }),
-      checkbox("We may split into groups", { name: "may_split" })));
+      checkbox("We may split into groups", { name: "may_split" }),
+    ),
+  );
 }

@@ -8,18 +8,34 @@ export async function renderPlanners(project, signal) {
   const endpoint = path`projects/${project}/planners`;
   const list = h("ul.stack");
   const remove = (id) =>
-    openFormDialog(`Remove ${id}?`, () => del(endpoint + path`/${id}`).then(load),
+    openFormDialog(
+      `Remove ${id}?`,
+      () => del(endpoint + path`/${id}`).then(load),
       h("p", "It loses access at once, and its webhooks are deleted. The rooms that it opened stay."),
-      submitButton("Remove planner"));
+      submitButton("Remove planner"),
+    );
   const admit = () =>
-    openFormDialog("Admit a planner", (data) => put(endpoint + path`/${data.get("planner").trim()}`).then(load),
-      h("p", "It can open and read this project’s rooms, and ask every member’s twin what is shared here. Any member can remove it, and it is removed when you leave."),
-      field("Planner ID", input("planner", { required: true, maxlength: 255 }), "Whoever runs the planner can tell you."),
-      submitButton("Admit"));
+    openFormDialog(
+      "Admit a planner",
+      (data) => put(endpoint + path`/${data.get("planner").trim()}`).then(load),
+      h(
+        "p",
+        "It can open and read this project’s rooms, and ask every member’s twin what is shared here. Any member can remove it, and it is removed when you leave.",
+      ),
+      field(
+        "Planner ID",
+        input("planner", { required: true, maxlength: 255 }),
+        "Whoever runs the planner can tell you.",
+      ),
+      submitButton("Admit"),
+    );
   const row = ({ id, admitted_by }) =>
-    h("li.spread", { "aria-label": id },
+    h(
+      "li.spread",
+      { "aria-label": id },
       h("div", h("p", id), admitted_by && h("small", `Admitted by ${admitted_by}`)),
-      quietButton("Remove", () => remove(id)));
+      quietButton("Remove", () => remove(id)),
+    );
   const load = async () => {
     const found = await get(endpoint);
     redraw(list, found, () => found.map(row));

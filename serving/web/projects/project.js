@@ -4,7 +4,18 @@ import { askQuestion, questionField } from "../invitations/ask.js";
 import { renderInvitationLink } from "../invitations/share.js";
 import { Problem, del, get, path, poll } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";
-import { actions, button, form, openDialog, openFormDialog, personBadge, quietButton, section, submitButton, tag } from "../lib/widgets.js";
+import {
+  actions,
+  button,
+  form,
+  openDialog,
+  openFormDialog,
+  personBadge,
+  quietButton,
+  section,
+  submitButton,
+  tag,
+} from "../lib/widgets.js";
 import { formatNames, withSearch } from "../lib/people.js";
 import { formatDate } from "../lib/format.js";
 import { describeOutcome } from "../room/verdict.js";
@@ -23,7 +34,11 @@ export async function projectView({ me, id, signal }) {
     if (!current) throw new Problem({ detail: "You are not a member of this project." });
     const alone = Object.keys(current.members).length < 2;
     const question = roomForm.querySelector("textarea");
-    redraw(roomForm, alone, () => (alone ? form((data) => askQuestion(data.get("question"), id), questionField(""), submitButton("Ask, then invite")) : renderRoomForm(id, participantFields, votingRules)));
+    redraw(roomForm, alone, () =>
+      alone
+        ? form((data) => askQuestion(data.get("question"), id), questionField(""), submitButton("Ask, then invite"))
+        : renderRoomForm(id, participantFields, votingRules),
+    );
     if (question && !question.isConnected) roomForm.querySelector("textarea").value = question.value;
     redraw(participantFields, current.members, () => renderParticipants(current.members));
     redraw(people, current, () => renderMembers(me, current));
@@ -31,7 +46,11 @@ export async function projectView({ me, id, signal }) {
     redraw(rooms, latest, () => latest.length > 0 && section("Rooms", "", h("ul.rows", renderRoomRows(id, latest, 0))));
     return current;
   };
-  const [{ title }, contextCard, plannersCard] = [await load(), await renderContext(id), await renderPlanners(id, signal)];
+  const [{ title }, contextCard, plannersCard] = [
+    await load(),
+    await renderContext(id),
+    await renderPlanners(id, signal),
+  ];
   poll(load, () => 4, signal);
   return [
     h("a.kicker.back", { href: "#/projects" }, "← All projects"),
@@ -44,24 +63,43 @@ const fetchRooms = (id, offset) => get(path`projects/${id}/rooms?limit=${PAGE_SI
 
 function renderRoomRows(id, rooms, offset) {
   const rows = rooms.map(({ room_id, question, asked_at, outcome, provisional, turnout, winner }) =>
-    h("li", h("a.spread", { href: path`#/rooms/${room_id}` },
-      h("div", h("h3", question), h("p", winner), h("small", `Asked ${formatDate(asked_at)}`)),
-      outcome ? tag(...describeOutcome({ outcome, provisional, turnout })) : tag("Open", "chosen"))));
+    h(
+      "li",
+      h(
+        "a.spread",
+        { href: path`#/rooms/${room_id}` },
+        h("div", h("h3", question), h("p", winner), h("small", `Asked ${formatDate(asked_at)}`)),
+        outcome ? tag(...describeOutcome({ outcome, provisional, turnout })) : tag("Open", "chosen"),
+      ),
+    ),
+  );
   const next = offset + PAGE_SIZE;
-  const more = h("li", quietButton("Older rooms", async () => more.replaceWith(...renderRoomRows(id, await fetchRooms(id, next), next))));
+  const more = h(
+    "li",
+    quietButton("Older rooms", async () => more.replaceWith(...renderRoomRows(id, await fetchRooms(id, next), next))),
+  );
   return rooms.length === PAGE_SIZE ? [...rows, more] : rows;
 }
 
 function renderMembers(me, current) {
   const leave = () =>
-    openFormDialog(`Leave ${current.title}?`, () => del(path`projects/${current.id}/members/${me.uid}`).then(() => navigate("#/projects")),
+    openFormDialog(
+      `Leave ${current.title}?`,
+      () => del(path`projects/${current.id}/members/${me.uid}`).then(() => navigate("#/projects")),
       h("p", "You will no longer see its rooms. A member can invite you again."),
-      submitButton("Leave"));
-  return h(".card.stack",
+      submitButton("Leave"),
+    );
+  return h(
+    ".card.stack",
     h("h2.kicker", "Members"),
     withSearch(Object.values(current.members), actions(Object.values(current.members).map(personBadge))),
     current.invited.length > 0 && h("small", `Invited: ${formatNames(current.invited)}`),
     button("Invite people", () => openDialog("Invite people", renderInvitationLink(me, current.id, current.title))),
     h("a", { href: path`#/privacy/${current.id}` }, "What my twin may share here"),
-    h(".actions.corrections", quietButton("Title and members", () => editProject(me, current)), quietButton("Leave", leave)));
+    h(
+      ".actions.corrections",
+      quietButton("Title and members", () => editProject(me, current)),
+      quietButton("Leave", leave),
+    ),
+  );
 }

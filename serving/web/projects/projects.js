@@ -13,41 +13,75 @@ export async function projectListView({ me }) {
   return [
     h("h1", "Our projects"),
     h("p.lead", "A project is a group with things to decide: a household, a team, friends planning a trip."),
-    h(".stack",
+    h(
+      ".stack",
       me.invitations.map((each) => renderInvitation(me, each)),
       h(".grid", mine.map(card)),
-      actions(h("a.button.primary", { href: "#/ask" }, "Ask a question"), button("New project", () => editProject(me)))),
+      actions(
+        h("a.button.primary", { href: "#/ask" }, "Ask a question"),
+        button("New project", () => editProject(me)),
+      ),
+    ),
   ];
 }
 
 function renderInvitation(me, { id, title }) {
   const membership = path`projects/${id}/members/${me.uid}`;
-  return h(".card.notice.spread",
-    h("div", h("h3", `You are invited to ${title}`), h("small", "Once you join, its members can put questions to your twin in a room.")),
+  return h(
+    ".card.notice.spread",
+    h(
+      "div",
+      h("h3", `You are invited to ${title}`),
+      h("small", "Once you join, its members can put questions to your twin in a room."),
+    ),
     quietButton("Decline", () => del(membership).then(() => navigate())),
-    button("Join", () => put(membership).then(() => navigate(path`#/sharing/${id}`)), { class: "primary" }));
+    button("Join", () => put(membership).then(() => navigate(path`#/sharing/${id}`)), { class: "primary" }),
+  );
 }
 
 /** Create or edit a project. The local owner picks its members; anybody else invites them. */
 export function editProject(me, { id, title = "", members = {}, invited = [] } = {}) {
   const next = id ? "projects" : "sharing";
-  const removable = id && Object.keys(members)[0] === me.uid ? Object.entries(members).map(([uid, name]) => ({ uid, name })) : [];
+  const removable =
+    id && Object.keys(members)[0] === me.uid ? Object.entries(members).map(([uid, name]) => ({ uid, name })) : [];
   const choices = (me.people ?? removable).filter(({ uid }) => uid !== me.uid);
   const save = async (data) => {
     const invitees = splitItems(data.get("invited") ?? "", ",");
     const wrong = invitees.find((each) => !/^[a-z0-9_-]{1,64}$/.test(each));
-    if (wrong) throw fieldProblem("invited", `“${wrong}” is not an ID. Send them the link under “Invite people” instead.`);
+    if (wrong)
+      throw fieldProblem("invited", `“${wrong}” is not an ID. Send them the link under “Invite people” instead.`);
     const others = [...(choices.length ? data.getAll("member") : Object.keys(members)), ...invitees];
     id ??= `${slugify(data.get("title")) || "project"}-${randomId(4)}`;
     await put(path`projects/${id}`, { title: data.get("title"), members: [...new Set([me.uid, ...others])] });
     navigate(path`#/${next}/${id}`);
   };
-  const candidate = ({ uid, name }) => checkbox(name, { name: "member", value: uid, checked: Object.hasOwn(members, uid) });
-  openFormDialog(id ? "Title and members" : "New project", save,
+  const candidate = ({ uid, name }) =>
+    checkbox(name, { name: "member", value: uid, checked: Object.hasOwn(members, uid) });
+  openFormDialog(
+    id ? "Title and members" : "New project",
+    save,
     field("Title", input("title", { required: true, maxlength: 200, value: title, placeholder: "Summer barbecue" })),
-    choices.length > 0 && h("fieldset", h("legend", "Members"), withSearch(choices.map(({ name }) => name), h("div", choices.map(candidate)))),
+    choices.length > 0 &&
+      h(
+        "fieldset",
+        h("legend", "Members"),
+        withSearch(
+          choices.map(({ name }) => name),
+          h("div", choices.map(candidate)),
+        ),
+      ),
     h("small", "New people join with a link, which you get on the project’s page."),
-    !me.owner && h("details", { open: invited.length > 0 }, h("summary", "Invite people who have an account"),
-      field("Their IDs", input("invited", { value: invited.join(", "), autocapitalize: "none" }), "Separated by commas. Each person finds theirs on their account page.")),
-    submitButton("Save"));
+    !me.owner &&
+      h(
+        "details",
+        { open: invited.length > 0 },
+        h("summary", "Invite people who have an account"),
+        field(
+          "Their IDs",
+          input("invited", { value: invited.join(", "), autocapitalize: "none" }),
+          "Separated by commas. Each person finds theirs on their account page.",
+        ),
+      ),
+    submitButton("Save"),
+  );
 }

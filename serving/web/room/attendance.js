@@ -8,28 +8,41 @@ import { canManage } from "./issues.js";
 
 const announceChange = () => dispatchEvent(new Event("room-changed"));
 
-export const optionalCheckbox = (uid, name, checked = false) => checkbox(`${name} is optional`, { name: "optional", value: uid, checked });
+export const optionalCheckbox = (uid, name, checked = false) =>
+  checkbox(`${name} is optional`, { name: "optional", value: uid, checked });
 
 export function renderAttendance(state) {
   const { participants, optional, name, me } = state;
   const editable = participants.filter((uid) => canManage(state) || (uid === me.uid && !optional.includes(uid)));
-  return h(".spread",
+  return h(
+    ".spread",
     h("small", optional.length ? `Optional: ${formatNames(optional.map(name))}` : "Everybody is required."),
-    editable.length > 0 && quietButton("Set who is optional", () => openAttendanceDialog(state, editable)));
+    editable.length > 0 && quietButton("Set who is optional", () => openAttendanceDialog(state, editable)),
+  );
 }
 
 function openAttendanceDialog({ room_id, optional, name }, people) {
   const save = async (data) => {
     for (const uid of people) {
       const isOptional = data.getAll("optional").includes(uid);
-      if (isOptional !== optional.includes(uid)) await put(path`rooms/${room_id}/participants/${uid}?optional=${isOptional}`);
+      if (isOptional !== optional.includes(uid))
+        await put(path`rooms/${room_id}/participants/${uid}?optional=${isOptional}`);
     }
     announceChange();
   };
-  openFormDialog("Who is optional?", save,
+  openFormDialog(
+    "Who is optional?",
+    save,
     h("p", "Their scores count, but the room may choose a time at which they are busy."),
-    withSearch(people.map(name), h("div", people.map((uid) => optionalCheckbox(uid, name(uid), optional.includes(uid))))),
-    submitButton("Save"));
+    withSearch(
+      people.map(name),
+      h(
+        "div",
+        people.map((uid) => optionalCheckbox(uid, name(uid), optional.includes(uid))),
+      ),
+    ),
+    submitButton("Save"),
+  );
 }
 
 export function acceptButton(state) {

@@ -5,7 +5,11 @@ import { h, randomId } from "../lib/dom.js";
 import { field, input } from "../lib/widgets.js";
 import { capitalise, formatInterval, formatWeekday, joinParts } from "../lib/format.js";
 
-const ANSWERS = [["yes", "Yes", "good"], ["if_need_be", "If need be", "fair"], ["no", "No", "bad"]];
+const ANSWERS = [
+  ["yes", "Yes", "good"],
+  ["if_need_be", "If need be", "fair"],
+  ["no", "No", "bad"],
+];
 
 /** The label of a day that the server generated: "Monday 4 January 2027, 18:00 to 22:00". */
 const GENERATED_DAY = /^\w+day \d+ \w+ \d{4}(, [\d:]+ to [\d:]+)?$/;
@@ -31,29 +35,57 @@ export function createBallot() {
       marked.set(key, target.value);
       hint.style.visibility = "hidden";
     };
-    const choice = ([value, label, tone]) => h("label", { class: tone }, h("input", { type: "radio", name, value, checked: value === findAnswer(issue, row) }), label);
-    return h(".mark-row", { class: row.option.label.length > 60 && "long", role: "radiogroup", "aria-label": row.option.label, onchange },
+    const choice = ([value, label, tone]) =>
+      h(
+        "label",
+        { class: tone },
+        h("input", { type: "radio", name, value, checked: value === findAnswer(issue, row) }),
+        label,
+      );
+    return h(
+      ".mark-row",
+      { class: row.option.label.length > 60 && "long", role: "radiogroup", "aria-label": row.option.label, onchange },
       h("div", describeOption(row.option, timezone), hint),
-      h(".marks", ANSWERS.map(choice)));
+      h(".marks", ANSWERS.map(choice)),
+    );
   };
   const renderIdea = ({ issue, rows }) =>
-    field(rows.length ? "Another idea (optional)" : "What do you suggest?",
-      input("ideas", { maxlength: 100, value: ideas.get(issue), oninput: ({ target }) => ideas.set(issue, target.value.trim()) }));
+    field(
+      rows.length ? "Another idea (optional)" : "What do you suggest?",
+      input("ideas", {
+        maxlength: 100,
+        value: ideas.get(issue),
+        oninput: ({ target }) => ideas.set(issue, target.value.trim()),
+      }),
+    );
 
   const render = (sections, timezone) => {
     shown = sections.filter(({ rows, accepts_ideas }) => rows.length || accepts_ideas);
-    const titleOf = ({ kind, issue }) => (kind === "assignment" ? "Would you take this on?" : shown.length > 1 ? capitalise(issue) : "What works for you?");
-    const renderSection = (each) => [each.rows.map((row) => renderRow(each.issue, row, timezone)), each.accepts_ideas && renderIdea(each)];
+    const titleOf = ({ kind, issue }) =>
+      kind === "assignment" ? "Would you take this on?" : shown.length > 1 ? capitalise(issue) : "What works for you?";
+    const renderSection = (each) => [
+      each.rows.map((row) => renderRow(each.issue, row, timezone)),
+      each.accepts_ideas && renderIdea(each),
+    ];
     return [...new Set(shown.map(titleOf))].map((title) =>
-      h("fieldset.mark-section", h("legend", title), shown.filter((each) => titleOf(each) === title).map(renderSection)));
+      h(
+        "fieldset.mark-section",
+        h("legend", title),
+        shown.filter((each) => titleOf(each) === title).map(renderSection),
+      ),
+    );
   };
 
   /** Return the body of `PUT /rooms/{id}/ballots/{uid}`. */
   const read = () => {
-    const listAnswers = ({ issue, rows }) => rows.map((row) => [row.option.id, findAnswer(issue, row)]).filter(([, answer]) => answer);
+    const listAnswers = ({ issue, rows }) =>
+      rows.map((row) => [row.option.id, findAnswer(issue, row)]).filter(([, answer]) => answer);
     const given = [...ideas].filter(([, label]) => label);
     if (!given.length && !shown.flatMap(listAnswers).length) throw new Problem({ detail: "Give at least one answer." });
-    return { answers: Object.fromEntries(shown.map((each) => [each.issue, Object.fromEntries(listAnswers(each))])), ideas: Object.fromEntries(given) };
+    return {
+      answers: Object.fromEntries(shown.map((each) => [each.issue, Object.fromEntries(listAnswers(each))])),
+      ideas: Object.fromEntries(given),
+    };
   };
   return { render, read, clearIdeas: () => ideas.clear(), isEmpty: () => !shown.length };
 }

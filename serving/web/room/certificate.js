@@ -7,28 +7,66 @@ import { capitalise, formatList, formatPercent, formatTime, joinParts, pluralise
 import { formatNames, isLarge } from "../lib/people.js";
 import { renderQuotes } from "../twin/evidence.js";
 
-const RULES = { star: "STAR", schulze: "Schulze", approval: "approval", condorcet: "pairwise comparison", least_cost: "least cost" };
-const MARGINS = { star: ["vote in the runoff", "votes in the runoff"], schulze: ["vote"], plurality: ["vote"], approval: ["approval"], least_cost: ["unit of cost", "units of cost"] };
+const RULES = {
+  star: "STAR",
+  schulze: "Schulze",
+  approval: "approval",
+  condorcet: "pairwise comparison",
+  least_cost: "least cost",
+};
+const MARGINS = {
+  star: ["vote in the runoff", "votes in the runoff"],
+  schulze: ["vote"],
+  plurality: ["vote"],
+  approval: ["approval"],
+  least_cost: ["unit of cost", "units of cost"],
+};
 
 const nameRule = (rule) => RULES[rule] ?? capitalise(rule.replaceAll("_", " "));
-const finding = (tone, title, ...lines) => h("li.finding", { class: tone }, h("b", title), lines.map((line) => line && h("p", line)));
+const finding = (tone, title, ...lines) =>
+  h(
+    "li.finding",
+    { class: tone },
+    h("b", title),
+    lines.map((line) => line && h("p", line)),
+  );
 
 export function renderCertificate(state) {
   const { certificate, remedy, winner, explanation } = state.verdict;
   const changes = [remedy, ...certificate.flips].filter(Boolean);
-  const save = () => download(`${state.address}${state.address.includes("?") ? "&" : "?"}all_ballots=true`, `room-${state.room_id}.json`);
+  const save = () =>
+    download(
+      `${state.address}${state.address.includes("?") ? "&" : "?"}all_ballots=true`,
+      `room-${state.room_id}.json`,
+    );
   return [
-    h("p.lead", state.verdict.secret_ballots ? "Only details that reveal no secret ballot are shown." : "Anybody can check this against the ballots."),
-    h("ul.rows",
+    h(
+      "p.lead",
+      state.verdict.secret_ballots
+        ? "Only details that reveal no secret ballot are shown."
+        : "Anybody can check this against the ballots.",
+    ),
+    h(
+      "ul.rows",
       renderTurnout(state, certificate),
       renderSecrecy(state.verdict),
       winner && !("alternative" in state.verdict) && certificate.margin !== null && renderStrength(state, certificate),
       certificate.veto_rule && renderVetoRule(certificate.veto_rule),
       renderVetoes(state, certificate),
       changes.length > 0 && finding("", "What would change it", ...changes.map(({ text }) => text)),
-      state.history.length > 1 && finding("", `${state.history.length} rounds`, ...state.history.map(({ at, winner }) => `${formatTime(at)}: ${winner ?? "no decision"}`)),
+      state.history.length > 1 &&
+        finding(
+          "",
+          `${state.history.length} rounds`,
+          ...state.history.map(({ at, winner }) => `${formatTime(at)}: ${winner ?? "no decision"}`),
+        ),
       h("li", h("details", { id: "explanation" }, h("summary", "Full explanation"), h("p", explanation))),
-      h("li.spread", h("small", joinParts(`Configuration ${certificate.charter_hash.slice(0, 12)}`, nameRule(certificate.rule))), quietButton("Download the record", save))),
+      h(
+        "li.spread",
+        h("small", joinParts(`Configuration ${certificate.charter_hash.slice(0, 12)}`, nameRule(certificate.rule))),
+        quietButton("Download the record", save),
+      ),
+    ),
   ];
 }
 
@@ -38,51 +76,108 @@ function renderTurnout({ verdict, name }, { present, quorum, absences, predicted
     verdict.without_opinion.length > 0 && `Without an opinion: ${formatNames(verdict.without_opinion.map(name))}.`,
     predicted_share > 0 && `${formatPercent(predicted_share)} of the ballots include a twin’s prediction.`,
   ];
-  return finding(present < quorum ? "bad" : caveats.some(Boolean) ? "fair" : "good", `${present} voted, ${quorum} needed`, ...caveats);
+  return finding(
+    present < quorum ? "bad" : caveats.some(Boolean) ? "fair" : "good",
+    `${present} voted, ${quorum} needed`,
+    ...caveats,
+  );
 }
 
 function renderSecrecy({ secret_ballots, ruled_out, certificate: { margin }, winner }) {
-  const withheld = winner && margin === null && "The margin and the results of other voting rules are not shown, because they could reveal a secret ballot.";
+  const withheld =
+    winner &&
+    margin === null &&
+    "The margin and the results of other voting rules are not shown, because they could reveal a secret ballot.";
   return [
-    secret_ballots > 0 && finding("", `${pluralise(secret_ballots, "ballot is", "ballots are")} counted but not shown to you`, withheld),
+    secret_ballots > 0 &&
+      finding("", `${pluralise(secret_ballots, "ballot is", "ballots are")} counted but not shown to you`, withheld),
     ruled_out.length > 0 && finding("", "Does not work for somebody", formatList(ruled_out)),
   ];
 }
 
-function renderStrength({ labels, name, participants }, { rule, margin, lot, contested, winners, pareto, dominated_by, regrets, gave_way }) {
+function renderStrength(
+  { labels, name, participants },
+  { rule, margin, lot, contested, winners, pareto, dominated_by, regrets, gave_way },
+) {
   const named = Object.entries(winners).filter(([, option]) => option);
   const compromises = regrets.filter(({ points }) => points >= 0.05).sort((one, other) => other.points - one.points);
   return [
     margin > 0
       ? finding("good", `Ahead by ${pluralise(margin, ...(MARGINS[rule] ?? ["point"]))}`)
-      : finding("fair", "A close call", lot.length ? `Picked at random from ${formatList(lot.map((id) => labels[id]))}.` : "It did not lead in the last comparison."),
+      : finding(
+          "fair",
+          "A close call",
+          lot.length
+            ? `Picked at random from ${formatList(lot.map((id) => labels[id]))}.`
+            : "It did not lead in the last comparison.",
+        ),
     contested
-      ? finding("fair", "Other rules choose differently", ...named.map(([rule, option]) => `By ${RULES[rule]}: ${labels[option]}`))
+      ? finding(
+          "fair",
+          "Other rules choose differently",
+          ...named.map(([rule, option]) => `By ${RULES[rule]}: ${labels[option]}`),
+        )
       : finding("good", "The voting rules agree", `${formatList(named.map(([rule]) => RULES[rule]))}.`),
-    pareto ? finding("good", "No option is better for everybody") : finding("bad", "Another option is better for some and worse for nobody", labels[dominated_by]),
+    pareto
+      ? finding("good", "No option is better for everybody")
+      : finding("bad", "Another option is better for some and worse for nobody", labels[dominated_by]),
     compromises.length
-      ? finding("", "Who compromised", `Below their own best option: ${formatNames(compromises.map(({ person, points }) => `${name(person)} by ${pluralise(points, "point")}`))}.`)
-      : !gave_way.length && !isLarge(participants) && finding("good", "In the final vote, nobody preferred another option"),
+      ? finding(
+          "",
+          "Who compromised",
+          `Below their own best option: ${formatNames(compromises.map(({ person, points }) => `${name(person)} by ${pluralise(points, "point")}`))}.`,
+        )
+      : !gave_way.length &&
+        !isLarge(participants) &&
+        finding("good", "In the final vote, nobody preferred another option"),
   ];
 }
 
 function renderVetoRule({ policy, limit, overruled, is_rounded }) {
-  const title = { any: "Any veto rules an option out", share: `An option is ruled out by more than ${pluralise(limit, "veto", "vetoes")}`, fewest: "Only the options with the fewest vetoes can win" }[policy];
-  return finding(overruled ? "fair" : "", title, overruled > 0 && `${is_rounded ? "Up to " : ""}${pluralise(overruled, "person was", "people were")} overruled. They are informed privately, and nothing is booked for them.`);
+  const title = {
+    any: "Any veto rules an option out",
+    share: `An option is ruled out by more than ${pluralise(limit, "veto", "vetoes")}`,
+    fewest: "Only the options with the fewest vetoes can win",
+  }[policy];
+  return finding(
+    overruled ? "fair" : "",
+    title,
+    overruled > 0 &&
+      `${is_rounded ? "Up to " : ""}${pluralise(overruled, "person was", "people were")} overruled. They are informed privately, and nothing is booked for them.`,
+  );
 }
 
 function renderVetoes({ me, room_id, name, labels, participants }, { vetoes, struck, gave_way }) {
   const byPerson = (records) =>
-    [...Map.groupBy(records, ({ person, veto }) => `${name(person)}: ${veto.reason}${veto.late ? ", learned after the room opened" : ""}`)].map(
-      ([why, group]) => `${why} (${group.length > 2 ? pluralise(group.length, "option") : formatList(group.map(({ label, option }) => labels[option] ?? label))})`);
+    [
+      ...Map.groupBy(
+        records,
+        ({ person, veto }) => `${name(person)}: ${veto.reason}${veto.late ? ", learned after the room opened" : ""}`,
+      ),
+    ].map(
+      ([why, group]) =>
+        `${why} (${group.length > 2 ? pluralise(group.length, "option") : formatList(group.map(({ label, option }) => labels[option] ?? label))})`,
+    );
   const byOption = (records) =>
-    [...Map.groupBy(records, ({ label, option }) => labels[option] ?? label)].map(([label, group]) => `${label}: ${formatNames(group.map(({ person }) => name(person)))}`);
+    [...Map.groupBy(records, ({ label, option }) => labels[option] ?? label)].map(
+      ([label, group]) => `${label}: ${formatNames(group.map(({ person }) => name(person)))}`,
+    );
   const lines = isLarge(participants) ? byOption : byPerson;
-  const own = h("li.stack.entry", h(".corrections", quietButton("Evidence for my vetoes", async () => {
-    const { own_vetoes } = await get(path`people/${me.uid}/rooms/${room_id}/certificate`);
-    fill(own, h("small", "Only you see this."), renderQuotes(me, own_vetoes.map(({ evidence }) => evidence).filter(Boolean)));
-    own.querySelector("button")?.focus();
-  })));
+  const own = h(
+    "li.stack.entry",
+    h(
+      ".corrections",
+      quietButton("Evidence for my vetoes", async () => {
+        const { own_vetoes } = await get(path`people/${me.uid}/rooms/${room_id}/certificate`);
+        fill(
+          own,
+          h("small", "Only you see this."),
+          renderQuotes(me, own_vetoes.map(({ evidence }) => evidence).filter(Boolean)),
+        );
+        own.querySelector("button")?.focus();
+      }),
+    ),
+  );
   return [
     vetoes.length > 0 && finding("", "Ruled out", ...lines(vetoes)),
     struck.length > 0 && finding("fair", "Vetoes that did not count", ...lines(struck)),

@@ -5,8 +5,17 @@ import { avatar, hue, section, tag } from "../lib/widgets.js";
 
 const MEDIATOR = "@mediator";
 const VERBS = {
-  propose: "proposes", amend: "amends", inform: "reports", ask: "asks", answer: "answers", object: "objects", offer: "offers", accept: "accepts",
-  open: "opens", support: "supports", concede: "concedes", // only in rooms of earlier versions
+  propose: "proposes",
+  amend: "amends",
+  inform: "reports",
+  ask: "asks",
+  answer: "answers",
+  object: "objects",
+  offer: "offers",
+  accept: "accepts",
+  open: "opens",
+  support: "supports",
+  concede: "concedes", // only in rooms of earlier versions
 };
 
 /** The statuses of parley/terms.py: label and tone. */
@@ -22,30 +31,54 @@ const STATUSES = {
 
 export const listMoves = ({ talk }) => talk.filter(({ kind }) => kind !== "pass");
 
-export const renderMoves = (state, moves) => h("ol.stack.debate", moves.map((move) => renderMove(state, move)));
+export const renderMoves = (state, moves) =>
+  h(
+    "ol.stack.debate",
+    moves.map((move) => renderMove(state, move)),
+  );
 
 function renderMove({ participants, name }, { speaker, kind, text, claim, commitment }) {
   const index = participants.indexOf(speaker);
   const who = speaker === MEDIATOR ? "Mediator" : speaker ? `${name(speaker)}’s twin` : "Somebody’s twin";
   const status = (claim ?? commitment)?.status;
-  return h("li", { class: hue(index) },
+  return h(
+    "li",
+    { class: hue(index) },
     avatar(speaker ? who : "?", index),
-    h("div", h("b", who), " ", h("small", VERBS[kind]), " ", status && tag(...STATUSES[status]), h("p", text)));
+    h("div", h("b", who), " ", h("small", VERBS[kind]), " ", status && tag(...STATUSES[status]), h("p", text)),
+  );
 }
 
 /** A timeline of the ballots, with the moves that led from each to the next. */
 export function renderVersions(state) {
   const { versions, verdict, winner } = state;
-  const ballot = (title, leader, ...after) => h("li.stack", h("div", h("h3.kicker", title), h("p", leader ?? "No option was ahead")), after);
-  return section("How the proposal changed", "Each new fact, option or offer leads to another sealed ballot.",
-    h("ol.versions", { "aria-label": "Ballots" },
-      versions.map(({ number, previous_leader, changes }) => ballot(`Ballot ${number - 1}`, previous_leader, renderMoves(state, changes))),
-      verdict ? ballot("Final ballot", winner) : ballot(`Ballot ${versions.at(-1).number}`, "In progress")));
+  const ballot = (title, leader, ...after) =>
+    h("li.stack", h("div", h("h3.kicker", title), h("p", leader ?? "No option was ahead")), after);
+  return section(
+    "How the proposal changed",
+    "Each new fact, option or offer leads to another sealed ballot.",
+    h(
+      "ol.versions",
+      { "aria-label": "Ballots" },
+      versions.map(({ number, previous_leader, changes }) =>
+        ballot(`Ballot ${number - 1}`, previous_leader, renderMoves(state, changes)),
+      ),
+      verdict ? ballot("Final ballot", winner) : ballot(`Ballot ${versions.at(-1).number}`, "In progress"),
+    ),
+  );
 }
 
 /** The help on which the decision depends. */
 export function renderCommitments({ verdict: { commitments }, name }) {
   const row = ({ person, text, status }) =>
-    h("li.spread", h("p", h("b", person ? name(person) : "Somebody"), ` ${status === "pending" ? "would" : "will"} ${text || "help"}.`), tag(...STATUSES[status]));
+    h(
+      "li.spread",
+      h(
+        "p",
+        h("b", person ? name(person) : "Somebody"),
+        ` ${status === "pending" ? "would" : "will"} ${text || "help"}.`,
+      ),
+      tag(...STATUSES[status]),
+    );
   return commitments.length > 0 && h("ul.rows", { "aria-label": "Commitments" }, commitments.map(row));
 }

@@ -6,13 +6,33 @@ import { actions, field, input, openFormDialog, quietButton, select } from "../l
 import { splitItems } from "../lib/format.js";
 import { isCancelled } from "./manage.js";
 
-const KINDS = [["", "Detect automatically"], ["choice", "One of them"], ["subset", "Several of them"], ["day", "A day or time"], ["assignment", "Who does it"]];
+const KINDS = [
+  ["", "Detect automatically"],
+  ["choice", "One of them"],
+  ["subset", "Several of them"],
+  ["day", "A day or time"],
+  ["assignment", "Who does it"],
+];
 
 const formatOption = ({ label, facts }) => (facts?.length ? `${label} (${facts.join(", ")})` : label);
 
-const toOptionRequest = ({ id, label, start, end, facts, attributes }) => ({ id, label, start, end, facts, attributes });
-export const toIssueRequest = ({ name, kind, candidates, attendees, hours, seats, personal }) =>
-  ({ name, kind, options: candidates.map(toOptionRequest), attendees, hours, seats, personal });
+const toOptionRequest = ({ id, label, start, end, facts, attributes }) => ({
+  id,
+  label,
+  start,
+  end,
+  facts,
+  attributes,
+});
+export const toIssueRequest = ({ name, kind, candidates, attendees, hours, seats, personal }) => ({
+  name,
+  kind,
+  options: candidates.map(toOptionRequest),
+  attendees,
+  hours,
+  seats,
+  personal,
+});
 
 /** An editor for issues in the schema of `POST /rooms`. Fields without a control, such as times, are kept. */
 export function createIssueEditor(given) {
@@ -23,29 +43,47 @@ export function createIssueEditor(given) {
     const name = input("", { required: true, maxlength: 200, value: issue.name, placeholder: "place" });
     const kind = select("", KINDS, { chosen: issue.kind });
     const lines = h("textarea", { rows: Math.max(3, known.length + 1) }, known.map(formatOption).join("\n"));
-    const block = h(".stack.inset",
+    const block = h(
+      ".stack.inset",
       h(".pair", field("What is it about?", name), field("The answer is", kind)),
       field("Options", lines, "One per line. Leave empty to let the twins suggest some."),
-      actions(quietButton("Remove", () => block.remove())));
+      actions(quietButton("Remove", () => block.remove())),
+    );
     readers.set(block, () => {
-      const options = splitItems(lines.value).map((label) => known.find((option) => formatOption(option) === label) ?? { label });
+      const options = splitItems(lines.value).map(
+        (label) => known.find((option) => formatOption(option) === label) ?? { label },
+      );
       return { ...issue, name: name.value, kind: kind.value || null, options: options.length ? options : null };
     });
     element.append(block);
     return name;
   };
   given.forEach(append);
-  return { element, add: () => append({}).focus(), issues: () => [...element.children].map((block) => readers.get(block)()) };
+  return {
+    element,
+    add: () => append({}).focus(),
+    issues: () => [...element.children].map((block) => readers.get(block)()),
+  };
 }
 
 /** Whether the user opened the room, is a planner of its project or is (or was) the local owner. */
-export const canManage = ({ me, charter, project }) => me.owner || me.plans.includes(project) || (charter.opened_by ? me.person === charter.opened_by : me.operator && me.auth.has_session);
+export const canManage = ({ me, charter, project }) =>
+  me.owner ||
+  me.plans.includes(project) ||
+  (charter.opened_by ? me.person === charter.opened_by : me.operator && me.auth.has_session);
 
-export const correctButton = (state) => canManage(state) && !isCancelled(state) && !state.review && quietButton("Correct the question", () => openCorrectionDialog(state));
+export const correctButton = (state) =>
+  canManage(state) &&
+  !isCancelled(state) &&
+  !state.review &&
+  quietButton("Correct the question", () => openCorrectionDialog(state));
 
 function openCorrectionDialog({ room_id, understanding }) {
   const editor = createIssueEditor(understanding.issues.map(toIssueRequest));
-  openFormDialog("What did you mean?", () => put(path`rooms/${room_id}/understanding`, { issues: editor.issues() }),
+  openFormDialog(
+    "What did you mean?",
+    () => put(path`rooms/${room_id}/understanding`, { issues: editor.issues() }),
     editor.element,
-    actions(h("button.primary", "Decide this"), quietButton("Add another issue", editor.add)));
+    actions(h("button.primary", "Decide this"), quietButton("Add another issue", editor.add)),
+  );
 }

@@ -14,16 +14,24 @@ function shortenLabels({ options, issues, labels, verdict }) {
   const describeChoice = (choice) => {
     const { kind } = issues.find(({ name }) => name === choice.issue);
     const [these, won] = [choice, verdict.winner.choices.find(({ issue }) => issue === choice.issue)].map(names);
-    if (kind === "subset") return joinParts(describeDifference("with", these, won), describeDifference("without", won, these));
+    if (kind === "subset")
+      return joinParts(describeDifference("with", these, won), describeDifference("without", won, these));
     if (kind === "assignment") return describeDifference(`${choice.issue}:`, these, won);
     return formatList(these);
   };
-  return Object.fromEntries(options.map(({ id, choices }) => [id, capitalise(joinParts(...choices.map(describeChoice))) || labels[id]]));
+  return Object.fromEntries(
+    options.map(({ id, choices }) => [id, capitalise(joinParts(...choices.map(describeChoice))) || labels[id]]),
+  );
 }
 
 /** Return the short labels by option ID, with the viewer's own time where that differs. */
 export function labelOptions(state) {
   const labels = { ...shortenLabels(state) };
-  for (const { id, choices } of state.options) labels[id] = withLocalTimes(labels[id], choices.flatMap(({ candidates }) => candidates), state);
+  for (const { id, choices } of state.options)
+    labels[id] = withLocalTimes(
+      labels[id],
+      choices.flatMap(({ candidates }) => candidates),
+      state,
+    );
   return labels;
 }

@@ -8,20 +8,44 @@ export const isCancelled = ({ verdict }) => verdict?.outcome === "cancelled";
 
 /** `remove(request)` runs the deletion, and shows its receipt in place of the room. */
 export function manageButtons(state, remove) {
-  const confirm = (title, consequence, label, action) => openFormDialog(title, action, h("p", consequence), actions(h("button.primary.bad", label)));
+  const confirm = (title, consequence, label, action) =>
+    openFormDialog(title, action, h("p", consequence), actions(h("button.primary.bad", label)));
   const cancel = async () => {
     await post(path`rooms/${state.room_id}/cancel`);
     toast("The room is being cancelled.");
     dispatchEvent(new Event("room-changed"));
   };
-  return h("section.actions.corrections",
-    !isCancelled(state) && quietButton("Cancel the room", () =>
-      confirm("Cancel this room?", "Any decision is withdrawn, and nobody can vote again. The room stays in the project’s list.", "Cancel permanently", cancel)),
+  return h(
+    "section.actions.corrections",
+    !isCancelled(state) &&
+      quietButton("Cancel the room", () =>
+        confirm(
+          "Cancel this room?",
+          "Any decision is withdrawn, and nobody can vote again. The room stays in the project’s list.",
+          "Cancel permanently",
+          cancel,
+        ),
+      ),
     quietButton("Delete the room", () =>
-      confirm("Delete this room?", "Its question, ballots, debate and verdicts are erased for everybody.", "Delete permanently", () => remove(() => del(path`rooms/${state.room_id}`)))));
+      confirm(
+        "Delete this room?",
+        "Its question, ballots, debate and verdicts are erased for everybody.",
+        "Delete permanently",
+        () => remove(() => del(path`rooms/${state.room_id}`)),
+      ),
+    ),
+  );
 }
 
 export const renderDeletionReceipt = ({ remains }) => [
   h("h1", "The room is deleted"),
-  remains.length > 0 && section("What may remain", "", h("ul.rows", remains.map((where) => h("li", where)))),
+  remains.length > 0 &&
+    section(
+      "What may remain",
+      "",
+      h(
+        "ul.rows",
+        remains.map((where) => h("li", where)),
+      ),
+    ),
 ];

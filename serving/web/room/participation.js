@@ -4,7 +4,20 @@ import { renderInvitationLink } from "../invitations/share.js";
 import { del, get, path, put } from "../lib/api.js";
 import { fill, h, redraw } from "../lib/dom.js";
 import { formatNumber } from "../lib/format.js";
-import { actions, bar, button, field, form, openFormDialog, personBadge, quietButton, select, submitButton, tag, toast } from "../lib/widgets.js";
+import {
+  actions,
+  bar,
+  button,
+  field,
+  form,
+  openFormDialog,
+  personBadge,
+  quietButton,
+  select,
+  submitButton,
+  tag,
+  toast,
+} from "../lib/widgets.js";
 import { isLarge, withSearch } from "../lib/people.js";
 import { renderEmailForm } from "../notifications/email.js";
 import { renderAttendance } from "./attendance.js";
@@ -13,25 +26,55 @@ import { canManage } from "./issues.js";
 import { isCancelled } from "./manage.js";
 import { openVoteDialog } from "./vote.js";
 
-const GROUP_SIZES = [...Array.from({ length: 23 }, (_, index) => index + 2), 30, 40, 50, 75, 100, 150, 200, 300, 500, 750, 1000, 1500, 2000];
-const listGroupSizes = (chosen) => [...new Set(GROUP_SIZES).add(chosen ?? 2)].sort((one, other) => one - other).map((size) => [size, `${formatNumber(size)} people`]);
+const GROUP_SIZES = [
+  ...Array.from({ length: 23 }, (_, index) => index + 2),
+  30,
+  40,
+  50,
+  75,
+  100,
+  150,
+  200,
+  300,
+  500,
+  750,
+  1000,
+  1500,
+  2000,
+];
+const listGroupSizes = (chosen) =>
+  [...new Set(GROUP_SIZES).add(chosen ?? 2)]
+    .sort((one, other) => one - other)
+    .map((size) => [size, `${formatNumber(size)} people`]);
 
 export const isLow = (turnout) => Boolean(turnout) && turnout.answered < turnout.needed;
-export const describeTurnout = ({ answered, expected }) => `${answered} of ${expected} ${answered === 1 ? "has" : "have"} answered`;
-export const isCollecting = ({ verdict, charter }) => (verdict ? isLow(verdict.turnout) : charter.expected > charter.proposal.participants.length);
+export const describeTurnout = ({ answered, expected }) =>
+  `${answered} of ${expected} ${answered === 1 ? "has" : "have"} answered`;
+export const isCollecting = ({ verdict, charter }) =>
+  verdict ? isLow(verdict.turnout) : charter.expected > charter.proposal.participants.length;
 
 export const groupSizeField = (chosen) =>
-  field("How many are you?", select("expected", listGroupSizes(chosen), { chosen }), "Count yourself. There is a result once more than half have answered.");
+  field(
+    "How many are you?",
+    select("expected", listGroupSizes(chosen), { chosen }),
+    "Count yourself. There is a result once more than half have answered.",
+  );
 
 export const renderTurnout = (turnout, action) =>
-  h(".card.stack.turnout",
+  h(
+    ".card.stack.turnout",
     h("h2", describeTurnout(turnout)),
     bar(turnout.answered / turnout.expected),
-    h(".spread", h("small", `A result needs ${turnout.needed} answers.`), action));
+    h(".spread", h("small", `A result needs ${turnout.needed} answers.`), action),
+  );
 
 const needsAnswers = (state) => isCollecting(state) || ["no_opinion", "no_candidates"].includes(state.verdict?.outcome);
-const isVoter = ({ isParticipant, me, charter: { electorate } }) => isParticipant && (!electorate?.length || electorate.includes(me.uid));
-export const hasBallot = (state) => isVoter(state) && !isCancelled(state) && Boolean(state.charter.expected || needsAnswers(state) || state.voted.includes(state.me.uid));
+const isVoter = ({ isParticipant, me, charter: { electorate } }) =>
+  isParticipant && (!electorate?.length || electorate.includes(me.uid));
+export const hasBallot = (state) =>
+  isVoter(state) &&
+  !isCancelled(state) &&
+  Boolean(state.charter.expected || needsAnswers(state) || state.voted.includes(state.me.uid));
 
 const announceChange = () => dispatchEvent(new Event("room-changed"));
 const locateSeat = ({ room_id }, uid) => path`rooms/${room_id}/participants/${uid}`;
@@ -49,7 +92,21 @@ export function createParticipation() {
     toast("Your answer is in.");
     announceChange();
   };
-  const cards = { link: foldedCard("Invite people", link), ballot: foldedCard("Your answer", form(vote, rows, actions(h("button.primary", "Send my answer"), quietButton("Give exact scores", () => openVoteDialog(current))))), people: foldedCard("People", people) };
+  const cards = {
+    link: foldedCard("Invite people", link),
+    ballot: foldedCard(
+      "Your answer",
+      form(
+        vote,
+        rows,
+        actions(
+          h("button.primary", "Send my answer"),
+          quietButton("Give exact scores", () => openVoteDialog(current)),
+        ),
+      ),
+    ),
+    people: foldedCard("People", people),
+  };
   const present = (card, isShown, isOpen) => {
     card.hidden = !isShown;
     if (reasons.get(card) !== isOpen) card.open = isOpen;
@@ -57,10 +114,19 @@ export function createParticipation() {
   };
   const update = async (state) => {
     const { me, room_id, project, participants, voted, charter, verdict } = (current = state);
-    const [hasVoted, isActive, isMember] = [voted.includes(me.uid), !isCancelled(state), me.uid && me.projects.includes(project)];
+    const [hasVoted, isActive, isMember] = [
+      voted.includes(me.uid),
+      !isCancelled(state),
+      me.uid && me.projects.includes(project),
+    ];
     const mayInvite = isActive && isMember && canManage(state);
     const maySit = isActive && isMember && !me.owner && charter.open_to_members && !Object.hasOwn(state.names, me.uid);
-    const isAsked = needsAnswers(state) || Boolean(verdict?.without_opinion.includes(me.uid) || verdict?.questions.some(({ person, kind }) => person === me.uid && kind === "opinion"));
+    const isAsked =
+      needsAnswers(state) ||
+      Boolean(
+        verdict?.without_opinion.includes(me.uid) ||
+        verdict?.questions.some(({ person, kind }) => person === me.uid && kind === "opinion"),
+      );
     present(cards.link, mayInvite, isCollecting(state) && participants.length < charter.expected);
     present(cards.ballot, hasBallot(state), !hasVoted && isAsked);
     present(cards.people, isActive, isCollecting(state) && participants.length > 1);
@@ -68,7 +134,8 @@ export function createParticipation() {
     redraw(link, mayInvite, () => mayInvite && renderInvitationLink(me, project, state.question, room_id));
     redraw(nextSteps, hasVoted, () => hasVoted && renderNextSteps(state));
     redraw(people, [participants, voted, state.optional, charter.expected], () => renderPeople(state));
-    const sections = hasBallot(state) && (verdict || state.waiting) && (await get(path`rooms/${room_id}/ballots/${me.uid}`));
+    const sections =
+      hasBallot(state) && (verdict || state.waiting) && (await get(path`rooms/${room_id}/ballots/${me.uid}`));
     if (state !== current) return;
     if (sections) redraw(rows, sections, () => ballot.render(sections, charter.proposal.timezone));
   };
@@ -76,15 +143,27 @@ export function createParticipation() {
 }
 
 const renderSeatOffer = (state) =>
-  h(".card.notice.spread", h("p", "This was asked before you joined."),
-    button("Take part", () => put(locateSeat(state, state.me.uid)).then(announceChange), { class: "primary" }));
+  h(
+    ".card.notice.spread",
+    h("p", "This was asked before you joined."),
+    button("Take part", () => put(locateSeat(state, state.me.uid)).then(announceChange), { class: "primary" }),
+  );
 
 function renderNextSteps({ me, room_id }) {
   const [limits, email] = [h(".card.notice.stack"), h(".card.stack")];
-  get(path`twin/${me.uid}/profile`).then((profile) => hasOnlyVotes(profile) && fill(limits,
-    h("h2", "Next time, let your twin answer"),
-    h("p", "Your twin learns from the votes that you cast on this page. Tell it what never works for you, and it rules that out without saying why."),
-    actions(h("a.button.primary", { href: path`#/limits/${room_id}` }, "Add allergies, times and budget"))));
+  get(path`twin/${me.uid}/profile`).then(
+    (profile) =>
+      hasOnlyVotes(profile) &&
+      fill(
+        limits,
+        h("h2", "Next time, let your twin answer"),
+        h(
+          "p",
+          "Your twin learns from the votes that you cast on this page. Tell it what never works for you, and it rules that out without saying why.",
+        ),
+        actions(h("a.button.primary", { href: path`#/limits/${room_id}` }, "Add allergies, times and budget")),
+      ),
+  );
   renderEmailForm(me).then((fields) => fields && fill(email, h("h2", "Get the result by e-mail"), fields));
   return [limits, email];
 }
@@ -94,20 +173,39 @@ const hasOnlyVotes = ({ entries }) => !entries.some(({ value }) => value);
 function renderPeople(state) {
   const { me, participants, voted, name, charter, room_id } = state;
   const remove = (uid) =>
-    openFormDialog(uid === me.uid ? "Leave this room?" : `Remove ${name(uid)}?`, () => del(locateSeat(state, uid)).then(announceChange),
+    openFormDialog(
+      uid === me.uid ? "Leave this room?" : `Remove ${name(uid)}?`,
+      () => del(locateSeat(state, uid)).then(announceChange),
       h("p", "The room recounts without this person’s scores and limits. They stay a member of the project."),
-      submitButton("Confirm"));
+      submitButton("Confirm"),
+    );
   const row = (uid, index) =>
-    h("li.spread", { "aria-label": name(uid) }, personBadge(name(uid), index),
-      participants.length > 1 && (uid === me.uid || canManage(state)) && quietButton(uid === me.uid ? "Leave" : "Remove", () => remove(uid)),
-      voted.includes(uid) && tag("Voted", "good"));
+    h(
+      "li.spread",
+      { "aria-label": name(uid) },
+      personBadge(name(uid), index),
+      participants.length > 1 &&
+        (uid === me.uid || canManage(state)) &&
+        quietButton(uid === me.uid ? "Leave" : "Remove", () => remove(uid)),
+      voted.includes(uid) && tag("Voted", "good"),
+    );
   const resize = () =>
-    openFormDialog("Group size", (data) => put(path`rooms/${room_id}/expected`, Object.fromEntries(data)).then(announceChange), groupSizeField(charter.expected), submitButton("Save"));
+    openFormDialog(
+      "Group size",
+      (data) => put(path`rooms/${room_id}/expected`, Object.fromEntries(data)).then(announceChange),
+      groupSizeField(charter.expected),
+      submitButton("Save"),
+    );
   return [
-    isLarge(participants) && h("p", `${formatNumber(participants.length)} people take part. ${formatNumber(voted.length)} voted in person.`),
+    isLarge(participants) &&
+      h("p", `${formatNumber(participants.length)} people take part. ${formatNumber(voted.length)} voted in person.`),
     withSearch(participants.map(name), h("ul.stack.seats", participants.map(row))),
     renderAttendance(state),
-    canManage(state) && actions(me.uid && button("Add a member", () => openAddDialog(state)), charter.expected && button("Change group size", resize)),
+    canManage(state) &&
+      actions(
+        me.uid && button("Add a member", () => openAddDialog(state)),
+        charter.expected && button("Change group size", resize),
+      ),
   ];
 }
 
@@ -115,5 +213,10 @@ async function openAddDialog(state) {
   const project = (await get(path`people/${state.me.uid}/projects`)).find(({ id }) => id === state.project);
   const others = Object.entries(project?.members ?? {}).filter(([uid]) => !state.participants.includes(uid));
   if (!others.length) return toast("Every member takes part. Share the link to invite somebody new.");
-  openFormDialog("Add a member", (data) => put(locateSeat(state, data.get("uid"))).then(announceChange), field("Member", select("uid", others)), submitButton("Add"));
+  openFormDialog(
+    "Add a member",
+    (data) => put(locateSeat(state, data.get("uid"))).then(announceChange),
+    field("Member", select("uid", others)),
+    submitButton("Add"),
+  );
 }

@@ -12,20 +12,47 @@ const RESPONSES = {
   unknown: ["not known yet", "fair"],
   secret: ["secret ballot"],
 };
-const UNNAMED = { violated: "Not possible", unknown: "May not be possible", unavailable: "Not available", dislike: "Not to their taste" };
+const UNNAMED = {
+  violated: "Not possible",
+  unknown: "May not be possible",
+  unavailable: "Not available",
+  dislike: "Not to their taste",
+};
 
 export function renderPlan({ review, name }) {
   const { version, revises, items, text, unread, responses, blocked } = review;
-  const objection = ({ label, kind, reason, change }) => h("li", h("strong", label), `: ${UNNAMED[kind]}${reason && ` (${reason})`}. ${change}`);
-  const row = (who, response, objections) => h("li.stack", h("p", who, " ", tag(...RESPONSES[response])), objections.length > 0 && h("ul", objections.map(objection)));
+  const objection = ({ label, kind, reason, change }) =>
+    h("li", h("strong", label), `: ${UNNAMED[kind]}${reason && ` (${reason})`}. ${change}`);
+  const row = (who, response, objections) =>
+    h(
+      "li.stack",
+      h("p", who, " ", tag(...RESPONSES[response])),
+      objections.length > 0 && h("ul", objections.map(objection)),
+    );
   const rows = responses.map(({ person, response, objections }) => [name(person), response, objections]);
   if (blocked.length) rows.push(["Somebody", "reject", blocked]);
   if (isLarge(rows)) rows.sort(([, , one], [, , other]) => other.length - one.length); // objections first
-  return h("section.stack",
+  return h(
+    "section.stack",
     h("h2", version > 1 ? `The plan, version ${version}` : "The plan"),
     revises && h("a", { href: path`#/rooms/${revises}` }, "Previous version"),
-    h("ul", items.map(({ label, facts = [] }) => h("li", [label, ...facts].join(", ")))),
+    h(
+      "ul",
+      items.map(({ label, facts = [] }) => h("li", [label, ...facts].join(", "))),
+    ),
     unread.length > 0 && h("p", h("strong", "No twin could check this: "), unread.join(" ")),
-    text && h("details", h("summary", "Full text"), text.split("\n").map((line) => h("p", line))),
-    withSearch(rows.map(([who]) => who), h("ul.rows", rows.map((each) => row(...each)))));
+    text &&
+      h(
+        "details",
+        h("summary", "Full text"),
+        text.split("\n").map((line) => h("p", line)),
+      ),
+    withSearch(
+      rows.map(([who]) => who),
+      h(
+        "ul.rows",
+        rows.map((each) => row(...each)),
+      ),
+    ),
+  );
 }

@@ -9,18 +9,40 @@ import { renderQuote } from "../twin/evidence.js";
 /** Loaded when it is opened. */
 export function renderOwnReasons({ me, room_id, project }) {
   const body = h(".stack");
-  const reason = ({ description, evidence }) => [description && h("p", capitalise(description)), description !== evidence.quote && renderQuote(me, evidence)];
+  const reason = ({ description, evidence }) => [
+    description && h("p", capitalise(description)),
+    description !== evidence.quote && renderQuote(me, evidence),
+  ];
   const row = ({ label, score, status, reasons, disclosed }) =>
-    h("li.stack.entry", { "aria-label": label },
-      h(".spread", h("h3", label), status === "unknown" && tag("may not work", "fair"), status === "violated" ? tag("ruled out", "bad") : h("small", `${formatNumber(score)} of 5`)),
+    h(
+      "li.stack.entry",
+      { "aria-label": label },
+      h(
+        ".spread",
+        h("h3", label),
+        status === "unknown" && tag("may not work", "fair"),
+        status === "violated" ? tag("ruled out", "bad") : h("small", `${formatNumber(score)} of 5`),
+      ),
       reasons.map(reason),
-      h("small", disclosed.length ? `Shared with others: ${formatList(disclosed)}` : "No reason was shared."));
+      h("small", disclosed.length ? `Shared with others: ${formatList(disclosed)}` : "No reason was shared."),
+    );
   const ontoggle = async ({ target }) => {
     if (!target.open) return;
-    const stances = (await get(path`people/${me.uid}/rooms/${room_id}/reasons`)).filter(({ reasons }) => reasons.length);
-    fill(body,
-      stances.length ? h("ul.rows", stances.map(row)) : h("p.hint", "Your twin had no information relevant to these options."),
-      h("p.hint", h("a", { href: path`#/privacy/${project}` }, "Choose what your twin may share")));
+    const stances = (await get(path`people/${me.uid}/rooms/${room_id}/reasons`)).filter(
+      ({ reasons }) => reasons.length,
+    );
+    fill(
+      body,
+      stances.length
+        ? h("ul.rows", stances.map(row))
+        : h("p.hint", "Your twin had no information relevant to these options."),
+      h("p.hint", h("a", { href: path`#/privacy/${project}` }, "Choose what your twin may share")),
+    );
   };
-  return h("details.reasons", { id: "own-reasons", ontoggle }, h("summary", "Your twin’s full reasons ", tag("Only you see this")), body);
+  return h(
+    "details.reasons",
+    { id: "own-reasons", ontoggle },
+    h("summary", "Your twin’s full reasons ", tag("Only you see this")),
+    body,
+  );
 }

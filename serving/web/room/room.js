@@ -39,8 +39,26 @@ const POLL_MS = 3000; // Even after a verdict, a vote or a correction can start 
 const fold = (title, ...parts) => h("details.fold", h("summary", h("h2", title)), parts);
 
 export async function roomView({ me, id, signal }) {
-  const parts = { phases: h("ol.phases", { "aria-label": "Phases" }), verdict: h(".stack", { "aria-live": "polite" }), waiting: h(".stack") };
-  for (const name of ["questions", "notices", "plan", "opinions", "versions", "standings", "reasons", "sets", "context", "debate", "certificate", "manage"]) parts[name] = h("div");
+  const parts = {
+    phases: h("ol.phases", { "aria-label": "Phases" }),
+    verdict: h(".stack", { "aria-live": "polite" }),
+    waiting: h(".stack"),
+  };
+  for (const name of [
+    "questions",
+    "notices",
+    "plan",
+    "opinions",
+    "versions",
+    "standings",
+    "reasons",
+    "sets",
+    "context",
+    "debate",
+    "certificate",
+    "manage",
+  ])
+    parts[name] = h("div");
   const [view, debate] = [h("div"), fold("Debate", parts.debate)];
   const participation = createParticipation();
   let state, following;
@@ -61,7 +79,8 @@ export async function roomView({ me, id, signal }) {
     const mayAsk = snapshot.isParticipant && (snapshot.waiting || snapshot.verdict) && !isCancelled(snapshot);
     const asked = mayAsk ? await get(path`rooms/${id}/questions/${me.uid}`) : [];
     const questions = asked.filter(({ kind }) => kind !== "opinion" || !hasBallot(snapshot));
-    if (snapshot === state) redraw(parts.questions, questions, () => questions.length > 0 && renderQuestions(snapshot, questions));
+    if (snapshot === state)
+      redraw(parts.questions, questions, () => questions.length > 0 && renderQuestions(snapshot, questions));
   };
   const startFollowing = () => {
     following = new AbortController();
@@ -77,23 +96,39 @@ export async function roomView({ me, id, signal }) {
   };
   await refresh();
   startFollowing();
-  const back = h("a.kicker.back", { href: state.isParticipant ? path`#/projects/${state.project}` : "#/projects" }, "← All rooms");
-  return fill(view,
+  const back = h(
+    "a.kicker.back",
+    { href: state.isParticipant ? path`#/projects/${state.project}` : "#/projects" },
+    "← All rooms",
+  );
+  return fill(
+    view,
     back,
     h("h1", state.question),
     parts.phases,
     h(".stack", parts.verdict, parts.notices, parts.waiting, parts.questions, participation.element),
-    me.owner && !state.isParticipant && h("section.actions", renderPersonSwitcher("To vote, continue as", me.people.filter(({ uid }) => state.participants.includes(uid)))),
+    me.owner &&
+      !state.isParticipant &&
+      h(
+        "section.actions",
+        renderPersonSwitcher(
+          "To vote, continue as",
+          me.people.filter(({ uid }) => state.participants.includes(uid)),
+        ),
+      ),
     parts.plan,
     parts.opinions,
     parts.versions,
-    h("section",
+    h(
+      "section",
       fold("Scores", parts.standings, parts.reasons),
       fold("Item by item", parts.sets),
       fold("Project context", parts.context),
       debate,
-      fold("How it was decided", parts.certificate)),
-    parts.manage);
+      fold("How it was decided", parts.certificate),
+    ),
+    parts.manage,
+  );
 }
 
 /**
@@ -107,7 +142,16 @@ async function loadState(me, id, before) {
   if (fingerprint === before?.fingerprint) return before;
   const done = state.verdict ? await get(path`rooms/${id}/actions`) : [];
   const isParticipant = state.participants.includes(me.uid);
-  return { ...state, fingerprint, address, labels: labelOptions(state), me, isParticipant, action: done.at(-1), name: (uid) => state.names[uid] ?? uid };
+  return {
+    ...state,
+    fingerprint,
+    address,
+    labels: labelOptions(state),
+    me,
+    isParticipant,
+    action: done.at(-1),
+    name: (uid) => state.names[uid] ?? uid,
+  };
 }
 
 /** Refresh after each event, at most four times a second, and poll when there are none. */
@@ -120,7 +164,10 @@ async function follow(state, refresh, signal) {
   };
   addEventListener("room-changed", () => (changed = true), { signal });
   for (;;) {
-    if (state.phase !== "done") listening ||= listen().catch(ignoreRetryable).then(() => (listening = false));
+    if (state.phase !== "done")
+      listening ||= listen()
+        .catch(ignoreRetryable)
+        .then(() => (listening = false));
     const slowdown = isLarge(state.participants) ? LARGE_ROOM_SLOWDOWN : 1;
     await sleep(slowdown * MIN_REFRESH_MS, signal);
     if (document.hidden || !(changed || Date.now() - refreshedAt > slowdown * POLL_MS)) continue;
@@ -134,50 +181,106 @@ function draw(parts, state) {
   const hasVerdict = state.verdict && !isCancelled(state);
   redraw(parts.phases, phase, () => renderPhases(phase));
   redraw(parts.verdict, [state.verdict, state.action], () => state.verdict && renderVerdict(state));
-  redraw(parts.waiting, [phase, state.waiting, state.understanding], () => phase !== "done" && (state.waiting || !isCollecting(state)) && renderProgress(state));
-  redraw(parts.notices, state.history.at(-1)?.count ?? 0, () => state.isParticipant && hasVerdict && renderNotices(me, state.room_id));
-  redraw(parts.standings, [options, ballots, totals, absences, state.winner, totals.length || state.times], () => options.length > 0 && renderStandings(state));
-  redraw(parts.reasons, [state.count, totals.length, findLatestBallot(state, me.uid)], () => state.isParticipant && totals.length > 0 && renderOwnReasons(state));
-  redraw(parts.sets, [state.verdict?.members, state.verdict?.ruled_out], () => state.verdict?.members.length > 0 && renderSubsets(state));
+  redraw(
+    parts.waiting,
+    [phase, state.waiting, state.understanding],
+    () => phase !== "done" && (state.waiting || !isCollecting(state)) && renderProgress(state),
+  );
+  redraw(
+    parts.notices,
+    state.history.at(-1)?.count ?? 0,
+    () => state.isParticipant && hasVerdict && renderNotices(me, state.room_id),
+  );
+  redraw(
+    parts.standings,
+    [options, ballots, totals, absences, state.winner, totals.length || state.times],
+    () => options.length > 0 && renderStandings(state),
+  );
+  redraw(
+    parts.reasons,
+    [state.count, totals.length, findLatestBallot(state, me.uid)],
+    () => state.isParticipant && totals.length > 0 && renderOwnReasons(state),
+  );
+  redraw(
+    parts.sets,
+    [state.verdict?.members, state.verdict?.ruled_out],
+    () => state.verdict?.members.length > 0 && renderSubsets(state),
+  );
   redraw(parts.opinions, [state.opinion_map, state.talk.length], () => state.opinion_map && renderOpinions(state));
   redraw(parts.plan, state.review, () => state.review && renderPlan(state));
-  redraw(parts.context, state.verdict?.context, () => state.verdict?.context?.length > 0 && renderCitations(state.verdict));
-  redraw(parts.versions, [state.versions, state.verdict], () => state.versions.length > 0 && !isCancelled(state) && renderVersions(state));
+  redraw(
+    parts.context,
+    state.verdict?.context,
+    () => state.verdict?.context?.length > 0 && renderCitations(state.verdict),
+  );
+  redraw(
+    parts.versions,
+    [state.versions, state.verdict],
+    () => state.versions.length > 0 && !isCancelled(state) && renderVersions(state),
+  );
   redraw(parts.debate, state.talk, () => listMoves(state).length > 0 && renderMoves(state, listMoves(state)));
-  redraw(parts.certificate, state.verdict, () => hasVerdict && (state.winner || !isCollecting(state)) && renderCertificate(state));
+  redraw(
+    parts.certificate,
+    state.verdict,
+    () => hasVerdict && (state.winner || !isCollecting(state)) && renderCertificate(state),
+  );
 }
 
 function renderPhases(phase) {
   const now = PHASES.findIndex(([, phases]) => phases.includes(phase));
-  return PHASES.map(([label], index) => h("li", { class: index <= now && "reached", "aria-current": index === now && "step" }, label));
+  return PHASES.map(([label], index) =>
+    h("li", { class: index <= now && "reached", "aria-current": index === now && "step" }, label),
+  );
 }
 
 function renderProgress(state) {
   const { phase, waiting, understanding, room_id, name } = state;
   const toConfirm = phase === "understanding";
-  const title = toConfirm ? "Is this what you meant?" : waiting ? `Waiting for ${formatNames(waiting.people.map(name)) || "an answer"}` : state.verdict ? "Recounting" : "The twins are deciding";
-  return h(".card.notice.stack",
+  const title = toConfirm
+    ? "Is this what you meant?"
+    : waiting
+      ? `Waiting for ${formatNames(waiting.people.map(name)) || "an answer"}`
+      : state.verdict
+        ? "Recounting"
+        : "The twins are deciding";
+  return h(
+    ".card.notice.stack",
     h("h2", title),
-    h("ul", understanding.text.split("\n").map((line) => h("li", capitalise(line)))),
+    h(
+      "ul",
+      understanding.text.split("\n").map((line) => h("li", capitalise(line))),
+    ),
     !state.verdict && renderFallbacks(state),
     waiting && h("small", `The room continues automatically at ${formatTime(waiting.until)}.`),
     actions(
-      toConfirm && canManage(state) && button("Yes, continue", () => put(path`rooms/${room_id}/understanding`, {}), { class: "primary" }),
+      toConfirm &&
+        canManage(state) &&
+        button("Yes, continue", () => put(path`rooms/${room_id}/understanding`, {}), { class: "primary" }),
       !state.verdict && voteButton(state),
-      !state.verdict && correctButton(state)));
+      !state.verdict && correctButton(state),
+    ),
+  );
 }
 
 function renderQuestions(state, questions) {
   const { room_id, me, issues } = state;
   const localise = (question) => {
     const issue = issues.find(({ name }) => name === question.issue);
-    const about = issue?.subject ? [issue.subject] : (issue?.candidates.filter(({ id }) => id === question.candidate) ?? []);
+    const about = issue?.subject
+      ? [issue.subject]
+      : (issue?.candidates.filter(({ id }) => id === question.candidate) ?? []);
     return { ...question, text: withLocalTimes(question.text, about, state) };
   };
-  const answer = ({ id }) => async (answer) => {
-    await post(path`rooms/${room_id}/answers/${me.uid}`, { question: id, answer });
-    toast("Answer submitted.");
-    dispatchEvent(new Event("room-changed"));
-  };
-  return h(".card.notice.stack", h("h2.kicker", "Questions for you"), questions.map((each) => renderQuestion(localise(each), answer(each))));
+  const answer =
+    ({ id }) =>
+    async (answer) => {
+      await post(path`rooms/${room_id}/answers/${me.uid}`, { question: id, answer });
+      toast("Answer submitted.");
+      dispatchEvent(new Event("room-changed"));
+    };
+  return h(
+    ".card.notice.stack",
+    h("h2.kicker", "Questions for you"),
+    questions.map((each) => renderQuestion(localise(each), answer(each))),
+  );
 }

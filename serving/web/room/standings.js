@@ -17,19 +17,24 @@ const findTotal = ({ totals }, option) => totals.find((total) => total.option ==
 /** Whether a person cast a ballot in the round shown that the reader may not see. There are totals once all are in. */
 const isSecret = (state, uid) => state.totals.length > 0 && !findLatestBallot(state, uid) && hasVoted(state, uid);
 const hasVoted = ({ times, count }, uid) => `${count > 1 ? `${count}/` : ""}ballot:sealed:${uid}` in times;
-const hasTotals = (state) => (isLarge(state.participants) ? state.totals.length > 0 : state.participants.some((uid) => isSecret(state, uid)));
+const hasTotals = (state) =>
+  isLarge(state.participants) ? state.totals.length > 0 : state.participants.some((uid) => isSecret(state, uid));
 
 /** The people who have a column. In a large room, that is only the reader. */
-const listColumns = ({ participants, me }) => (isLarge(participants) ? participants.filter((uid) => uid === me.uid) : participants);
+const listColumns = ({ participants, me }) =>
+  isLarge(participants) ? participants.filter((uid) => uid === me.uid) : participants;
 
 /** Ids of the options: the winner, then by total and by visible points, and those that are ruled out last. */
 export function rankOptions(state) {
-  const points = (id) => listColumns(state).reduce((sum, uid) => sum + (findStance(findLatestBallot(state, uid), id)?.score ?? 0), 0);
+  const points = (id) =>
+    listColumns(state).reduce((sum, uid) => sum + (findStance(findLatestBallot(state, uid), id)?.score ?? 0), 0);
   const sortKey = (id) => {
     const total = findTotal(state, id);
     return id === state.verdict?.winner?.id ? Infinity : total?.ruled_out ? -1 : (total?.mean_score ?? 0);
   };
-  return state.options.map(({ id }) => id).sort((one, other) => sortKey(other) - sortKey(one) || points(other) - points(one));
+  return state.options
+    .map(({ id }) => id)
+    .sort((one, other) => sortKey(other) - sortKey(one) || points(other) - points(one));
 }
 
 export function renderStandings(state) {
@@ -41,41 +46,69 @@ export function renderStandings(state) {
   });
   const head = (uid, index) => h("th", { scope: "col" }, personBadge(state.name(uid), index));
   const heads = [hasTotals(state) && h("th", { scope: "col" }, "Everybody"), listColumns(state).map(head)];
-  return h("div",
+  return h(
+    "div",
     h("p.lead", describeTable(state)),
-    h(".card.standings", h("table", h("thead", h("tr", h("th", { scope: "col" }, "Option"), heads)), body), rows.length > INITIAL_ROWS && more));
+    h(
+      ".card.standings",
+      h("table", h("thead", h("tr", h("th", { scope: "col" }, "Option"), heads)), body),
+      rows.length > INITIAL_ROWS && more,
+    ),
+  );
 }
 
 function describeTable(state) {
-  if (!state.totals.length) return "Ballots stay sealed until the last one is in. Then the open ones are shown together.";
+  if (!state.totals.length)
+    return "Ballots stay sealed until the last one is in. Then the open ones are shown together.";
   const step = state.totals.find(({ mean_score }) => mean_score !== null)?.step;
-  const totals = step ? `Averages are rounded to steps of ${formatNumber(step)}.` : "No averages are shown, because they could reveal a secret ballot.";
+  const totals = step
+    ? `Averages are rounded to steps of ${formatNumber(step)}.`
+    : "No averages are shown, because they could reveal a secret ballot.";
   return [
     "From 0 to 5; 2.5 is no opinion.",
     state.ballots.some(({ changes }) => changes.length) && "Thin bars are from before the debate.",
     !hasTotals(state) ? "Open an option to see why." : step !== 0 && totals,
     findLatestBallot(state, state.me.uid)?.secret && "Only you see your own scores.",
-  ].filter(Boolean).join(" ");
+  ]
+    .filter(Boolean)
+    .join(" ");
 }
 
 function renderTotal({ ruled_out, mean_score, step }) {
   if (ruled_out) return tag("ruled out", "bad");
   if (mean_score === null) return h("small", "not ruled out");
-  return [h(".score", bar(mean_score / 5), h("b", formatNumber(mean_score))), h("small", step ? "rough average" : "average")];
+  return [
+    h(".score", bar(mean_score / 5), h("b", formatNumber(mean_score))),
+    h("small", step ? "rough average" : "average"),
+  ];
 }
 
 function renderRow(state, option) {
   const won = option === state.verdict?.winner?.id;
-  const reasons = listColumns(state).map((uid) => renderReason(state.name(uid), findStance(findLatestBallot(state, uid), option))).filter(Boolean);
+  const reasons = listColumns(state)
+    .map((uid) => renderReason(state.name(uid), findStance(findLatestBallot(state, uid), option)))
+    .filter(Boolean);
   const label = [h("span.option", state.labels[option]), " ", won && tag("chosen", "chosen")];
-  return h("tr", { class: won && "won" },
-    h("th", { scope: "row", "aria-label": state.labels[option] }, reasons.length ? h("details", { id: `why-${option}` }, h("summary", label), h("ul", reasons)) : label),
+  return h(
+    "tr",
+    { class: won && "won" },
+    h(
+      "th",
+      { scope: "row", "aria-label": state.labels[option] },
+      reasons.length ? h("details", { id: `why-${option}` }, h("summary", label), h("ul", reasons)) : label,
+    ),
     hasTotals(state) && h("td.total", { "data-name": "Everybody" }, renderTotal(findTotal(state, option))),
-    listColumns(state).map((uid, index) => h("td", { class: hue(index), "data-name": state.name(uid) }, renderCell(state, uid, option))));
+    listColumns(state).map((uid, index) =>
+      h("td", { class: hue(index), "data-name": state.name(uid) }, renderCell(state, uid, option)),
+    ),
+  );
 }
 
 function renderReason(name, stance) {
-  const reason = stance && (stance.veto?.reason ?? joinParts(stance.reasons.join(", "), stance.unknowns.length && `not known: ${formatList(stance.unknowns)}`));
+  const reason =
+    stance &&
+    (stance.veto?.reason ??
+      joinParts(stance.reasons.join(", "), stance.unknowns.length && `not known: ${formatList(stance.unknowns)}`));
   return reason && h("li", h("small", h("b", name), " ", reason));
 }
 
@@ -84,10 +117,25 @@ function renderCell(state, uid, option) {
   const stance = findStance(ballot, option);
   if (!stance) return renderHiddenCell(state, uid);
   if (stance.veto) return tag("ruled out", "bad");
-  const sealed = findStance(state.ballots.find(({ person }) => person === uid), option) ?? stance;
+  const sealed =
+    findStance(
+      state.ballots.find(({ person }) => person === uid),
+      option,
+    ) ?? stance;
   return [
-    h(".score", h("div", bar(stance.score / 5), sealed.score !== stance.score && bar(sealed.score / 5, "pale")), h("b", formatNumber(stance.score))),
-    h("small", joinParts(ballot.own && "own vote", stance.predicted && `predicted, ${formatPercent(stance.confidence)} confidence`, sealed.score !== stance.score && `was ${formatNumber(sealed.score)}`)),
+    h(
+      ".score",
+      h("div", bar(stance.score / 5), sealed.score !== stance.score && bar(sealed.score / 5, "pale")),
+      h("b", formatNumber(stance.score)),
+    ),
+    h(
+      "small",
+      joinParts(
+        ballot.own && "own vote",
+        stance.predicted && `predicted, ${formatPercent(stance.confidence)} confidence`,
+        sealed.score !== stance.score && `was ${formatNumber(sealed.score)}`,
+      ),
+    ),
     stance.unknown_constraints && tag("may not work", "fair"),
   ];
 }

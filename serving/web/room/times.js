@@ -6,7 +6,8 @@ const DAY_MS = 86_400_000;
 
 /** The offset of a zone at an instant, such as "+02:00". */
 const findOffset = (instant, timeZone) =>
-  new Date(instant).toLocaleString("en", { timeZone, timeZoneName: "longOffset" }).match(/[+-]\d\d:\d\d/)?.[0] ?? "+00:00";
+  new Date(instant).toLocaleString("en", { timeZone, timeZoneName: "longOffset" }).match(/[+-]\d\d:\d\d/)?.[0] ??
+  "+00:00";
 
 /** The first occurrence of a series that has hours. */
 function findFirst({ first_day, start_time, end_time, timezone }, roomZone) {
@@ -27,7 +28,8 @@ export function describeLocalTime(candidate, { charter }) {
   const { start, end } = candidate.start ? candidate : findFirst(candidate.attributes?.recurrence ?? {}, roomZone);
   if (!end) return "";
   if (!candidate.start) return `first on ${formatRange(start, end)} your time`;
-  const isMidnight = (at) => at.includes("T00:00:00") || new Date(at).toLocaleTimeString("en-GB", { timeZone: roomZone }) === "00:00:00";
+  const isMidnight = (at) =>
+    at.includes("T00:00:00") || new Date(at).toLocaleTimeString("en-GB", { timeZone: roomZone }) === "00:00:00";
   const isOwn = start.replace("Z", "+00:00").endsWith(findOffset(start, getViewerZone()));
   return isOwn || [start, end].every(isMidnight) ? "" : `${formatRange(start, end)} your time`;
 }

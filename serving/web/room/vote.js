@@ -11,7 +11,12 @@ import { withLocalTimes } from "./times.js";
 const SCORES = [["", "Twin’s score"], ...[5, 4, 3, 2, 1, 0].map((score) => [score, `${score} of 5`])];
 
 export function voteButton(state) {
-  const { isParticipant, options, me, charter: { electorate } } = state;
+  const {
+    isParticipant,
+    options,
+    me,
+    charter: { electorate },
+  } = state;
   const isVoter = isParticipant && (!electorate?.length || electorate.includes(me.uid));
   return isVoter && !isCancelled(state) && options.length > 0 && button("Vote myself", () => openVoteDialog(state));
 }
@@ -20,19 +25,35 @@ export function voteButton(state) {
 export function openVoteDialog(state) {
   const cast = async (data) => {
     const { option, why, ...scores } = Object.fromEntries([...data].filter(([, value]) => value));
-    if (!option && !Object.keys(scores).length) throw new Problem({ detail: "Pick your favourite, or give some scores." });
+    if (!option && !Object.keys(scores).length)
+      throw new Problem({ detail: "Pick your favourite, or give some scores." });
     await put(path`rooms/${state.room_id}/votes/${state.me.uid}`, { option, why, scores });
     toast("Your vote is in.");
     dispatchEvent(new Event("room-changed"));
   };
   const favourite = (id) => h("li", checkbox(state.labels[id], { type: "radio", name: "option", value: id }));
   const renderScores = ({ name, candidates }) =>
-    h("fieldset", h("legend", capitalise(name)),
-      h(".rows.ballot", candidates.map((each) => h("label.spread", h("span", withLocalTimes(each.label, [each], state)), select(`${name}: ${each.label}`, SCORES)))));
-  openFormDialog("Your own vote", cast,
+    h(
+      "fieldset",
+      h("legend", capitalise(name)),
+      h(
+        ".rows.ballot",
+        candidates.map((each) =>
+          h(
+            "label.spread",
+            h("span", withLocalTimes(each.label, [each], state)),
+            select(`${name}: ${each.label}`, SCORES),
+          ),
+        ),
+      ),
+    );
+  openFormDialog(
+    "Your own vote",
+    cast,
     h("p", "It overrules your twin, which learns from it."),
     h("fieldset", h("legend", "Your favourite"), h("ul.rows.ballot", rankOptions(state).map(favourite))),
     h("details", h("summary", "Give scores, item by item"), h(".stack", state.issues.map(renderScores))),
     field("Reason (optional)", input("why"), "Only your twin sees this."),
-    submitButton("Cast my vote"));
+    submitButton("Cast my vote"),
+  );
 }

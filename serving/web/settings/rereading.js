@@ -21,8 +21,17 @@ export async function renderRereading(me, signal) {
   return card;
 }
 
-function renderState({ model, files, running, progress, input_tokens, output_tokens, cost, tokens_left_today, error }, request) {
-  if (!files) return h("p", { role: "status" }, "Your imports have been read again. ", h("a", { href: "#/profile" }, "See what your twin learned."));
+function renderState(
+  { model, files, running, progress, input_tokens, output_tokens, cost, tokens_left_today, error },
+  request,
+) {
+  if (!files)
+    return h(
+      "p",
+      { role: "status" },
+      "Your imports have been read again. ",
+      h("a", { href: "#/profile" }, "See what your twin learned."),
+    );
   if (running) {
     return [
       h("p", `${pluralise(files, "file")} to go. You can leave this page.`),
@@ -32,9 +41,21 @@ function renderState({ model, files, running, progress, input_tokens, output_tok
   }
   const tokens = Number((input_tokens + output_tokens).toPrecision(2));
   return [
-    h("p", `You imported ${pluralise(files, "file")} wholly or partly without an LLM. Now ${model} can read the rest. Your corrections stay, and nothing forgotten comes back.`),
-    h("p", h("b", `About ${formatNumber(tokens)} tokens, ${describeCost(cost)}.`), " ", h("small", "A reasoning model needs more.")),
-    tokens > tokens_left_today && h("p.fallback", "That exceeds what is left of your daily budget. Reading will stop there, and you can continue the next day."),
+    h(
+      "p",
+      `You imported ${pluralise(files, "file")} wholly or partly without an LLM. Now ${model} can read the rest. Your corrections stay, and nothing forgotten comes back.`,
+    ),
+    h(
+      "p",
+      h("b", `About ${formatNumber(tokens)} tokens, ${describeCost(cost)}.`),
+      " ",
+      h("small", "A reasoning model needs more."),
+    ),
+    tokens > tokens_left_today &&
+      h(
+        "p.fallback",
+        "That exceeds what is left of your daily budget. Reading will stop there, and you can continue the next day.",
+      ),
     error && h("p.error", `Reading stopped: ${error}`),
     actions(button(error || progress ? "Continue reading" : "Read again", () => request(post), { class: "primary" })),
   ];

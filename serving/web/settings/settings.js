@@ -11,30 +11,57 @@ import { renderRereading } from "./rereading.js";
 /** Prices are list prices in US dollars per million tokens. */
 const PRESETS = {
   OpenAI: { base_url: "https://api.openai.com/v1", name: "gpt-4o-mini", price_read: 0.15, price_written: 0.6 },
-  Gemini: { base_url: "https://generativelanguage.googleapis.com/v1beta/openai", name: "gemini-2.5-flash", price_read: 0.3, price_written: 2.5 },
+  Gemini: {
+    base_url: "https://generativelanguage.googleapis.com/v1beta/openai",
+    name: "gemini-2.5-flash",
+    price_read: 0.3,
+    price_written: 2.5,
+  },
   Ollama: { base_url: "http://127.0.0.1:11434/v1", price_read: 0, price_written: 0 },
   "Any OpenAI-compatible URL": {},
 };
 const STATUSES = { ok: ["passed", "good"], weak: ["weak", "fair"], failed: ["failed", "bad"] };
 
 export async function settingsView({ me, signal }) {
-  const [lead, controls, results, rereading] = [h("p.lead"), h(".stack"), h(".stack", { "aria-live": "polite" }), h("div")];
+  const [lead, controls, results, rereading] = [
+    h("p.lead"),
+    h(".stack"),
+    h(".stack", { "aria-live": "polite" }),
+    h("div"),
+  ];
   const canEdit = me.owner || (me.operator && me.person);
   let controller;
   const load = async () => {
     const [{ model, abilities }, llm] = await Promise.all([get("mode"), canEdit && get("settings/llm"), refreshMode()]);
-    fill(lead, model
-      ? `The connected LLM is ${model}. Its provider receives the messages, imports and profiles that twins work with.`
-      : "No LLM is connected. Twins use forms, calendars, search and plain English statements. With an LLM they understand free text.");
-    fill(controls, llm ? renderControls(llm, () => load().then(test), test) : h("p", "Only the operator of this server can change the LLM."));
-    fill(results, renderFindings(Object.entries(abilities).map(([name, passed]) => (passed ? { name, status: "ok" } : { name, status: "weak", detail: "This job stays offline." }))));
+    fill(
+      lead,
+      model
+        ? `The connected LLM is ${model}. Its provider receives the messages, imports and profiles that twins work with.`
+        : "No LLM is connected. Twins use forms, calendars, search and plain English statements. With an LLM they understand free text.",
+    );
+    fill(
+      controls,
+      llm
+        ? renderControls(llm, () => load().then(test), test)
+        : h("p", "Only the operator of this server can change the LLM."),
+    );
+    fill(
+      results,
+      renderFindings(
+        Object.entries(abilities).map(([name, passed]) =>
+          passed ? { name, status: "ok" } : { name, status: "weak", detail: "This job stays offline." },
+        ),
+      ),
+    );
     controller?.abort();
     controller = new AbortController();
     fill(rereading, me.uid && (await renderRereading(me, AbortSignal.any([signal, controller.signal]))));
   };
   const test = async () => {
     fill(results, h(".card", field("Testing the model", h("progress"), "This can take a few minutes.")));
-    const findings = await post("settings/llm/checks").catch((error) => [{ name: "test", status: "failed", detail: error.message }]);
+    const findings = await post("settings/llm/checks").catch((error) => [
+      { name: "test", status: "failed", detail: error.message },
+    ]);
     fill(results, renderFindings(findings));
     await refreshMode();
   };
@@ -44,20 +71,37 @@ export async function settingsView({ me, signal }) {
 
 function renderControls(llm, onSaved, test) {
   const testButton = button("Test the model", test);
-  if (llm.source === "environment") return [h("p", "This LLM is set in the server’s environment, so it can be changed only there."), actions(testButton)];
+  if (llm.source === "environment")
+    return [
+      h("p", "This LLM is set in the server’s environment, so it can be changed only there."),
+      actions(testButton),
+    ];
   const editor = h(".card", renderForm(llm, onSaved));
-  if (llm.source !== "stored") return [llm.source === "unreadable" && h("p.error", "The server’s encryption key has changed. Connect the LLM again."), editor];
+  if (llm.source !== "stored")
+    return [
+      llm.source === "unreadable" && h("p.error", "The server’s encryption key has changed. Connect the LLM again."),
+      editor,
+    ];
   const disconnect = () =>
-    openFormDialog("Disconnect the LLM?", () => del("settings/llm").then(() => navigate()),
+    openFormDialog(
+      "Disconnect the LLM?",
+      () => del("settings/llm").then(() => navigate()),
       h("p", "Its key is deleted, and all twins return to offline mode. They keep what they have learned."),
-      submitButton("Go offline"));
-  return [actions(testButton, button("Disconnect", disconnect)), h("details", h("summary", "Change the connection"), editor)];
+      submitButton("Go offline"),
+    );
+  return [
+    actions(testButton, button("Disconnect", disconnect)),
+    h("details", h("summary", "Change the connection"), editor),
+  ];
 }
 
 function renderForm(llm, onSaved) {
   const price = (name) => input(name, { type: "number", min: 0, step: "any" });
-  const updateKeyHint = () => (fields.api_key.placeholder = llm.has_key && fields.base_url.value === llm.base_url ? "Leave empty to keep the stored key" : "");
-  const clearPrices = () => [fields.price_read, fields.price_written].forEach((each) => Number(each.value) && (each.value = ""));
+  const updateKeyHint = () =>
+    (fields.api_key.placeholder =
+      llm.has_key && fields.base_url.value === llm.base_url ? "Leave empty to keep the stored key" : "");
+  const clearPrices = () =>
+    [fields.price_read, fields.price_written].forEach((each) => Number(each.value) && (each.value = ""));
   const fields = {
     base_url: input("base_url", { type: "url", required: true, oninput: updateKeyHint }),
     name: input("name", { required: true, autocapitalize: "none", oninput: clearPrices }),
@@ -76,19 +120,38 @@ function renderForm(llm, onSaved) {
   const [providers, initial] = [Object.keys(PRESETS), llm.base_url ? llm : PRESETS.OpenAI];
   const chosen = providers.find((name) => PRESETS[name].base_url === initial.base_url) ?? providers.at(-1);
   show(initial);
-  return form(save,
-    field("Provider", select("provider", providers.map((name) => [name, name]), { chosen, onchange: ({ target }) => show(PRESETS[target.value]) })),
+  return form(
+    save,
+    field(
+      "Provider",
+      select(
+        "provider",
+        providers.map((name) => [name, name]),
+        { chosen, onchange: ({ target }) => show(PRESETS[target.value]) },
+      ),
+    ),
     field("Address", fields.base_url, "Everybody’s messages, new imports and profiles will be sent here."),
     field("Model name", fields.name, "It needs a context of at least 16,000 tokens, or 32,000 for large imports."),
     field("API key", fields.api_key, "Stored encrypted and never shown again. Ollama needs none."),
-    h(".grid",
+    h(
+      ".grid",
       field("Input price", fields.price_read, "US$ per million tokens, for estimates. Optional."),
-      field("Output price", fields.price_written, "Compare both with the current price list.")),
-    submitButton("Connect and test"));
+      field("Output price", fields.price_written, "Compare both with the current price list."),
+    ),
+    submitButton("Connect and test"),
+  );
 }
 
 const renderFindings = (findings) =>
-  h("ul.rows", { "aria-label": "Test results" }, findings.map(({ name, status, detail }) => {
-    const check = name.replace("model, ", "");
-    return h("li", h(".spread", h("b", capitalise(JOBS[check] ?? check)), tag(...STATUSES[status])), status !== "ok" && h("small", capitalise(detail)));
-  }));
+  h(
+    "ul.rows",
+    { "aria-label": "Test results" },
+    findings.map(({ name, status, detail }) => {
+      const check = name.replace("model, ", "");
+      return h(
+        "li",
+        h(".spread", h("b", capitalise(JOBS[check] ?? check)), tag(...STATUSES[status])),
+        status !== "ok" && h("small", capitalise(detail)),
+      );
+    }),
+  );

@@ -3,7 +3,18 @@
 import { Problem, get, path, post, streamEvents } from "../lib/api.js";
 import { fill, h, navigate, randomId } from "../lib/dom.js";
 import { renderFallbacks } from "../lib/fallbacks.js";
-import { actions, avatar, button, field, form, openFormDialog, quietButton, select, submitButton, toast } from "../lib/widgets.js";
+import {
+  actions,
+  avatar,
+  button,
+  field,
+  form,
+  openFormDialog,
+  quietButton,
+  select,
+  submitButton,
+  toast,
+} from "../lib/widgets.js";
 import { formatList } from "../lib/format.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderQuotes } from "./evidence.js";
@@ -26,27 +37,56 @@ export async function chatView({ me, id, signal }) {
   const suggestions = SUGGESTIONS.filter(([, answers]) => entries.some((entry) => !entry.superseded && answers(entry)));
   const runTool = (label, name, values = {}) => void sendMessage(label, { name, arguments: values });
   const conversation = { me, signal, runTool, session: id || randomId(), log: h(".stack", { role: "log" }) };
-  fill(conversation.log, turns.map((turn) => (turn.role === "twin" ? renderBubble(me, renderAnswer(conversation, turn)) : renderMessage(turn.content))));
+  fill(
+    conversation.log,
+    turns.map((turn) =>
+      turn.role === "twin" ? renderBubble(me, renderAnswer(conversation, turn)) : renderMessage(turn.content),
+    ),
+  );
   const sendMessage = (message, tool) => {
     greeting.hidden = true;
     history.replaceState(null, "", path`#/chat/${conversation.session}`);
     const reply = renderBubble(me);
     conversation.log.append(renderMessage(message), reply);
-    return streamAnswer(conversation, { message, tool, session_id: conversation.session, message_id: randomId() }, reply);
+    return streamAnswer(
+      conversation,
+      { message, tool, session_id: conversation.session, message_id: randomId() },
+      reply,
+    );
   };
-  const greeting = h("div", { hidden: turns.length > 0 },
+  const greeting = h(
+    "div",
+    { hidden: turns.length > 0 },
     h("h1", `Hello, ${me.name}.`),
-    h("p.lead", "I am your twin. Tell me what you like, ", h("a", { href: "#/limits" }, "mark what never works for you"), ", or ", h("a", { href: "#/sources" }, "give me your notes and calendar"), ". Then ask me anything, and I will answer as you would."),
-    actions(suggestions.map(([suggestion]) => button(suggestion, () => sendMessage(suggestion)))));
+    h(
+      "p.lead",
+      "I am your twin. Tell me what you like, ",
+      h("a", { href: "#/limits" }, "mark what never works for you"),
+      ", or ",
+      h("a", { href: "#/sources" }, "give me your notes and calendar"),
+      ". Then ask me anything, and I will answer as you would.",
+    ),
+    actions(suggestions.map(([suggestion]) => button(suggestion, () => sendMessage(suggestion)))),
+  );
   if (turns.length) requestAnimationFrame(() => scrollToEnd(conversation));
-  return h(".columns.chat",
-    h(".conversation", renderNotices(me), greeting, conversation.log, renderTools(me, runTool), renderComposer(sendMessage)),
-    h("aside.stack", renderTwinQuestions(me), renderSessions(sessions, id)));
+  return h(
+    ".columns.chat",
+    h(
+      ".conversation",
+      renderNotices(me),
+      greeting,
+      conversation.log,
+      renderTools(me, runTool),
+      renderComposer(sendMessage),
+    ),
+    h("aside.stack", renderTwinQuestions(me), renderSessions(sessions, id)),
+  );
 }
 
 const renderMessage = (message) => h("p.message", { dir: "auto" }, message);
 const renderText = (text) => h("p.answer-text", { dir: "auto" }, text);
-const renderBubble = (me, children) => h("article.answer", { "aria-label": "Your twin" }, avatar(me.name), h(".stack", children));
+const renderBubble = (me, children) =>
+  h("article.answer", { "aria-label": "Your twin" }, avatar(me.name), h(".stack", children));
 
 function scrollToEnd({ log }) {
   const below = log.parentElement.getBoundingClientRect().bottom - innerHeight;
@@ -59,7 +99,13 @@ function renderComposer(sendMessage) {
     event.preventDefault();
     text.form.requestSubmit();
   };
-  const text = h("textarea", { rows: 1, maxlength: 8000, "aria-label": "Message", placeholder: "Ask or tell your twin", onkeydown });
+  const text = h("textarea", {
+    rows: 1,
+    maxlength: 8000,
+    "aria-label": "Message",
+    placeholder: "Ask or tell your twin",
+    onkeydown,
+  });
   const send = async () => {
     const message = text.value.trim();
     text.value = "";
@@ -75,7 +121,10 @@ async function streamAnswer(conversation, body, reply) {
   reply.setAttribute("aria-busy", "true");
   scrollToEnd(conversation);
   try {
-    for await (const { kind, data } of streamEvents(path`twin/${conversation.me.uid}/chat`, { body, signal: conversation.signal })) {
+    for await (const { kind, data } of streamEvents(path`twin/${conversation.me.uid}/chat`, {
+      body,
+      signal: conversation.signal,
+    })) {
       if (kind === "error") throw new Problem(data);
       if (kind === "done") return fill(content, renderAnswer(conversation, { ...data, content: data.answer }));
       provisional.append(data.text);
@@ -84,14 +133,21 @@ async function streamAnswer(conversation, body, reply) {
     throw new Problem({ detail: "The answer was interrupted." });
   } catch (error) {
     if (!(error instanceof Problem) || error.status === 401) throw error;
-    fill(content, h("p.error", error.message), actions(button("Try again", () => streamAnswer(conversation, body, reply))));
+    fill(
+      content,
+      h("p.error", error.message),
+      actions(button("Try again", () => streamAnswer(conversation, body, reply))),
+    );
   } finally {
     reply.removeAttribute("aria-busy");
     scrollToEnd(conversation);
   }
 }
 
-function renderAnswer({ me, session, runTool }, { message_id, kind, content, evidence, proposed, links, missing_sources = [], fallbacks, rejected }) {
+function renderAnswer(
+  { me, session, runTool },
+  { message_id, kind, content, evidence, proposed, links, missing_sources = [], fallbacks, rejected },
+) {
   const rate = async (rating) => {
     await post(path`twin/${me.uid}/ratings`, { session_id: session, message_id, ...rating });
     toast("Thank you. Your twin learns from that.");
@@ -101,26 +157,58 @@ function renderAnswer({ me, session, runTool }, { message_id, kind, content, evi
     kind === "unknown" && h("small", "The buttons below show what else I can do."),
     proposed && renderConfirmation(proposed, runTool),
     links.map(({ label, fragment }) => h("a", { href: fragment }, `Open “${label}”`)),
-    missing_sources.length > 0 && h("small", `Answered without ${formatList(missing_sources)}, which could not be reached.`),
+    missing_sources.length > 0 &&
+      h("small", `Answered without ${formatList(missing_sources)}, which could not be reached.`),
     renderFallbacks({ fallbacks, rejected }),
-    renderQuotes(me, evidence.filter(({ source }) => source !== "verdict" || !links.length)),
-    h(".actions.corrections", quietButton("Just like me", () => rate({ content: 5, voice: 5 })), quietButton("Not quite", () => openRatingDialog(rate))),
+    renderQuotes(
+      me,
+      evidence.filter(({ source }) => source !== "verdict" || !links.length),
+    ),
+    h(
+      ".actions.corrections",
+      quietButton("Just like me", () => rate({ content: 5, voice: 5 })),
+      quietButton("Not quite", () => openRatingDialog(rate)),
+    ),
   ];
 }
 
 function openRatingDialog(rate) {
-  const scale = (name, labels) => select(name, [["", "No opinion"], ...labels.map((label, index) => [5 - index, label])]);
-  const styles = [["", "No change"], ["shorter", "Shorter"], ["longer", "Longer"], ["more_formal", "More formal"], ["more_casual", "More casual"]];
-  openFormDialog("How was this answer?", (data) => rate(Object.fromEntries([...data].filter(([, value]) => value))),
+  const scale = (name, labels) =>
+    select(name, [["", "No opinion"], ...labels.map((label, index) => [5 - index, label])]);
+  const styles = [
+    ["", "No change"],
+    ["shorter", "Shorter"],
+    ["longer", "Longer"],
+    ["more_formal", "More formal"],
+    ["more_casual", "More casual"],
+  ];
+  openFormDialog(
+    "How was this answer?",
+    (data) => rate(Object.fromEntries([...data].filter(([, value]) => value))),
     field("What it says", scale("content", ["Right", "Mostly right", "Half right", "Mostly wrong", "Wrong"])),
-    field("How it sounds", scale("voice", ["Just like me", "Much like me", "A little like me", "Hardly like me", "Not like me"])),
+    field(
+      "How it sounds",
+      scale("voice", ["Just like me", "Much like me", "A little like me", "Hardly like me", "Not like me"]),
+    ),
     field("Next time", select("wish", styles)),
     field("I would have said", h("textarea", { name: "rewrite", rows: 2 })),
-    submitButton("Rate"));
+    submitButton("Rate"),
+  );
 }
 
 function renderSessions(sessions, current) {
   const link = ({ session_id, opening }) =>
     h("li", h("a", { href: path`#/chat/${session_id}`, "aria-current": session_id === current && "page" }, opening));
-  return sessions.length > 0 && h(".card", h(".spread", h("h2.kicker", "Earlier chats"), quietButton("New chat", () => navigate("#/chat"))), h("ul.sessions", sessions.map(link)));
+  return (
+    sessions.length > 0 &&
+    h(
+      ".card",
+      h(
+        ".spread",
+        h("h2.kicker", "Earlier chats"),
+        quietButton("New chat", () => navigate("#/chat")),
+      ),
+      h("ul.sessions", sessions.map(link)),
+    )
+  );
 }

@@ -2,41 +2,82 @@
 
 import { Problem, path, post, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { actions, button, checkbox, field, input, openDialog, openFormDialog, submitButton, toast } from "../lib/widgets.js";
+import {
+  actions,
+  button,
+  checkbox,
+  field,
+  input,
+  openDialog,
+  openFormDialog,
+  submitButton,
+  toast,
+} from "../lib/widgets.js";
 
 /** The connector kinds. `exportHint` says how to get the same data as a file. */
 export const CONNECTORS = {
   website: { title: "Website", nameLabel: "Address", example: "your own site, with https in front" },
   ical: { title: "Calendar link", nameLabel: "Name", example: "Work" },
   caldav: { title: "CalDAV", nameLabel: "Name", example: "Home" },
-  google_calendar: { title: "Google Calendar", exportHint: "In Google Calendar, open Settings, then Import & export, and choose Export." },
-  telegram: { title: "Telegram group", nameLabel: "Group", example: "@name", exportHint: "In Telegram Desktop, open the group’s menu, choose Export chat history, and select JSON." },
-  linkedin: { title: "LinkedIn", nameLabel: "Address of your profile", exportHint: "LinkedIn usually refuses crawlers, but offers a copy of your data under Settings, Data privacy." },
-  twitter: { title: "X (Twitter)", nameLabel: "Handle", example: "name", exportHint: "On X, open Settings, then Your account, and download an archive of your data." },
+  google_calendar: {
+    title: "Google Calendar",
+    exportHint: "In Google Calendar, open Settings, then Import & export, and choose Export.",
+  },
+  telegram: {
+    title: "Telegram group",
+    nameLabel: "Group",
+    example: "@name",
+    exportHint: "In Telegram Desktop, open the group’s menu, choose Export chat history, and select JSON.",
+  },
+  linkedin: {
+    title: "LinkedIn",
+    nameLabel: "Address of your profile",
+    exportHint: "LinkedIn usually refuses crawlers, but offers a copy of your data under Settings, Data privacy.",
+  },
+  twitter: {
+    title: "X (Twitter)",
+    nameLabel: "Handle",
+    example: "name",
+    exportHint: "On X, open Settings, then Your account, and download an archive of your data.",
+  },
 };
 const PENDING_CONSENT = "google-consent";
 const getRedirectUri = () => location.origin + location.pathname;
 
 /** `connectors` is the response of GET /people/{uid}/connectors. */
 export const renderConnectors = (me, connectors, reload) =>
-  actions(Object.entries(CONNECTORS).map(([kind, { title }]) => button(title, () => {
-    const { setup } = connectors.find((each) => each.kind === kind);
-    if (setup.length) return explainSetup(me, kind, setup);
-    if (kind === "ical" || kind === "caldav") return openCalendarDialog(me, kind, reload);
-    return kind === "google_calendar" ? openGoogleDialog(me) : openConnectDialog(me, kind, reload);
-  })));
+  actions(
+    Object.entries(CONNECTORS).map(([kind, { title }]) =>
+      button(title, () => {
+        const { setup } = connectors.find((each) => each.kind === kind);
+        if (setup.length) return explainSetup(me, kind, setup);
+        if (kind === "ical" || kind === "caldav") return openCalendarDialog(me, kind, reload);
+        return kind === "google_calendar" ? openGoogleDialog(me) : openConnectDialog(me, kind, reload);
+      }),
+    ),
+  );
 
-const renderExportHint = (kind) => CONNECTORS[kind].exportHint && h("p", `You can upload a file instead. ${CONNECTORS[kind].exportHint}`);
+const renderExportHint = (kind) =>
+  CONNECTORS[kind].exportHint && h("p", `You can upload a file instead. ${CONNECTORS[kind].exportHint}`);
 
 const explainSetup = (me, kind, steps) =>
-  openDialog(`${CONNECTORS[kind].title} is not set up on this server`,
-    h(".stack",
+  openDialog(
+    `${CONNECTORS[kind].title} is not set up on this server`,
+    h(
+      ".stack",
       renderExportHint(kind),
-      h("details", { open: me.operator },
+      h(
+        "details",
+        { open: me.operator },
         h("summary", "How the operator sets it up"),
-        h("ol.stack",
+        h(
+          "ol.stack",
           steps.map((step, index) => h("li", `${index + 1}. ${step}`)),
-          kind === "google_calendar" && h("li", "The redirect URI is ", h("code", getRedirectUri()))))));
+          kind === "google_calendar" && h("li", "The redirect URI is ", h("code", getRedirectUri())),
+        ),
+      ),
+    ),
+  );
 
 function openConnectDialog(me, kind, reload) {
   const { title, nameLabel, example } = CONNECTORS[kind];
@@ -45,12 +86,19 @@ function openConnectDialog(me, kind, reload) {
     await put(path`people/${me.uid}/sources/${kind}/${data.get("name").trim()}`, { wanted });
     await reload();
   };
-  openFormDialog(`Connect: ${title}`, save,
+  openFormDialog(
+    `Connect: ${title}`,
+    save,
     field(nameLabel, input("name", { required: true, placeholder: example, autocapitalize: "none" })),
-    kind === "telegram" && field("Telegram session", input("session", { type: "password", required: !me.owner }),
-      "A string session from the Telethon library. It gives this server full access to your account, and is never shown again."),
+    kind === "telegram" &&
+      field(
+        "Telegram session",
+        input("session", { type: "password", required: !me.owner }),
+        "A string session from the Telethon library. It gives this server full access to your account, and is never shown again.",
+      ),
     renderExportHint(kind),
-    submitButton("Connect"));
+    submitButton("Connect"),
+  );
 }
 
 function openCalendarDialog(me, kind, reload) {
@@ -61,31 +109,49 @@ function openCalendarDialog(me, kind, reload) {
     await put(path`people/${me.uid}/sources/${kind}/${name.trim()}`, { wanted });
     await reload();
   };
-  const account = kind === "ical" ? [] : [
-    field("User name", input("username", { required: true, autocapitalize: "none" })),
-    field("App password", input("password", { type: "password", required: true })),
-    field("Calendar", input("calendar", {}), "Leave it empty to read all. Decisions need a single calendar."),
-    checkbox("Write my decisions to this calendar", { name: "write_back" }),
-  ];
-  openFormDialog(`Connect: ${title}`, save,
+  const account =
+    kind === "ical"
+      ? []
+      : [
+          field("User name", input("username", { required: true, autocapitalize: "none" })),
+          field("App password", input("password", { type: "password", required: true })),
+          field("Calendar", input("calendar", {}), "Leave it empty to read all. Decisions need a single calendar."),
+          checkbox("Write my decisions to this calendar", { name: "write_back" }),
+        ];
+  openFormDialog(
+    `Connect: ${title}`,
+    save,
     field(nameLabel, input("name", { required: true, placeholder: example })),
-    field("Address", input("url", { type: "url", required: true, autocomplete: "off" }),
-      `${kind === "ical" ? "An iCal or webcal link" : "Your provider’s CalDAV address"}. It is never shown again.`),
+    field(
+      "Address",
+      input("url", { type: "url", required: true, autocomplete: "off" }),
+      `${kind === "ical" ? "An iCal or webcal link" : "Your provider’s CalDAV address"}. It is never shown again.`,
+    ),
     ...account,
-    submitButton("Connect"));
+    submitButton("Connect"),
+  );
 }
 
 function openGoogleDialog(me) {
   const start = async (data) => {
     const endpoint = path`people/${me.uid}/google-consent`;
-    const { url, ticket } = await post(endpoint, { redirect_uri: getRedirectUri(), calendar: data.get("calendar").trim() || "primary" });
-    sessionStorage.setItem(PENDING_CONSENT, JSON.stringify({ endpoint, ticket, state: new URL(url).searchParams.get("state") }));
+    const { url, ticket } = await post(endpoint, {
+      redirect_uri: getRedirectUri(),
+      calendar: data.get("calendar").trim() || "primary",
+    });
+    sessionStorage.setItem(
+      PENDING_CONSENT,
+      JSON.stringify({ endpoint, ticket, state: new URL(url).searchParams.get("state") }),
+    );
     location.assign(url);
   };
-  openFormDialog("Connect: Google Calendar", start,
+  openFormDialog(
+    "Connect: Google Calendar",
+    start,
     h("p", "Google will ask whether Parley may view your events. Parley cannot change them."),
     field("Calendar ID", input("calendar", { autocapitalize: "none" }), "Leave it empty for your main calendar."),
-    submitButton("Continue with Google"));
+    submitButton("Continue with Google"),
+  );
 }
 
 /** If this tab is returning from Google, connect the calendar. Any other `state` is left to the sign-in. */
@@ -95,7 +161,8 @@ export async function completeGoogleConsent() {
   if (params.get("state") !== state) return;
   sessionStorage.removeItem(PENDING_CONSENT);
   history.replaceState(null, "", `${getRedirectUri()}#/sources`);
-  if (!params.has("code")) throw new Problem({ detail: "The calendar was not connected, because access was not allowed." });
+  if (!params.has("code"))
+    throw new Problem({ detail: "The calendar was not connected, because access was not allowed." });
   await put(endpoint, { ticket, state, code: params.get("code") });
   toast("Google Calendar is connected.");
 }

@@ -2,32 +2,78 @@
 
 import { path, post, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
-import { actions, checkbox, field, input, openFormDialog, quietButton, select, submitButton, toast } from "../lib/widgets.js";
+import {
+  actions,
+  checkbox,
+  field,
+  input,
+  openFormDialog,
+  quietButton,
+  select,
+  submitButton,
+  toast,
+} from "../lib/widgets.js";
 import { capitalise, splitItems } from "../lib/format.js";
 
 export const DIETS = {
-  vegetarian: "Vegetarian", vegan: "Vegan", pescatarian: "Pescatarian", halal: "Halal", kosher: "Kosher",
-  gluten_free: "Gluten-free", dairy_free: "Dairy-free", alcohol_free: "No alcohol",
+  vegetarian: "Vegetarian",
+  vegan: "Vegan",
+  pescatarian: "Pescatarian",
+  halal: "Halal",
+  kosher: "Kosher",
+  gluten_free: "Gluten-free",
+  dairy_free: "Dairy-free",
+  alcohol_free: "No alcohol",
 };
 export const ACCESS_NEEDS = {
-  step_free: "Step-free access", limited_walking: "Little walking", hearing: "Hearing support",
-  vision: "Vision support", quiet: "A quiet place", assistance_animal: "Assistance animal",
+  step_free: "Step-free access",
+  limited_walking: "Little walking",
+  hearing: "Hearing support",
+  vision: "Vision support",
+  quiet: "A quiet place",
+  assistance_animal: "Assistance animal",
 };
-export const WEEKDAYS = { MO: "Monday", TU: "Tuesday", WE: "Wednesday", TH: "Thursday", FR: "Friday", SA: "Saturday", SU: "Sunday" };
+export const WEEKDAYS = {
+  MO: "Monday",
+  TU: "Tuesday",
+  WE: "Wednesday",
+  TH: "Thursday",
+  FR: "Friday",
+  SA: "Saturday",
+  SU: "Sunday",
+};
 
 const buildChoices = (...values) => Object.fromEntries(values.map((value) => [value, capitalise(value)]));
-export const CURRENCIES = Object.fromEntries(["EUR", "USD", "GBP", ...Intl.supportedValuesOf("currency")].map((code) => [code, code]));
-export const CATEGORIES = { "": "Anything", ...buildChoices("food", "drink", "activity", "place", "travel", "lodging", "task", "item") };
-const HELP_KINDS = { lift: "A lift", lodging: "A place to stay", childcare: "Childcare", equipment: "Equipment", other: "Other help" };
+export const CURRENCIES = Object.fromEntries(
+  ["EUR", "USD", "GBP", ...Intl.supportedValuesOf("currency")].map((code) => [code, code]),
+);
+export const CATEGORIES = {
+  "": "Anything",
+  ...buildChoices("food", "drink", "activity", "place", "travel", "lodging", "task", "item"),
+};
+const HELP_KINDS = {
+  lift: "A lift",
+  lodging: "A place to stay",
+  childcare: "Childcare",
+  equipment: "Equipment",
+  other: "Other help",
+};
 
 // A control is a function from the current value to `{element, read}`; `read()` returns the edited value.
 
-const control = (label, element, parse = (value) => value || null) => ({ element: field(label, element), read: () => parse(element.value) });
+const control = (label, element, parse = (value) => value || null) => ({
+  element: field(label, element),
+  read: () => parse(element.value),
+});
 const optional = (label, attributes) => (value) => control(label, input("", { maxlength: 300, value, ...attributes }));
 const required = (label, attributes) => optional(label, { required: true, ...attributes });
 const amount = (label) => required(label, { type: "number", min: 0, step: "any" });
-const phrases = (label) => (values = []) => control(`${label}, separated by commas`, input("", { value: values.join(", ") }), (text) => splitItems(text, ","));
-const text = (label, attributes) => (value) => control(label, input("", { maxlength: 300, value, ...attributes }), String);
+const phrases =
+  (label) =>
+  (values = []) =>
+    control(`${label}, separated by commas`, input("", { value: values.join(", ") }), (text) => splitItems(text, ","));
+const text = (label, attributes) => (value) =>
+  control(label, input("", { maxlength: 300, value, ...attributes }), String);
 
 const flag = (label) => (checked) => {
   const element = checkbox(label, { checked });
@@ -42,37 +88,59 @@ const choice = (label, choices) => (value) => {
 };
 
 const dateTime = (label, attributes) => (value) => {
-  const local = value && new Date(new Date(value) - new Date(value).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+  const local =
+    value && new Date(new Date(value) - new Date(value).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
   const element = input("", { type: "datetime-local", value: local, ...attributes });
   return control(label, element, (text) => (text === local ? value : text ? new Date(text).toISOString() : null));
 };
 
 /** Fields without a control keep their value. */
-const record = (controls) => (value = {}) => {
-  const parts = Object.entries(controls).map(([name, make]) => [name, make(value[name])]);
-  return {
-    element: h(".fields", parts.map(([, part]) => part.element)),
-    read: () => ({ ...value, ...Object.fromEntries(parts.map(([name, part]) => [name, part.read()])) }),
+const record =
+  (controls) =>
+  (value = {}) => {
+    const parts = Object.entries(controls).map(([name, make]) => [name, make(value[name])]);
+    return {
+      element: h(
+        ".fields",
+        parts.map(([, part]) => part.element),
+      ),
+      read: () => ({ ...value, ...Object.fromEntries(parts.map(([name, part]) => [name, part.read()])) }),
+    };
   };
-};
 
-const list = (legend, addLabel, make) => (values = []) => {
-  const [rows, parts] = [h(".stack"), new Set()];
-  const add = (value) => {
-    const part = make(value);
-    const row = h(".stack.inset", part.element, actions(quietButton("Remove", () => parts.delete(part) && row.remove())));
-    parts.add(part);
-    rows.append(row);
+const list =
+  (legend, addLabel, make) =>
+  (values = []) => {
+    const [rows, parts] = [h(".stack"), new Set()];
+    const add = (value) => {
+      const part = make(value);
+      const row = h(
+        ".stack.inset",
+        part.element,
+        actions(quietButton("Remove", () => parts.delete(part) && row.remove())),
+      );
+      parts.add(part);
+      rows.append(row);
+    };
+    values.forEach(add);
+    return {
+      element: h(
+        "fieldset",
+        h("legend", legend),
+        rows,
+        quietButton(addLabel, () => add()),
+      ),
+      read: () => [...parts].map((part) => part.read()),
+    };
   };
-  values.forEach(add);
-  return { element: h("fieldset", h("legend", legend), rows, quietButton(addLabel, () => add())), read: () => [...parts].map((part) => part.read()) };
-};
 
 const interval = record({ start: dateTime("From", { required: true }), end: dateTime("Until", { required: true }) });
 const recurrence = record({
   rrule: choice("Repeats", [
     ...Object.entries(WEEKDAYS).map(([code, name]) => [`FREQ=WEEKLY;BYDAY=${code}`, `Every ${name}`]),
-    ["FREQ=WEEKLY;BYDAY=MO,TU,WE,TH,FR", "Every weekday"], ["FREQ=WEEKLY;BYDAY=SA,SU", "Every weekend"], ["FREQ=DAILY", "Every day"],
+    ["FREQ=WEEKLY;BYDAY=MO,TU,WE,TH,FR", "Every weekday"],
+    ["FREQ=WEEKLY;BYDAY=SA,SU", "Every weekend"],
+    ["FREQ=DAILY", "Every day"],
     ...Object.entries(WEEKDAYS).map(([code, name]) => [`FREQ=WEEKLY;INTERVAL=2;BYDAY=${code}`, `Every other ${name}`]),
   ]),
   start_time: optional("From", { type: "time" }),
@@ -85,66 +153,122 @@ const TYPES = {
   allergy: ["Allergy", { allergen: required("Allergic to") }],
   diet: ["Diet", { name: choice("Diet", { "": "No named diet", ...DIETS }), excludes: phrases("Foods I do not eat") }],
   access_need: ["Access need", { need: choice("I need", ACCESS_NEEDS) }],
-  availability: ["Availability", {
-    state: choice("These times", { unavailable: "Never work", only: "Are the only ones that work", available: "Are free", preferred: "Suit me best", avoided: "Are inconvenient" }),
-    recurrences: list("Repeating times", "Add a repeating time", recurrence),
-    intervals: list("Dates", "Add dates", interval),
-    exceptions: list("Exceptions", "Add an exception", interval),
-  }],
-  price_limit: ["Price limit", {
-    amount: amount("At most"),
-    currency: choice("Currency", { "": "Not specified", ...CURRENCIES }),
-    per: choice("Per", buildChoices("person", "group", "night", "day", "hour", "week", "month", "year")),
-    category: choice("For", CATEGORIES),
-  }],
-  capacity: ["Capacity for work", {
-    amount: amount("At most"),
-    unit: choice("Unit", buildChoices("hours", "tasks")),
-    per: choice("Period", { total: "In total", day: "Per day", week: "Per week", month: "Per month" }),
-  }],
-  skill: ["Skill", { name: required("Skill"), level: choice("Level", buildChoices("competent", "expert", "beginner", "none")) }],
-  preference: ["Like or dislike", {
-    subject: required("Subject"),
-    score: choice("How I feel", [[1, "Love it"], [0.6, "Like it"], [-0.6, "Dislike it"], [-1, "Hate it"]]),
-    category: choice("Category", CATEGORIES),
-    over: optional("Preferred to"),
-    rank: optional("Rank", { type: "number", min: 1 }),
-  }],
-  opinion: ["Opinion", { statement: required("Statement"), agreement: choice("My view", [[1, "Agree"], [0.5, "Tend to agree"], [-0.5, "Tend to disagree"], [-1, "Disagree"]]) }],
+  availability: [
+    "Availability",
+    {
+      state: choice("These times", {
+        unavailable: "Never work",
+        only: "Are the only ones that work",
+        available: "Are free",
+        preferred: "Suit me best",
+        avoided: "Are inconvenient",
+      }),
+      recurrences: list("Repeating times", "Add a repeating time", recurrence),
+      intervals: list("Dates", "Add dates", interval),
+      exceptions: list("Exceptions", "Add an exception", interval),
+    },
+  ],
+  price_limit: [
+    "Price limit",
+    {
+      amount: amount("At most"),
+      currency: choice("Currency", { "": "Not specified", ...CURRENCIES }),
+      per: choice("Per", buildChoices("person", "group", "night", "day", "hour", "week", "month", "year")),
+      category: choice("For", CATEGORIES),
+    },
+  ],
+  capacity: [
+    "Capacity for work",
+    {
+      amount: amount("At most"),
+      unit: choice("Unit", buildChoices("hours", "tasks")),
+      per: choice("Period", { total: "In total", day: "Per day", week: "Per week", month: "Per month" }),
+    },
+  ],
+  skill: [
+    "Skill",
+    { name: required("Skill"), level: choice("Level", buildChoices("competent", "expert", "beginner", "none")) },
+  ],
+  preference: [
+    "Like or dislike",
+    {
+      subject: required("Subject"),
+      score: choice("How I feel", [
+        [1, "Love it"],
+        [0.6, "Like it"],
+        [-0.6, "Dislike it"],
+        [-1, "Hate it"],
+      ]),
+      category: choice("Category", CATEGORIES),
+      over: optional("Preferred to"),
+      rank: optional("Rank", { type: "number", min: 1 }),
+    },
+  ],
+  opinion: [
+    "Opinion",
+    {
+      statement: required("Statement"),
+      agreement: choice("My view", [
+        [1, "Agree"],
+        [0.5, "Tend to agree"],
+        [-0.5, "Tend to disagree"],
+        [-1, "Disagree"],
+      ]),
+    },
+  ],
   relationship: ["Relationship", { relation: required("Relation", { placeholder: "sister" }), name: optional("Name") }],
-  conditional: ["Condition", {
-    subject: required("I can do", { placeholder: "trips out of town" }),
-    condition: required("Only if", { placeholder: "somebody drives me" }),
-    needs: choice("Others can help with", { "": "Nothing", ...HELP_KINDS }),
-  }],
-  offer: ["Help I can give", {
-    text: required("I can", { placeholder: "give people a lift" }),
-    kind: choice("Kind of help", HELP_KINDS),
-    subject: optional("Only for this option"),
-    capacity: optional("For how many people", { type: "number", min: 1, max: 100 }),
-    delegated: flag("My twin may promise this without asking me"),
-  }],
-  knowledge: ["Something I know about a place or thing", {
-    subject: required("Its name", { placeholder: "Café Lume" }),
-    text: text("What I know", { placeholder: "is closed for repairs" }),
-    available: choice("Can it be chosen?", [["", "I don’t know"], [false, "No: closed or sold out"], [true, "Yes"]]),
-    price: optional("Price per person", { type: "number", min: 0, step: "any" }),
-    currency: choice("Currency", { "": "Not specified", ...CURRENCIES }),
-    recurrences: list("Only at these times", "Add a repeating time", recurrence),
-    intervals: list("Only on these dates", "Add dates", interval),
-  }],
-  constraint: ["Another hard limit", {
-    text: required("The limit", { placeholder: "I do not fly" }),
-    topic: choice("Topic", buildChoices("other", "food", "access", "time", "money", "travel")),
-    excludes: phrases("What it rules out"),
-  }],
+  conditional: [
+    "Condition",
+    {
+      subject: required("I can do", { placeholder: "trips out of town" }),
+      condition: required("Only if", { placeholder: "somebody drives me" }),
+      needs: choice("Others can help with", { "": "Nothing", ...HELP_KINDS }),
+    },
+  ],
+  offer: [
+    "Help I can give",
+    {
+      text: required("I can", { placeholder: "give people a lift" }),
+      kind: choice("Kind of help", HELP_KINDS),
+      subject: optional("Only for this option"),
+      capacity: optional("For how many people", { type: "number", min: 1, max: 100 }),
+      delegated: flag("My twin may promise this without asking me"),
+    },
+  ],
+  knowledge: [
+    "Something I know about a place or thing",
+    {
+      subject: required("Its name", { placeholder: "Café Lume" }),
+      text: text("What I know", { placeholder: "is closed for repairs" }),
+      available: choice("Can it be chosen?", [
+        ["", "I don’t know"],
+        [false, "No: closed or sold out"],
+        [true, "Yes"],
+      ]),
+      price: optional("Price per person", { type: "number", min: 0, step: "any" }),
+      currency: choice("Currency", { "": "Not specified", ...CURRENCIES }),
+      recurrences: list("Only at these times", "Add a repeating time", recurrence),
+      intervals: list("Only on these dates", "Add dates", interval),
+    },
+  ],
+  constraint: [
+    "Another hard limit",
+    {
+      text: required("The limit", { placeholder: "I do not fly" }),
+      topic: choice("Topic", buildChoices("other", "food", "access", "time", "money", "travel")),
+      excludes: phrases("What it rules out"),
+    },
+  ],
   fact: ["Fact about me", { text: required("Fact") }],
 };
 
 /** Open the editor for `entry`, or for a new one. `onSaved` runs once the server has stored it. */
 export function editEntry(me, entry, onSaved) {
   const fields = h("div");
-  const validity = record({ valid_from: dateTime("Applies from"), valid_until: dateTime("Applies until") })({ valid_from: entry?.valid_from, valid_until: entry?.valid_until });
+  const validity = record({ valid_from: dateTime("Applies from"), valid_until: dateTime("Applies until") })({
+    valid_from: entry?.valid_from,
+    valid_until: entry?.valid_until,
+  });
   let editor;
   const showType = (type) => {
     editor = record(TYPES[type][1])(entry?.value.type === type ? entry.value : { type });
@@ -157,7 +281,18 @@ export function editEntry(me, entry, onSaved) {
     toast("Saved.");
     await onSaved();
   };
-  const types = select("", Object.entries(TYPES).map(([type, [label]]) => [type, label]), { chosen: entry?.value.type, onchange: () => showType(types.value) });
+  const types = select(
+    "",
+    Object.entries(TYPES).map(([type, [label]]) => [type, label]),
+    { chosen: entry?.value.type, onchange: () => showType(types.value) },
+  );
   showType(types.value);
-  openFormDialog(entry ? "Edit entry" : "Add an entry", save, field("Type", types), fields, h("details", h("summary", "Limit to a period"), validity.element), submitButton("Save"));
+  openFormDialog(
+    entry ? "Edit entry" : "Add an entry",
+    save,
+    field("Type", types),
+    fields,
+    h("details", h("summary", "Limit to a period"), validity.element),
+    submitButton("Save"),
+  );
 }

@@ -16,7 +16,11 @@ const ORIGINS = {
 const describeOrigin = (evidence) => evidence.source_file ?? ORIGINS[evidence.source] ?? "Your twin’s notes";
 
 const describeContext = ({ span, whose, speaker, valid_from }) =>
-  joinParts(span?.page && `page ${span.page}`, whose === "other" && `written by ${speaker ?? "somebody else"}`, valid_from && formatDate(valid_from));
+  joinParts(
+    span?.page && `page ${span.page}`,
+    whose === "other" && `written by ${speaker ?? "somebody else"}`,
+    valid_from && formatDate(valid_from),
+  );
 
 /** A quote that can be opened. */
 export function renderQuote(me, evidence) {
@@ -43,5 +47,8 @@ async function fetchExcerpt(me, { source, span, quote }) {
 export function renderQuotes(me, evidence, visible = 3) {
   const distinct = evidence.filter((each) => each === evidence.find(({ quote }) => quote === each.quote));
   const all = distinct.map((each) => renderQuote(me, each));
-  return [all.slice(0, visible), all.length > visible && h("details", h("summary", `${all.length - visible} more`), h(".stack", all.slice(visible)))];
+  return [
+    all.slice(0, visible),
+    all.length > visible && h("details", h("summary", `${all.length - visible} more`), h(".stack", all.slice(visible))),
+  ];
 }

@@ -7,7 +7,21 @@ import { capitalise, pluralise, splitItems } from "../lib/format.js";
 import { ACCESS_NEEDS, CATEGORIES, CURRENCIES, DIETS, WEEKDAYS } from "./entry-editor.js";
 
 /** The allergens of Annex II to Regulation (EU) 1169/2011; shellfish stands for crustaceans and molluscs. */
-const ALLERGENS = ["peanuts", "tree nuts", "gluten", "milk", "eggs", "fish", "shellfish", "soy", "sesame", "celery", "mustard", "lupin", "sulphites"];
+const ALLERGENS = [
+  "peanuts",
+  "tree nuts",
+  "gluten",
+  "milk",
+  "eggs",
+  "fish",
+  "shellfish",
+  "soy",
+  "sesame",
+  "celery",
+  "mustard",
+  "lupin",
+  "sulphites",
+];
 const DAY_PARTS = {
   morning: { hint: "before 12", start_time: null, end_time: "12:00" },
   afternoon: { hint: "12 to 17", start_time: "12:00", end_time: "17:00" },
@@ -21,44 +35,101 @@ export function firstRunView({ me, id }) {
   const save = async (data) => {
     const entries = readValues(data).map((value) => ({ value }));
     if (entries.length) await post(path`twin/${me.uid}/profile/entries`, { entries });
-    toast(entries.length ? `Recorded ${pluralise(entries.length, "limit")}. You can edit them under Profile.` : "Nothing was recorded.");
+    toast(
+      entries.length
+        ? `Recorded ${pluralise(entries.length, "limit")}. You can edit them under Profile.`
+        : "Nothing was recorded.",
+    );
     navigate(next);
   };
-  return h(".first-run",
+  return h(
+    ".first-run",
     h("h1", "What never works for you?"),
-    h("p.lead", "Your twin rules out options that break these limits, and asks you when it cannot tell. Everything here is optional."),
-    h(".card", form(save,
-      chips("Allergies", "allergen", ALLERGENS.map((name) => [name, capitalise(name)])),
-      field("Other allergies", input("allergens", { placeholder: "kiwi, cats" })),
-      chips("Diet", "diet", Object.entries(DIETS)),
-      chips("Access", "need", Object.entries(ACCESS_NEEDS)),
-      h("fieldset", h("legend", "Times when I am never free"), weekGrid()),
-      h("fieldset", h("legend", "Dates away"), absences, quietButton("Add more dates", () => absences.append(absence()))),
-      h("fieldset", h("legend", "Budget per person"), h(".fields",
-        field("At most", input("amount", { type: "number", min: 0, step: "any" })),
-        field("Currency", select("currency", Object.entries(CURRENCIES))),
-        field("For", select("category", Object.entries(CATEGORIES))))),
-      actions(h("button.primary", "Save"), quietButton("Skip", () => navigate(next))))));
+    h(
+      "p.lead",
+      "Your twin rules out options that break these limits, and asks you when it cannot tell. Everything here is optional.",
+    ),
+    h(
+      ".card",
+      form(
+        save,
+        chips(
+          "Allergies",
+          "allergen",
+          ALLERGENS.map((name) => [name, capitalise(name)]),
+        ),
+        field("Other allergies", input("allergens", { placeholder: "kiwi, cats" })),
+        chips("Diet", "diet", Object.entries(DIETS)),
+        chips("Access", "need", Object.entries(ACCESS_NEEDS)),
+        h("fieldset", h("legend", "Times when I am never free"), weekGrid()),
+        h(
+          "fieldset",
+          h("legend", "Dates away"),
+          absences,
+          quietButton("Add more dates", () => absences.append(absence())),
+        ),
+        h(
+          "fieldset",
+          h("legend", "Budget per person"),
+          h(
+            ".fields",
+            field("At most", input("amount", { type: "number", min: 0, step: "any" })),
+            field("Currency", select("currency", Object.entries(CURRENCIES))),
+            field("For", select("category", Object.entries(CATEGORIES))),
+          ),
+        ),
+        actions(
+          h("button.primary", "Save"),
+          quietButton("Skip", () => navigate(next)),
+        ),
+      ),
+    ),
+  );
 }
 
 const chip = (label, attributes) => h("label.chip", h("input", { type: "checkbox", ...attributes }), label);
-const chips = (legend, name, choices) => h("fieldset", h("legend", legend), actions(choices.map(([value, label]) => chip(label, { name, value }))));
-const absence = () => h(".fields", field("First day", input("first", { type: "date" })), field("Last day", input("last", { type: "date" })));
+const chips = (legend, name, choices) =>
+  h("fieldset", h("legend", legend), actions(choices.map(([value, label]) => chip(label, { name, value }))));
+const absence = () =>
+  h(
+    ".fields",
+    field("First day", input("first", { type: "date" })),
+    field("Last day", input("last", { type: "date" })),
+  );
 
 const weekGrid = () =>
-  h("table.week",
-    h("tr", h("td"), Object.values(WEEKDAYS).map((day) => h("th", { scope: "col" }, day.slice(0, 2)))),
+  h(
+    "table.week",
+    h(
+      "tr",
+      h("td"),
+      Object.values(WEEKDAYS).map((day) => h("th", { scope: "col" }, day.slice(0, 2))),
+    ),
     Object.entries(DAY_PARTS).map(([part, { hint }]) =>
-      h("tr",
+      h(
+        "tr",
         h("th", { scope: "row" }, capitalise(part), h("small", hint)),
-        Object.entries(WEEKDAYS).map(([value, day]) => h("td", chip("", { name: part, value, "aria-label": `${day} ${part}` }))))));
+        Object.entries(WEEKDAYS).map(([value, day]) =>
+          h("td", chip("", { name: part, value, "aria-label": `${day} ${part}` })),
+        ),
+      ),
+    ),
+  );
 
 function readValues(data) {
-  const budget = { type: "price_limit", amount: data.get("amount"), currency: data.get("currency"), category: data.get("category") || null };
+  const budget = {
+    type: "price_limit",
+    amount: data.get("amount"),
+    currency: data.get("currency"),
+    category: data.get("category") || null,
+  };
   const diets = data.getAll("diet");
   const [, ...implied] = ["vegan", "vegetarian", "pescatarian"].filter((name) => diets.includes(name)); // by the strictest
   return [
-    ...[...data.getAll("allergen"), ...splitItems(data.get("allergens"), ",")].map((allergen) => ({ type: "allergy", allergen })),
+    ...[...data.getAll("allergen"), ...splitItems(data.get("allergens"), ",")].map((allergen) => ({
+      type: "allergy",
+      allergen,
+    })),
     ...diets.filter((name) => !implied.includes(name)).map((name) => ({ type: "diet", name })),
     ...data.getAll("need").map((need) => ({ type: "access_need", need })),
     ...Object.keys(WEEKDAYS).map((day) => readWeekday(data, day)),

@@ -5,7 +5,12 @@ import { h } from "../lib/dom.js";
 import { actions, checkbox, field, input, openFormDialog, select, submitButton, toast } from "../lib/widgets.js";
 import { WEEKDAYS } from "./entry-editor.js";
 
-const WORK_STATES = [["", "Do not matter"], ["preferred", "Suit me best for meetings"], ["only", "Are the only time for meetings"], ["unavailable", "Are taken: plan around them"]];
+const WORK_STATES = [
+  ["", "Do not matter"],
+  ["preferred", "Suit me best for meetings"],
+  ["only", "Are the only time for meetings"],
+  ["unavailable", "Are taken: plan around them"],
+];
 const USUAL = {
   sleep: { rrule: "FREQ=DAILY", start_time: "23:00", end_time: "07:00" },
   work: { rrule: "FREQ=WEEKLY;BYDAY=MO,TU,WE,TH,FR", start_time: "09:00", end_time: "17:00" },
@@ -17,24 +22,32 @@ export function editHours(me, entries, onSaved) {
   const store = (routine, state, recurrence) => {
     const [id, value] = [find(routine)?.id, { type: "availability", routine, state, recurrences: [recurrence] }];
     if (!state) return id && patch(path`twin/${me.uid}/profile/${id}`, { change: "not_any_more" });
-    return id ? put(path`twin/${me.uid}/profile/entries/${id}`, { value }) : post(path`twin/${me.uid}/profile/entries`, { entries: [{ value }] });
+    return id
+      ? put(path`twin/${me.uid}/profile/entries/${id}`, { value })
+      : post(path`twin/${me.uid}/profile/entries`, { entries: [{ value }] });
   };
   const save = async (data) => {
     const { wake, bed, state, start_time, end_time } = Object.fromEntries(data);
-    if (wake === bed || start_time === end_time) throw new Problem({ detail: "Give different times for the start and the end." });
+    if (wake === bed || start_time === end_time)
+      throw new Problem({ detail: "Give different times for the start and the end." });
     if (state && !data.has("day")) throw new Problem({ detail: "Choose at least one working day." });
     await store("sleep", "unavailable", { rrule: "FREQ=DAILY", start_time: bed, end_time: wake });
     await store("work", state, { rrule: `FREQ=WEEKLY;BYDAY=${data.getAll("day")}`, start_time, end_time });
     toast("Saved.");
     await onSaved();
   };
-  const clock = (label, name, value) => field(label, input(name, { type: "time", required: true, value: value?.slice(0, 5) ?? "00:00" }));
-  const day = ([value, name]) => checkbox(name.slice(0, 3), { name: "day", value, checked: work.rrule.split(/[=,;]/).includes(value) });
-  openFormDialog("Waking and working hours", save,
+  const clock = (label, name, value) =>
+    field(label, input(name, { type: "time", required: true, value: value?.slice(0, 5) ?? "00:00" }));
+  const day = ([value, name]) =>
+    checkbox(name.slice(0, 3), { name: "day", value, checked: work.rrule.split(/[=,;]/).includes(value) });
+  openFormDialog(
+    "Waking and working hours",
+    save,
     h("p", `Your twin rules out times when you sleep. The hours follow your time zone, ${me.timezone}.`),
     h(".fields", clock("Awake from", "wake", sleep.end_time), clock("Awake until", "bed", sleep.start_time)),
     field("My working hours", select("state", WORK_STATES, { chosen: find("work")?.value.state })),
     h(".fields", clock("Work from", "start_time", work.start_time), clock("Work until", "end_time", work.end_time)),
     h("fieldset", h("legend", "Working days"), actions(Object.entries(WEEKDAYS).map(day))),
-    submitButton("Save"));
+    submitButton("Save"),
+  );
 }

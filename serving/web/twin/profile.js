@@ -38,37 +38,85 @@ export async function profileView({ me }) {
   let profile;
   const draw = () => {
     const query = search.value.trim().toLowerCase();
-    const found = profile.entries.filter((entry) => `${describeEntry(entry)} ${entry.evidence.quote}`.toLowerCase().includes(query));
+    const found = profile.entries.filter((entry) =>
+      `${describeEntry(entry)} ${entry.evidence.quote}`.toLowerCase().includes(query),
+    );
     redraw(list, found, () => renderGroups(found, (entry) => renderEntry(me, entry, load)));
-    redraw(aside, profile, () => [renderFaithfulness(profile.faithfulness), renderNote("How you decide", profile.tendencies), renderNote("How you write", [profile.voice])]);
+    redraw(aside, profile, () => [
+      renderFaithfulness(profile.faithfulness),
+      renderNote("How you decide", profile.tendencies),
+      renderNote("How you write", [profile.voice]),
+    ]);
   };
   const load = async () => {
     profile = await get(path`twin/${me.uid}/profile`);
     draw();
   };
-  const search = input("search", { type: "search", placeholder: "Search", "aria-label": "Search profile", oninput: draw });
+  const search = input("search", {
+    type: "search",
+    placeholder: "Search",
+    "aria-label": "Search profile",
+    oninput: draw,
+  });
   await load();
   return [
     h("h1", "Your profile"),
     h("p.lead", "What your twin knows about you, with sources. Corrections apply immediately to answers and rooms."),
-    h(".columns", h("div", h(".stack", actions(button("Add an entry", () => editEntry(me, null, load)), quietButton("Allergies, times and budget", () => navigate("#/limits")), quietButton("Waking and working hours", () => editHours(me, profile.entries, load)), quietButton("What others may learn", () => navigate("#/privacy"))), search), list), aside),
+    h(
+      ".columns",
+      h(
+        "div",
+        h(
+          ".stack",
+          actions(
+            button("Add an entry", () => editEntry(me, null, load)),
+            quietButton("Allergies, times and budget", () => navigate("#/limits")),
+            quietButton("Waking and working hours", () => editHours(me, profile.entries, load)),
+            quietButton("What others may learn", () => navigate("#/privacy")),
+          ),
+          search,
+        ),
+        list,
+      ),
+      aside,
+    ),
   ];
 }
 
 function renderGroups(entries, row) {
-  if (!entries.length) return section("Nothing here yet", [h("a", { href: "#/chat" }, "Tell your twin something"), ", or ", h("a", { href: "#/sources" }, "give it a file"), "."]);
+  if (!entries.length)
+    return section("Nothing here yet", [
+      h("a", { href: "#/chat" }, "Tell your twin something"),
+      ", or ",
+      h("a", { href: "#/sources" }, "give it a file"),
+      ".",
+    ]);
   const group = (title, subset) =>
-    subset.length > 0 && section(title, subset.length > MAX_ROWS && `${MAX_ROWS} of ${subset.length}: search for the others.`, h("ul.rows", subset.slice(0, MAX_ROWS).map(row)));
+    subset.length > 0 &&
+    section(
+      title,
+      subset.length > MAX_ROWS && `${MAX_ROWS} of ${subset.length}: search for the others.`,
+      h("ul.rows", subset.slice(0, MAX_ROWS).map(row)),
+    );
   return [
-    Object.entries(KINDS).map(([kind, title]) => group(title, entries.filter((entry) => entry.kind === kind && !entry.superseded))),
-    group("No longer true", entries.filter((entry) => entry.superseded)),
+    Object.entries(KINDS).map(([kind, title]) =>
+      group(
+        title,
+        entries.filter((entry) => entry.kind === kind && !entry.superseded),
+      ),
+    ),
+    group(
+      "No longer true",
+      entries.filter((entry) => entry.superseded),
+    ),
   ];
 }
 
 /** Describe an entry, adding a negation if its heading does not imply one. */
 export function describeEntry({ kind, object, polarity, superseded, value, description }) {
   if (value) return description;
-  if (polarity < 0 && (superseded || kind !== "dislike")) return `${kind === "dealbreaker" ? "Never" : "Not"}: ${object}`;
+  if (polarity < 0 && (superseded || kind !== "dislike"))
+    return `${kind === "dealbreaker" ? "Never" : "Not"}: ${object}`;
   return capitalise(object);
 }
 
@@ -80,39 +128,108 @@ function renderEntry(me, entry, reload) {
       toast(`“${capitalise(entry.object)}” ${CHANGES[change][1]}.`);
     });
   const erase = () =>
-    confirmErasure(`“${entry.object}”`, "The entry and its source text are erased permanently.", path`twin/${me.uid}/memories/${entry.evidence.id}`, reload);
+    confirmErasure(
+      `“${entry.object}”`,
+      "The entry and its source text are erased permanently.",
+      path`twin/${me.uid}/memories/${entry.evidence.id}`,
+      reload,
+    );
   const isGraded = !entry.value || ["preference", "opinion"].includes(entry.value.type);
   const weights = isGraded ? ["stronger", "weaker"] : [];
   const edit = entry.value && quietButton("Edit", () => editEntry(me, entry, reload));
-  const changes = [!entry.confirmed && "confirm", "not_me", "not_any_more", ...weights, entry.private ? "not_private" : "private"];
+  const changes = [
+    !entry.confirmed && "confirm",
+    "not_me",
+    "not_any_more",
+    ...weights,
+    entry.private ? "not_private" : "private",
+  ];
   const details = entry.superseded
     ? h("small", `until ${formatDate(entry.superseded_at)}`)
-    : h("small", isGraded && joinParts(entry.polarity && `weight ${formatNumber(entry.strength * 10)} of 10`, `${formatPercent(entry.confidence)} confidence`));
-  return h("li.stack.entry", { "aria-label": entry.object },
-    h(".spread", h("h3", describeEntry(entry)), entry.private && tag("private", "fair"), entry.value?.delegated && tag("promised without asking", "fair"), entry.confirmed ? tag("confirmed", "good") : tag("suggested"), details),
+    : h(
+        "small",
+        isGraded &&
+          joinParts(
+            entry.polarity && `weight ${formatNumber(entry.strength * 10)} of 10`,
+            `${formatPercent(entry.confidence)} confidence`,
+          ),
+      );
+  return h(
+    "li.stack.entry",
+    { "aria-label": entry.object },
+    h(
+      ".spread",
+      h("h3", describeEntry(entry)),
+      entry.private && tag("private", "fair"),
+      entry.value?.delegated && tag("promised without asking", "fair"),
+      entry.confirmed ? tag("confirmed", "good") : tag("suggested"),
+      details,
+    ),
     entry.origin === "form" ? h("small", "Entered by you") : renderQuote(me, entry.evidence),
     entry.evidence.source === "calendar"
       ? h("small", "To change it, change your calendar.")
-      : h(".actions.corrections", !entry.superseded && [edit, changes.filter(Boolean).map(correct)], quietButton("Erase", erase)));
+      : h(
+          ".actions.corrections",
+          !entry.superseded && [edit, changes.filter(Boolean).map(correct)],
+          quietButton("Erase", erase),
+        ),
+  );
 }
 
-const renderNote = (title, lines) => lines.some(Boolean) && h(".card", h("h2.kicker", title), lines.map((line) => h("p", line)));
+const renderNote = (title, lines) =>
+  lines.some(Boolean) &&
+  h(
+    ".card",
+    h("h2.kicker", title),
+    lines.map((line) => h("p", line)),
+  );
 
-function renderFaithfulness({ decisions, top1, kendall_tau, calibration_error, likeness, drift, alerts, history, ratings }) {
+function renderFaithfulness({
+  decisions,
+  top1,
+  kendall_tau,
+  calibration_error,
+  likeness,
+  drift,
+  alerts,
+  history,
+  ratings,
+}) {
   const row = (label, value, format) => value != null && h("li.spread", h("small", label), format(value));
   const outOfFive = (value) => `${formatNumber(value)} of 5`;
-  return h(".card.stack",
+  return h(
+    ".card.stack",
     h("h2.kicker", "How well it knows you"),
     top1 == null
-      ? h("p", "Not known yet. Vote yourself in a room, or ", h("a", { href: "#/advice" }, "ask for advice"), " and say what you chose.")
-      : h("p", h("span.figure", formatPercent(top1)), ` of the time its first choice was yours, in ${pluralise(decisions, "decision")}.`),
-    history.length > 1 && h("ol", history.slice(-6).map((point) => h("li", h("small", joinParts(formatDate(point.at), formatPercent(point.top1))), bar(point.top1)))),
-    h("ul",
+      ? h(
+          "p",
+          "Not known yet. Vote yourself in a room, or ",
+          h("a", { href: "#/advice" }, "ask for advice"),
+          " and say what you chose.",
+        )
+      : h(
+          "p",
+          h("span.figure", formatPercent(top1)),
+          ` of the time its first choice was yours, in ${pluralise(decisions, "decision")}.`,
+        ),
+    history.length > 1 &&
+      h(
+        "ol",
+        history
+          .slice(-6)
+          .map((point) =>
+            h("li", h("small", joinParts(formatDate(point.at), formatPercent(point.top1))), bar(point.top1)),
+          ),
+      ),
+    h(
+      "ul",
       row("Ranking agreement (−1 to 1)", kendall_tau, formatNumber),
       row("Its confidence is off by", calibration_error, formatPercent),
       row("Recent change in accuracy", drift, (fall) => `${fall > 0 ? "−" : "+"}${formatPercent(Math.abs(fall))}`),
       row("Similarity to other twins", likeness, formatPercent),
       row("Your rating of its answers", ratings.content, outOfFive),
-      row("Your rating of its style", ratings.voice, outOfFive)),
-    alerts.map((alert) => h("p.error", alert)));
+      row("Your rating of its style", ratings.voice, outOfFive),
+    ),
+    alerts.map((alert) => h("p.error", alert)),
+  );
 }

@@ -9,13 +9,25 @@ import { capitalise, pluralise } from "../lib/format.js";
 /** One question: a button for each of its `answers`, or without any a field for words. `send(text)`; `skip()` is optional. */
 export function renderQuestion({ text, answers, decisions, kind }, send, skip) {
   const renderTextForm = () =>
-    form((data) => send(data.get("words")),
-      h(".spread", input("words", { required: true, "aria-label": text }), h("button", "Answer"), skip && quietButton("Nothing to add", skip)));
-  return h(".stack.question", { role: "group", "aria-label": text },
+    form(
+      (data) => send(data.get("words")),
+      h(
+        ".spread",
+        input("words", { required: true, "aria-label": text }),
+        h("button", "Answer"),
+        skip && quietButton("Nothing to add", skip),
+      ),
+    );
+  return h(
+    ".stack.question",
+    { role: "group", "aria-label": text },
     h("p", text),
     kind === "proposal" && h("small", "Only you see this. The room learns nothing of the idea unless you say yes."),
     decisions > 0 && h("small", `Could change ${pluralise(decisions, "open decision")}`),
-    answers.length ? actions(answers.map((answer) => button(capitalise(answer), () => send(answer)))) : renderTextForm());
+    answers.length
+      ? actions(answers.map((answer) => button(capitalise(answer), () => send(answer))))
+      : renderTextForm(),
+  );
 }
 
 /** A card that loads in the background, so that the view does not wait for the twin. */
@@ -23,12 +35,27 @@ export function renderTwinQuestions(me) {
   const card = h(".card.stack.questions");
   const answer = async ({ id }, body) => {
     const result = await post(path`twin/${me.uid}/questions/${id}/answer`, body);
-    show(result, h("div", { role: "status" }, h("p", body.words ? describeRecorded(result) : "Recorded your answer."), renderFallbacks(result)));
+    show(
+      result,
+      h(
+        "div",
+        { role: "status" },
+        h("p", body.words ? describeRecorded(result) : "Recorded your answer."),
+        renderFallbacks(result),
+      ),
+    );
   };
   const row = (item) =>
-    renderQuestion(item, (text) => answer(item, item.answers.length ? { answer: text } : { words: text }), () => answer(item, { answer: "pass" }));
+    renderQuestion(
+      item,
+      (text) => answer(item, item.answers.length ? { answer: text } : { words: text }),
+      () => answer(item, { answer: "pass" }),
+    );
   const show = (result, status) =>
-    redraw(card, result, () => [status, result.questions.length > 0 && [h("h2.kicker", "Your twin asks"), result.questions.map(row)]]);
+    redraw(card, result, () => [
+      status,
+      result.questions.length > 0 && [h("h2.kicker", "Your twin asks"), result.questions.map(row)],
+    ]);
   get(path`twin/${me.uid}/questions`).then(show);
   return card;
 }

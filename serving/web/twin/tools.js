@@ -7,7 +7,9 @@ import { actions, button, field, input, openDialog, openFormDialog, select, subm
 
 /** `run(label, name, arguments)` sends a tool call as a chat message, and does not wait for the answer. */
 export function renderTools(me, run) {
-  return h(".actions.tools", { role: "group", "aria-label": "Things your twin can do" },
+  return h(
+    ".actions.tools",
+    { role: "group", "aria-label": "Things your twin can do" },
     button("What is waiting?", () => run("What is waiting for me?", "list_waiting")),
     button("Explain a decision", () => explainDecision(me, run)),
     button("Ask a group", () => askGroup(me, run)),
@@ -15,73 +17,142 @@ export function renderTools(me, run) {
     button("Recommend", () => recommend(me, run)),
     button("Check my calendar", () => checkCalendar(run)),
     button("Search", () => search(run)),
-    button("Change or forget", () => navigate("#/profile")));
+    button("Change or forget", () => navigate("#/profile")),
+  );
 }
 
 /** Only the next message can confirm, so the style sheet hides these buttons on earlier answers. */
 export const renderConfirmation = ({ id }, run) =>
-  h(".actions.confirmation", button("Confirm", () => run("Yes", "confirm", { id }), { class: "primary" }), button("Cancel", () => run("No", "cancel")));
+  h(
+    ".actions.confirmation",
+    button("Confirm", () => run("Yes", "confirm", { id }), { class: "primary" }),
+    button("Cancel", () => run("No", "cancel")),
+  );
 
 export const listProjects = (me) => get(path`people/${me.uid}/projects`);
 
 /** The latest rooms of these projects, newest first. */
 async function listRooms(projects) {
   const rooms = await Promise.all(projects.map(({ id }) => get(path`projects/${id}/rooms?limit=10`)));
-  return rooms.flat().filter(({ outcome }) => outcome !== "cancelled").sort((a, b) => new Date(b.asked_at) - new Date(a.asked_at));
+  return rooms
+    .flat()
+    .filter(({ outcome }) => outcome !== "cancelled")
+    .sort((a, b) => new Date(b.asked_at) - new Date(a.asked_at));
 }
 
-export const projectField = (projects) => projects.length > 0 &&
-  field("Project", select("project", [["", "None"], ...projects.map(({ id, title }) => [id, title])]), "Its budget, shortlist and notes apply.");
+export const projectField = (projects) =>
+  projects.length > 0 &&
+  field(
+    "Project",
+    select("project", [["", "None"], ...projects.map(({ id, title }) => [id, title])]),
+    "Its budget, shortlist and notes apply.",
+  );
 
-const showMissing = (title, text) => openDialog(title, h("p", text), actions(button("Go to my projects", () => navigate("#/projects"))));
+const showMissing = (title, text) =>
+  openDialog(title, h("p", text), actions(button("Go to my projects", () => navigate("#/projects"))));
 
 async function chooseRoom(me, title, label, onChosen) {
   const rooms = await listRooms(await listProjects(me));
   if (!rooms.length) return showMissing(title, "You are not part of a decision yet.");
-  openFormDialog(title, (data) => onChosen(rooms[data.get("room")]),
-    field("Decision", select("room", rooms.map(({ question }, index) => [index, question]))), submitButton(label));
+  openFormDialog(
+    title,
+    (data) => onChosen(rooms[data.get("room")]),
+    field(
+      "Decision",
+      select(
+        "room",
+        rooms.map(({ question }, index) => [index, question]),
+      ),
+    ),
+    submitButton(label),
+  );
 }
 
 const explainDecision = (me, run) =>
-  chooseRoom(me, "Explain a decision", "Explain", ({ room_id }) => run("What was decided, and how did you vote?", "explain_decision", { room: room_id }));
+  chooseRoom(me, "Explain a decision", "Explain", ({ room_id }) =>
+    run("What was decided, and how did you vote?", "explain_decision", { room: room_id }),
+  );
 
-const vote = (me, run) => chooseRoom(me, "Vote", "Next", async ({ room_id }) => {
-  const { options, labels } = await get(path`rooms/${room_id}`);
-  if (!options.length) return navigate(path`#/rooms/${room_id}`);
-  openFormDialog("Vote", (data) => run("I want to vote myself.", "cast_vote", { room: room_id, option: data.get("option") }),
-    field("Your favourite", select("option", options.map(({ id }) => [id, labels[id]]))), submitButton("Continue"));
-});
+const vote = (me, run) =>
+  chooseRoom(me, "Vote", "Next", async ({ room_id }) => {
+    const { options, labels } = await get(path`rooms/${room_id}`);
+    if (!options.length) return navigate(path`#/rooms/${room_id}`);
+    openFormDialog(
+      "Vote",
+      (data) => run("I want to vote myself.", "cast_vote", { room: room_id, option: data.get("option") }),
+      field(
+        "Your favourite",
+        select(
+          "option",
+          options.map(({ id }) => [id, labels[id]]),
+        ),
+      ),
+      submitButton("Continue"),
+    );
+  });
 
 async function askGroup(me, run) {
   const groups = (await listProjects(me)).filter(({ members }) => Object.keys(members).length > 1);
   if (!groups.length) return showMissing("Ask a group", "You are not in a group yet. Start one and invite people.");
-  openFormDialog("Ask a group", (data) => run(`Ask the group: ${data.get("question")}`, "open_room", Object.fromEntries(data)),
-    field("Question", input("question", { required: true, minlength: 3, maxlength: 1000, placeholder: "Pizza or curry on Friday?" })),
-    field("Group", select("project", groups.map(({ id, title }) => [id, title]))),
-    submitButton("Continue"));
+  openFormDialog(
+    "Ask a group",
+    (data) => run(`Ask the group: ${data.get("question")}`, "open_room", Object.fromEntries(data)),
+    field(
+      "Question",
+      input("question", { required: true, minlength: 3, maxlength: 1000, placeholder: "Pizza or curry on Friday?" }),
+    ),
+    field(
+      "Group",
+      select(
+        "project",
+        groups.map(({ id, title }) => [id, title]),
+      ),
+    ),
+    submitButton("Continue"),
+  );
 }
 
 async function recommend(me, run) {
-  const ask = (data) => run(data.get("question"), "recommend",
-    { question: data.get("question"), options: splitItems(data.get("options")), project: data.get("project") || null });
-  openFormDialog("Recommend", ask,
-    field("What are you choosing?", input("question", { required: true, maxlength: 2000, placeholder: "Dinner on Friday" })),
+  const ask = (data) =>
+    run(data.get("question"), "recommend", {
+      question: data.get("question"),
+      options: splitItems(data.get("options")),
+      project: data.get("project") || null,
+    });
+  openFormDialog(
+    "Recommend",
+    ask,
+    field(
+      "What are you choosing?",
+      input("question", { required: true, maxlength: 2000, placeholder: "Dinner on Friday" }),
+    ),
     field("Options", h("textarea", { name: "options", rows: 3 }), "Optional. One per line."),
     projectField(await listProjects(me)),
-    submitButton("Ask for advice"));
+    submitButton("Ask for advice"),
+  );
 }
 
 function checkCalendar(run) {
   const check = (data) => {
     const [first_day, last_day] = [data.get("first"), data.get("last") || data.get("first")].sort();
-    run(`Am I free ${first_day === last_day ? "on" : `from ${first_day} to`} ${last_day}?`, "check_calendar", { first_day, last_day });
+    run(`Am I free ${first_day === last_day ? "on" : `from ${first_day} to`} ${last_day}?`, "check_calendar", {
+      first_day,
+      last_day,
+    });
   };
-  openFormDialog("Check my calendar", check,
+  openFormDialog(
+    "Check my calendar",
+    check,
     field("Day", input("first", { type: "date", required: true })),
     field("Until", input("last", { type: "date" }), "Optional. Up to a month later."),
-    submitButton("Check"));
+    submitButton("Check"),
+  );
 }
 
 const search = (run) =>
-  openFormDialog("Search", (data) => run(`Search for: ${data.get("query")}`, "search_memory", Object.fromEntries(data)),
-    field("Search for", input("query", { required: true, maxlength: 500 }), "In your notes, messages and projects."), submitButton("Find"));
+  openFormDialog(
+    "Search",
+    (data) => run(`Search for: ${data.get("query")}`, "search_memory", Object.fromEntries(data)),
+    field("Search for", input("query", { required: true, maxlength: 500 }), "In your notes, messages and projects."),
+    submitButton("Find"),
+  );
