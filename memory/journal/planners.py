@@ -5,7 +5,6 @@ from collections.abc import Collection
 from pydantic import Field
 
 from memory.postgres import SQL, Connection, Postgres
-from memory.subscriptions.webhooks import hash_owner
 from parley.errors import RequestError
 from parley.identity import new_transaction
 from parley.records import Value
@@ -55,7 +54,6 @@ class PlannerStore:
                 raise RequestError(f"A project has at most {MAX_PLANNERS} planners.", 409, "Remove one first.")
             if not (await connection.execute(SQL["admit_planner"], values)).rowcount:
                 raise RequestError("Only a member can admit a planner.", 403, "Ask a member of the project.")
-            await connection.execute(SQL["resume_webhooks"], values | {"owner": hash_owner(planner)})
 
         await self._postgres.run(work)
         return Planner(id=planner, admitted_by=by)

@@ -14,10 +14,9 @@ from parley.records import Value
 
 
 class QueuedRoom(Value):
-    """A room whose events from the version `since` to `version` may cause notifications."""
+    """A room whose events up to `version` may cause notifications."""
 
     stream: str
-    since: int
     version: int
 
 

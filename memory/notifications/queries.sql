@@ -65,7 +65,7 @@ WHERE person = %(person)s AND NOT read
 UPDATE notification_outbox SET next_at = now() + make_interval(secs => %(lease_s)s)
 WHERE stream = (
     SELECT stream FROM notification_outbox WHERE next_at <= now() ORDER BY next_at LIMIT 1 FOR UPDATE SKIP LOCKED)
-RETURNING stream, since, version;
+RETURNING stream, version;
 
 -- A room that has had another event meanwhile stays due.
 -- name: settle_notifying_room
@@ -85,7 +85,6 @@ SELECT due.person, m.project, %(stream)s, due.kind, due.version,
 FROM unnest(%(people)s::text[], %(kinds)s::text[], %(versions)s::bigint[]) AS due (person, kind, version)
 JOIN project_member m ON (m.project, m.person) = (%(project)s, due.person)
 LEFT JOIN email_settings s ON s.person = due.person
-WHERE due.version >= %(since)s
 ORDER BY due.version
 ON CONFLICT (person, project, stream, topic) DO UPDATE
 SET kind = CASE WHEN n.kind = 'decided' AND (n.next_at IS NULL OR n.attempts > 0) THEN 'changed' ELSE n.kind END,

@@ -21,19 +21,15 @@ LIMIT %(most)s;
 -- name: put_webhook
 INSERT INTO webhook (id, project, url, secret, owner, person, planner, transaction_id)
 VALUES (%(id)s, %(project)s, %(url)s, %(secret)s, %(owner)s, %(person)s, %(planner)s, %(transaction_id)s)
-ON CONFLICT (project, owner, url) DO UPDATE SET person = excluded.person, planner = excluded.planner, paused = false
+ON CONFLICT (project, owner, url) DO UPDATE SET person = excluded.person, planner = excluded.planner
 RETURNING id, secret;
-
--- name: resume_webhooks
-UPDATE webhook SET planner = %(planner)s, paused = false WHERE project = %(id)s AND owner = %(owner)s AND paused;
 
 -- name: webhooks
 SELECT w.id, w.url,
        count(d.event) FILTER (WHERE d.next_at IS NULL AND d.error IS NULL),
        count(d.next_at),
        count(d.error) FILTER (WHERE d.next_at IS NULL),
-       (array_agg(d.error ORDER BY d.tried_at DESC) FILTER (WHERE d.error IS NOT NULL))[1],
-       w.paused
+       (array_agg(d.error ORDER BY d.tried_at DESC) FILTER (WHERE d.error IS NOT NULL))[1]
 FROM webhook w LEFT JOIN webhook_delivery d ON d.webhook = w.id
 WHERE w.project = %(project)s
 GROUP BY w.id

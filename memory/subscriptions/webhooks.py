@@ -1,4 +1,4 @@
-"""Webhooks and their deliveries. A trigger (migration 0007) creates each delivery in its verdict's transaction."""
+"""Webhooks and their deliveries. A trigger creates each delivery in its verdict's transaction."""
 
 import base64
 import secrets
@@ -20,7 +20,6 @@ class Webhook(Value):
     waiting: int
     given_up: int
     last_error: str | None
-    paused: bool = Field(default=False, description="Whether it awaits the admission of the planner that added it")
 
 
 class WebhookDelivery(Value):

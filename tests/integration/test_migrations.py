@@ -2,21 +2,13 @@
 
 from collections.abc import Iterator
 from pathlib import Path
-from uuid import uuid4
 
 import psycopg
 import pytest
 
 from memory import embedded_postgres, postgres
-from memory.journal.events import PostgresJournal
-from memory.journal.planners import PlannerStore
 from memory.postgres import Postgres
-from memory.subscriptions.webhooks import WebhookStore, hash_owner
-from parley.clock import SystemClock
-from parley.journal import Draft, EpisodeKind
 from parley.processes import ServerFailed
-from serving.auth.tokens import OWNER
-from tests.profiles import NOW
 from tests.stores_fixtures import new_database
 
 
@@ -70,41 +62,3 @@ async def test_newer_schema_is_rejected(conninfo: str, migrations: Path) -> None
     newer.unlink()
     with pytest.raises(ServerFailed, match=r"newer Parley.*9001_newer\.sql.*restore a backup"):
         await Postgres(conninfo).open()
-
-
-async def test_old_planner_webhooks_pause_until_admission(conninfo: str, migrations: Path) -> None:
-    later = {file: file.read_bytes() for file in migrations.iterdir() if file.name >= "0017"}
-    for file in later:
-        file.unlink()
-    async with Postgres(conninfo):
-        with psycopg.connect(conninfo) as connection:
-            connection.execute("INSERT INTO project (id, title, transaction_id) VALUES ('bbq', 'BBQ', 't')")
-            for subject in (OWNER.subject, "bot", "intruder"):
-                row = [subject, hash_owner(subject)]
-                connection.execute("INSERT INTO webhook VALUES (%s, 'bbq', 'url', 'secret', %s, NULL, 't')", row)
-    for file, text in later.items():
-        file.write_bytes(text)
-
-    async with Postgres(conninfo) as upgraded:
-
-        async def list_receiving() -> list[str]:
-            verdict = Draft(
-                stream=f"room/{uuid4().hex}",
-                kind=EpisodeKind.VERDICT,
-                key="v",
-                occurred_at=NOW,
-                payload={"project": "bbq"},
-            )
-            await PostgresJournal(upgraded, SystemClock()).append([verdict], "t")
-            return [
-                each.id
-                for each in await WebhookStore(upgraded).list_for_project("bbq")
-                if each.waiting and not each.paused
-            ]
-
-        assert await list_receiving() == [OWNER.subject]
-        assert sum(each.waiting for each in await WebhookStore(upgraded).list_for_project("bbq")) == 1
-        await PlannerStore(upgraded).admit("bbq", "bot", by=None)
-        assert await list_receiving() == ["bot", OWNER.subject]
-        await PlannerStore(upgraded).remove("bbq", "bot")
-        assert [each.id for each in await WebhookStore(upgraded).list_for_project("bbq")] == ["intruder", OWNER.subject]

@@ -1,0 +1,653 @@
+-- The journal, people, projects, documents, leases and the outbox. Every row has the ID of the transaction that wrote
+-- it.
+
+CREATE EXTENSION IF NOT EXISTS vector;
+
+CREATE TABLE person (
+    uid            text PRIMARY KEY,
+    name           text NOT NULL,
+    aliases        text[] NOT NULL DEFAULT '{}',
+    timezone       text NOT NULL,
+    transaction_id text NOT NULL
+);
+
+CREATE TABLE project (
+    id             text PRIMARY KEY,
+    title          text NOT NULL,
+    transaction_id text NOT NULL
+);
+
+CREATE TABLE project_member (
+    project        text NOT NULL REFERENCES project (id),
+    person         text NOT NULL REFERENCES person (uid),
+    place          int  NOT NULL,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (project, person)
+);
+CREATE INDEX project_member_person ON project_member (person);
+
+-- Versions are assigned under a lock on the stream's row, so they are gapless and in commit order.
+CREATE TABLE stream (
+    address        text PRIMARY KEY,
+    head           bigint NOT NULL DEFAULT 0,
+    transaction_id text NOT NULL
+);
+
+CREATE TABLE event (
+    stream         text NOT NULL REFERENCES stream (address),
+    version        bigint NOT NULL,
+    id             uuid NOT NULL UNIQUE,
+    kind           text NOT NULL,
+    key            text NOT NULL,
+    occurred_at    timestamptz NOT NULL,
+    recorded_at    timestamptz NOT NULL,
+    transaction_id text NOT NULL,
+    payload        jsonb NOT NULL,
+    PRIMARY KEY (stream, version),
+    UNIQUE (stream, key)
+);
+
+-- Chat content. A chat turn's event holds everything else; the two are joined on reading.
+CREATE TABLE chat_message (
+    id             uuid PRIMARY KEY REFERENCES event (id),
+    person         text NOT NULL,
+    session_id     text NOT NULL,
+    message_id     text NOT NULL,
+    sender         text NOT NULL,
+    role           text NOT NULL,
+    turn           int,
+    ts             timestamptz NOT NULL,
+    content        text NOT NULL,
+    project        text,
+    version        bigint NOT NULL,
+    transaction_id text NOT NULL,
+    UNIQUE (person, session_id, message_id, role)
+);
+CREATE INDEX chat_message_session ON chat_message (person, session_id, version);
+
+-- Events that await projection. Times are the database's, so that a fixed clock (PARLEY_NOW) does not stop retries.
+CREATE TABLE outbox (
+    id             bigserial PRIMARY KEY,
+    stream         text NOT NULL,
+    version        bigint NOT NULL,
+    attempts       int NOT NULL DEFAULT 0,
+    last_error     text,
+    waiting_since  timestamptz NOT NULL DEFAULT clock_timestamp(),
+    available_at   timestamptz NOT NULL DEFAULT clock_timestamp(),
+    transaction_id text NOT NULL,
+    UNIQUE (stream, version),
+    FOREIGN KEY (stream, version) REFERENCES event (stream, version)
+);
+CREATE INDEX outbox_available ON outbox (available_at);
+
+-- The owner of each address. A released address needs no owner.
+CREATE TABLE lease (
+    address        text PRIMARY KEY,
+    owner          text NOT NULL,
+    epoch          bigint NOT NULL,
+    position       bigint NOT NULL DEFAULT 0,
+    beat_at        timestamptz NOT NULL,
+    released       boolean NOT NULL DEFAULT false,
+    -- A room that waits for people has no process. A submission or its alarm reactivates it.
+    alarm          text,
+    alarm_at       timestamptz,
+    transaction_id text NOT NULL
+);
+
+-- One row per person and distinct file. The bytes are in the object store, under their hash.
+CREATE TABLE document (
+    person         text NOT NULL REFERENCES person (uid),
+    sha256         text NOT NULL,
+    name           text NOT NULL,
+    media_type     text NOT NULL,
+    size           bigint NOT NULL,
+    project        text,
+    stored_at      timestamptz NOT NULL,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (person, sha256)
+);
+
+CREATE TABLE upload (
+    id             text PRIMARY KEY,
+    person         text NOT NULL REFERENCES person (uid),
+    project        text REFERENCES project (id),
+    uploaded_at    timestamptz NOT NULL,
+    left_out       text[] NOT NULL DEFAULT '{}',
+    -- `kind/name` of the connected source that an upload came from.
+    connection     text,
+    transaction_id text NOT NULL
+);
+
+-- One uploaded file, processed in the order of `number`. `version` is its last event in the person's stream, once it
+-- has been read.
+CREATE TABLE upload_file (
+    upload         text NOT NULL REFERENCES upload (id),
+    place          int NOT NULL,
+    name           text NOT NULL,
+    sha256         text NOT NULL,
+    media_type     text NOT NULL,
+    size           bigint NOT NULL,
+    state          text NOT NULL CHECK (state IN ('queued', 'reading', 'ingested', 'set_aside')),
+    code           text,
+    reason         text,
+    attempts       int NOT NULL DEFAULT 0,
+    version        bigint,
+    number         bigserial,
+    -- `own`: the person wrote the whole file. `items` counts its items, and `done` those in the journal.
+    source         text NOT NULL DEFAULT '',
+    own            boolean,
+    items          int NOT NULL DEFAULT 0,
+    done           int NOT NULL DEFAULT 0,
+    -- What the parser found in a file: the number of items, how many the person wrote, their date range, and what was
+    -- skipped in the file and its archive. `found` is null until the file is read.
+    found          int,
+    owned          int,
+    since          timestamptz,
+    until          timestamptz,
+    left_out       text[] NOT NULL DEFAULT '{}',
+    -- How extraction went for a file: rejected results by reason, and the reasons for falling back to offline extraction.
+    rejected       jsonb NOT NULL DEFAULT '{}',
+    fallbacks      jsonb NOT NULL DEFAULT '[]',
+    -- `had_llm`: whether an LLM was connected during every attempt to import the file; NULL if that is unknown.
+    -- `reread_version`: the journal version up to which an LLM has read the file again.
+    had_llm        boolean,
+    reread_queued  boolean NOT NULL DEFAULT false,
+    reread_version bigint NOT NULL DEFAULT 0,
+    reread_error   text,
+    -- The new text that an import has to extract from, for its estimate.
+    new_chars      bigint NOT NULL DEFAULT 0,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (upload, place)
+);
+CREATE INDEX upload_file_open ON upload_file (number) WHERE state IN ('queued', 'reading');
+
+-- A stream's folded state up to `version`. A cache: without it, the stream is replayed.
+CREATE TABLE snapshot (
+    address        text PRIMARY KEY REFERENCES stream (address),
+    version        bigint NOT NULL,
+    shape          text NOT NULL,
+    state          jsonb NOT NULL,
+    transaction_id text NOT NULL
+);
+
+-- Versioned items, dead letters and connected sources. Jobs are in procrastinate's tables: see memory/jobs.py.
+
+-- Finds an item's events when the item changes.
+CREATE INDEX event_item ON event (stream, (payload ->> 'item')) WHERE payload ? 'item';
+CREATE INDEX event_calendar ON event (stream, (payload ->> 'calendar')) WHERE kind = 'busy';
+
+-- Failed jobs, until they are redriven. The ID is derived from the job, so repeated failures leave one row.
+CREATE TABLE dead_letter (
+    id             text PRIMARY KEY,
+    person         text,
+    source         text NOT NULL,
+    name           text NOT NULL,
+    task           text NOT NULL,
+    args           jsonb NOT NULL,
+    code           text NOT NULL,
+    reason         text NOT NULL,
+    attempts       int NOT NULL,
+    at             timestamptz NOT NULL,
+    transaction_id text NOT NULL
+);
+CREATE INDEX dead_letter_person ON dead_letter (person, at);
+
+-- A connected source with its configuration, cursor and next poll (null: none). `secret` holds credentials and is never
+-- returned by the API.
+CREATE TABLE source_connection (
+    person         text NOT NULL REFERENCES person (uid),
+    kind           text NOT NULL,
+    name           text NOT NULL,
+    wanted         jsonb NOT NULL,
+    secret         jsonb NOT NULL DEFAULT '{}',
+    cursor         jsonb NOT NULL DEFAULT '{}',
+    every_s        int,
+    next_at        timestamptz,
+    polled_at      timestamptz,
+    code           text,
+    reason         text,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (person, kind, name)
+);
+CREATE INDEX source_connection_due ON source_connection (next_at) WHERE next_at IS NOT NULL;
+
+-- How far entity extraction has come in each person's stream.
+CREATE TABLE names_found (
+    person         text PRIMARY KEY REFERENCES person (uid),
+    version        bigint NOT NULL,
+    transaction_id text NOT NULL
+);
+
+-- The projects whose rooms may use a person's confidential entries.
+CREATE TABLE confidence (
+    person         text NOT NULL REFERENCES person (uid),
+    project        text NOT NULL REFERENCES project (id),
+    transaction_id text NOT NULL,
+    PRIMARY KEY (person, project)
+);
+
+-- Open invitations. Any uid may be invited, so that inviting does not reveal who exists.
+CREATE TABLE invitation (
+    project        text NOT NULL REFERENCES project (id),
+    person         text NOT NULL,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (person, project)
+);
+
+-- The planners that a project has admitted. `planner` is a program's token subject, or 'person:' and a uid.
+-- `admitted_by` is the member who vouches for it; NULL is the local owner of a server without sign-in.
+CREATE TABLE project_planner (
+    project        text NOT NULL REFERENCES project (id) ON DELETE CASCADE,
+    planner        text NOT NULL,
+    admitted_by    text REFERENCES person (uid) ON DELETE CASCADE,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (planner, project)
+);
+
+-- An admission ends when its member leaves. Deferred, because changing a project deletes and inserts all its members.
+CREATE FUNCTION end_admissions() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    DELETE FROM project_planner
+    WHERE (project, admitted_by) = (OLD.project, OLD.person)
+      AND NOT EXISTS (SELECT FROM project_member m WHERE (m.project, m.person) = (OLD.project, OLD.person));
+    RETURN NULL;
+END $$;
+CREATE CONSTRAINT TRIGGER end_admissions AFTER DELETE ON project_member
+    DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION end_admissions();
+
+-- Calendar feeds and webhooks.
+
+CREATE TABLE calendar_feed (
+    person         text PRIMARY KEY REFERENCES person (uid) ON DELETE CASCADE,
+    sha256         text NOT NULL UNIQUE,
+    transaction_id text NOT NULL
+);
+
+-- `owner` is a hash of the caller who added it. `person` is set if they were a member, not a planner.
+CREATE TABLE webhook (
+    id             text PRIMARY KEY,
+    project        text NOT NULL REFERENCES project (id) ON DELETE CASCADE,
+    url            text NOT NULL,
+    secret         text NOT NULL,
+    owner          text NOT NULL,
+    person         text REFERENCES person (uid) ON DELETE CASCADE,
+    -- A planner's webhooks, and their waiting deliveries, go with its admission.
+    planner        text,
+    transaction_id text NOT NULL,
+    FOREIGN KEY (planner, project) REFERENCES project_planner ON DELETE CASCADE,
+    UNIQUE (project, owner, url)
+);
+
+-- A delivery with `next_at` is pending. Without, it succeeded, or failed for good with `error`.
+CREATE TABLE webhook_delivery (
+    webhook        text NOT NULL REFERENCES webhook (id) ON DELETE CASCADE,
+    event          uuid NOT NULL,
+    attempts       int NOT NULL DEFAULT 0,
+    next_at        timestamptz DEFAULT clock_timestamp(),
+    tried_at       timestamptz,
+    error          text,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (webhook, event)
+);
+CREATE INDEX webhook_delivery_due ON webhook_delivery (next_at) WHERE next_at IS NOT NULL;
+
+-- Runs in the verdict's transaction, so no crash loses a delivery and no rebuild repeats one.
+CREATE FUNCTION queue_deliveries() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    INSERT INTO webhook_delivery (webhook, event, transaction_id)
+    SELECT w.id, NEW.id, NEW.transaction_id FROM webhook w
+    WHERE w.project = NEW.payload ->> 'project'
+      AND (w.person IS NULL OR EXISTS (SELECT FROM project_member m WHERE (m.project, m.person) = (w.project, w.person)))
+    FOR KEY SHARE OF w
+    ON CONFLICT DO NOTHING;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER queue_deliveries AFTER INSERT ON event
+    FOR EACH ROW WHEN (NEW.kind = 'verdict') EXECUTE FUNCTION queue_deliveries();
+
+-- One row per LLM request. `person` is null for a room's own requests; `day` is in UTC.
+CREATE TABLE model_usage (
+    person         text REFERENCES person (uid) ON DELETE CASCADE,
+    room           text,
+    day            date NOT NULL,
+    calls          int NOT NULL,
+    tokens_read    int NOT NULL,
+    tokens_written int NOT NULL,
+    cached         int NOT NULL,
+    over_budget    int NOT NULL,
+    transaction_id text NOT NULL
+);
+CREATE INDEX ON model_usage (person, day);
+CREATE INDEX ON model_usage (room);
+CREATE INDEX ON model_usage (transaction_id);
+
+-- Cached LLM responses by request hash. They quote the person, and may be deleted at any time.
+CREATE TABLE model_answer (
+    person         text NOT NULL REFERENCES person (uid) ON DELETE CASCADE,
+    request        text NOT NULL,
+    answer         text NOT NULL,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (person, request)
+);
+
+-- Feedback is read across streams, without activating a twin.
+CREATE INDEX event_feedback ON event (kind, stream, version) WHERE kind IN ('recommendation', 'choice', 'correction', 'rating');
+CREATE INDEX event_recommendation ON event (key) WHERE kind = 'recommendation';
+CREATE INDEX event_shared_vote ON event ((payload ->> 'shared_in')) WHERE kind = 'choice';
+CREATE INDEX event_unsealed ON event (recorded_at) WHERE key = 'unsealed';
+
+-- Erasure receipts, pending work and tombstones.
+
+-- `target` is a hash of the request. `pending` is written with the change to the journal, holds only IDs, and is null
+-- once every store is erased.
+CREATE TABLE erasure (
+    number         bigserial PRIMARY KEY,
+    target         text NOT NULL,
+    person         text REFERENCES person (uid) ON DELETE CASCADE,
+    receipt        jsonb NOT NULL,
+    pending        jsonb,
+    begun_at       timestamptz NOT NULL DEFAULT clock_timestamp(),
+    transaction_id text NOT NULL
+);
+CREATE INDEX erasure_target ON erasure (target);
+CREATE INDEX erasure_pending ON erasure (number) WHERE pending IS NOT NULL;
+
+CREATE INDEX event_undoable ON event (stream) WHERE payload ? 'undoable';
+
+-- Hashes of erased streams, transactions and sources. They reject writes that were in progress during the erasure.
+CREATE TABLE tombstone (
+    mark           text PRIMARY KEY,
+    transaction_id text NOT NULL
+);
+
+CREATE FUNCTION mark_of(name text) RETURNS text LANGUAGE sql STABLE
+RETURN encode(sha256(convert_to(name, 'UTF8')), 'hex');
+
+CREATE FUNCTION refuse_erased_events() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    IF EXISTS (
+        SELECT FROM (SELECT DISTINCT stream, transaction_id FROM written) w
+        WHERE (SELECT true FROM tombstone WHERE mark = mark_of(w.transaction_id))
+           OR (SELECT true FROM tombstone WHERE mark = mark_of(w.stream))
+              AND NOT EXISTS (SELECT FROM person WHERE uid = split_part(w.stream, '/', 2))
+    ) THEN
+        RAISE foreign_key_violation USING DETAIL = 'It was erased meanwhile.';
+    END IF;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER refuse_erased AFTER INSERT ON event REFERENCING NEW TABLE AS written
+    FOR EACH STATEMENT EXECUTE FUNCTION refuse_erased_events();
+
+CREATE FUNCTION refuse_erased_upload() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    IF EXISTS (SELECT FROM tombstone WHERE mark = mark_of(NEW.transaction_id))
+       OR EXISTS (SELECT FROM tombstone WHERE mark = mark_of(NEW.person || ' ' || NEW.connection))
+          AND NOT EXISTS (SELECT FROM source_connection WHERE person = NEW.person AND kind || '/' || name = NEW.connection)
+    THEN
+        RAISE foreign_key_violation USING DETAIL = 'It was erased meanwhile.';
+    END IF;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER refuse_erased AFTER INSERT ON upload FOR EACH ROW EXECUTE FUNCTION refuse_erased_upload();
+
+-- Metrics, stored here so that all replicas agree and restarts lose nothing.
+
+-- Requests that took at most `bucket` seconds, and longer than the bucket before. `code` is empty for a success.
+CREATE TABLE request_count (
+    route          text NOT NULL,
+    code           text NOT NULL,
+    bucket         float NOT NULL,
+    requests       bigint NOT NULL,
+    seconds        float NOT NULL,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (route, code, bucket)
+);
+
+CREATE TABLE routine (
+    task           text PRIMARY KEY,
+    succeeded_at   timestamptz NOT NULL,
+    transaction_id text NOT NULL
+);
+
+-- The latest value of each metric that needs labelled data. `person` is set if the subject is a twin.
+CREATE TABLE evaluation (
+    measure        text NOT NULL,
+    subject        text NOT NULL,
+    value          float NOT NULL,
+    person         text REFERENCES person (uid) ON DELETE CASCADE,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (measure, subject)
+);
+
+CREATE TABLE reconciliation (
+    person         text PRIMARY KEY REFERENCES person (uid) ON DELETE CASCADE,
+    report         jsonb NOT NULL,
+    transaction_id text NOT NULL
+);
+
+-- Every new message looks up the time of the person's last one.
+CREATE INDEX chat_message_time ON chat_message (person, ts);
+
+-- The result of the doctor's ability test for each language job. `model` is a hash of the endpoint and model name.
+CREATE TABLE model_ability (
+    model  text NOT NULL,
+    job    text NOT NULL,
+    passed boolean NOT NULL,
+    PRIMARY KEY (model, job)
+);
+
+-- Positions that a twin took while its person's files were still being read. Their rooms are counted again afterwards.
+CREATE INDEX event_importing ON event (stream) WHERE kind = 'position' AND payload ? 'importing';
+
+-- Every room looks up the earlier rooms of its project.
+CREATE INDEX event_project_room ON event ((payload -> 'proposal' ->> 'project'), recorded_at) WHERE key = 'charter';
+
+-- The A2A messages that changed something. `key` hashes the caller with the message ID, and `digest` the ID with the
+-- content. `task` is the room that the message opened or continued, and `context` the caller's conversation ID.
+CREATE TABLE message_receipt (
+    key     text PRIMARY KEY,
+    digest  text NOT NULL,
+    done    boolean NOT NULL DEFAULT false,
+    task    text NOT NULL DEFAULT '',
+    context text NOT NULL DEFAULT ''
+);
+CREATE INDEX message_receipt_task ON message_receipt (task) WHERE context <> '';
+
+-- Everybody who has ever taken part in a room: those it opened with, and those who joined later.
+CREATE INDEX event_participation ON event ((payload ->> 'person'))
+    WHERE kind = 'submission' AND payload ->> 'kind' IN ('join', 'leave');
+
+CREATE VIEW room_participant AS
+SELECT stream, person, (array_agg(takes_part ORDER BY version DESC))[1] AS is_current
+FROM (
+    SELECT stream, version, person, true AS takes_part
+    FROM event, jsonb_array_elements_text(payload -> 'proposal' -> 'participants') AS person
+    WHERE key = 'charter' AND starts_with(stream, 'room/')
+    UNION ALL
+    SELECT stream, version, payload ->> 'person', payload ->> 'kind' = 'join'
+    FROM event WHERE kind = 'submission' AND payload ->> 'kind' IN ('join', 'leave')
+) AS change
+GROUP BY stream, person;
+
+-- Built-in sign-in. A cookie holds a signed session ID, so these rows alone sign nobody in.
+-- An ended session stays, because its ID is that of the link which started it, and a link works only once.
+CREATE TABLE browser_session (
+    id             text PRIMARY KEY,
+    person         text NOT NULL REFERENCES person (uid) ON DELETE CASCADE,
+    ended          boolean NOT NULL DEFAULT false,
+    transaction_id text NOT NULL
+);
+CREATE INDEX browser_session_person ON browser_session (person);
+
+CREATE TABLE server_operator (
+    person         text PRIMARY KEY REFERENCES person (uid) ON DELETE CASCADE,
+    transaction_id text NOT NULL
+);
+
+-- A link into a project and, with `stream`, one of its rooms. `person` made it; NULL is the local owner.
+CREATE TABLE invitation_link (
+    id             text PRIMARY KEY,
+    secret         text NOT NULL UNIQUE,
+    project        text NOT NULL REFERENCES project (id) ON DELETE CASCADE,
+    stream         text REFERENCES stream (address) ON DELETE CASCADE,
+    person         text REFERENCES person (uid) ON DELETE CASCADE,
+    expires_at     timestamptz NOT NULL,
+    transaction_id text NOT NULL
+);
+
+-- Notifications and e-mail.
+
+-- `address` is confirmed. `pending_address` replaces it when the link with the hashed token is opened.
+CREATE TABLE email_settings (
+    person            text PRIMARY KEY REFERENCES person (uid) ON DELETE CASCADE,
+    address           text,
+    pending_address   text,
+    pending_sha256    bytea UNIQUE,
+    pending_until     timestamptz,
+    muted             text[] NOT NULL DEFAULT '{}',
+    unsubscribe_token text NOT NULL UNIQUE DEFAULT gen_random_uuid(),
+    last_error        text,
+    transaction_id    text NOT NULL
+);
+CREATE INDEX email_settings_address ON email_settings (lower(address));
+
+-- A room's notifications are brought up to date at `next_at`.
+CREATE TABLE notification_outbox (
+    stream         text PRIMARY KEY REFERENCES stream (address) ON DELETE CASCADE,
+    version        bigint NOT NULL,
+    next_at        timestamptz DEFAULT clock_timestamp(),
+    transaction_id text NOT NULL
+);
+CREATE INDEX notification_outbox_due ON notification_outbox (next_at) WHERE next_at IS NOT NULL;
+
+-- The latest notification on each topic. It holds no text, so nothing erased or withdrawn survives here.
+-- `stream` is NULL for an invitation to the project. The e-mail is pending while `next_at` is set.
+CREATE TABLE notification (
+    id             bigserial PRIMARY KEY,
+    person         text NOT NULL REFERENCES person (uid) ON DELETE CASCADE,
+    project        text NOT NULL REFERENCES project (id) ON DELETE CASCADE,
+    stream         text REFERENCES stream (address) ON DELETE CASCADE,
+    kind           text NOT NULL,
+    topic          text GENERATED ALWAYS AS (replace(kind, 'changed', 'decided')) STORED,
+    version        bigint NOT NULL DEFAULT 0,
+    created_at     timestamptz NOT NULL DEFAULT clock_timestamp(),
+    read           boolean NOT NULL DEFAULT false,
+    obsolete       boolean NOT NULL DEFAULT false,
+    attempts       int NOT NULL DEFAULT 0,
+    next_at        timestamptz,
+    transaction_id text NOT NULL,
+    UNIQUE NULLS NOT DISTINCT (person, project, stream, topic)
+);
+CREATE INDEX notification_stream ON notification (stream);
+CREATE INDEX notification_due ON notification (next_at) WHERE next_at IS NOT NULL AND NOT obsolete;
+
+CREATE VIEW visible_notification AS
+SELECT n.* FROM notification n
+WHERE NOT n.obsolete AND CASE WHEN n.stream IS NULL
+    THEN EXISTS (SELECT FROM invitation i WHERE (i.project, i.person) = (n.project, n.person))
+    ELSE EXISTS (SELECT FROM project_member m WHERE (m.project, m.person) = (n.project, n.person)) END;
+
+-- The calendar events that a person may have received. `sequence` is NULL until a delivery is certain.
+CREATE TABLE mailed_event (
+    person         text NOT NULL REFERENCES person (uid) ON DELETE CASCADE,
+    stream         text NOT NULL,
+    uid            text NOT NULL,
+    sequence       int,
+    -- A mailed event outlives its room until its CANCEL is sent. `cancellation` holds times and a sequence, but no text.
+    project        text,
+    cancellation   jsonb,
+    attempts       int NOT NULL DEFAULT 0,
+    next_at        timestamptz,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (stream, person, uid)
+);
+
+-- Both triggers run in the transaction of their cause, so no crash loses a notification and no rebuild repeats one.
+CREATE FUNCTION queue_room_notifications() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    INSERT INTO notification_outbox (stream, version, transaction_id)
+    VALUES (NEW.stream, NEW.version, NEW.transaction_id)
+    ON CONFLICT (stream) DO UPDATE SET version = excluded.version, next_at = excluded.next_at;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER queue_room_notifications AFTER INSERT ON event FOR EACH ROW
+    WHEN (NEW.kind IN ('charter', 'waiting', 'waited', 'submission', 'verdict', 'action') AND NEW.stream LIKE 'room/%')
+    EXECUTE FUNCTION queue_room_notifications();
+
+CREATE FUNCTION notify_invited_person() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    INSERT INTO notification (person, project, kind, next_at, transaction_id)
+    SELECT uid, NEW.project, 'invited', (SELECT now() FROM email_settings WHERE person = uid AND address IS NOT NULL),
+           NEW.transaction_id
+    FROM person WHERE uid = NEW.person FOR KEY SHARE
+    ON CONFLICT DO NOTHING;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER notify_invited_person AFTER INSERT ON invitation FOR EACH ROW EXECUTE FUNCTION notify_invited_person();
+
+-- The LLM that was connected on the page. URL and key are encrypted together, so neither can be changed alone.
+CREATE TABLE llm_connection (
+    is_only_row    boolean PRIMARY KEY DEFAULT true CHECK (is_only_row),
+    encrypted      text NOT NULL,
+    transaction_id text NOT NULL
+);
+
+-- Bookings, and the cancellation of calendar events whose room is gone.
+
+CREATE INDEX event_booking ON event (stream, version) WHERE kind = 'booking';
+
+CREATE FUNCTION booked_time(booking jsonb) RETURNS tstzmultirange LANGUAGE sql STABLE
+RETURN (
+    SELECT range_agg(tstzrange((slot ->> 'start')::timestamptz, (slot ->> 'end')::timestamptz))
+    FROM jsonb_array_elements(booking -> 'slots') AS slot
+);
+
+-- A twin votes against the bookings that it knows. This refuses an overlap with one that it could not know, and a
+-- booking whose room has had another verdict or action meanwhile. An exclusion constraint would also refuse an overlap
+-- that the person has chosen. The append holds the locks of both streams, so every rival has committed or must wait.
+CREATE FUNCTION refuse_stale_booking() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    IF EXISTS (
+        SELECT FROM (
+            SELECT DISTINCT ON (payload ->> 'room') payload FROM event
+            WHERE stream = NEW.stream AND kind = 'booking' AND version > (NEW.payload ->> 'checked_version')::bigint
+            ORDER BY payload ->> 'room', version DESC
+        ) AS latest
+        WHERE payload ->> 'room' <> NEW.payload ->> 'room' AND booked_time(payload) && booked_time(NEW.payload)
+    ) OR 1 < (
+        SELECT count(*) FROM event
+        WHERE stream = 'room/' || (NEW.payload ->> 'room') AND kind IN ('verdict', 'action')
+          AND version > (NEW.payload ->> 'room_version')::bigint
+    ) THEN
+        RAISE exclusion_violation USING CONSTRAINT = 'refuse_stale_booking';
+    END IF;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER refuse_stale_booking AFTER INSERT ON event FOR EACH ROW WHEN (NEW.kind = 'booking')
+    EXECUTE FUNCTION refuse_stale_booking();
+
+-- The person's messages of large imports, which are journaled first and extracted afterwards.
+-- `version` locates a message in the twin's stream. `outcome` is NULL while it waits.
+CREATE TABLE import_backlog (
+    person         text NOT NULL,
+    version        bigint NOT NULL,
+    upload         text NOT NULL,
+    place          int NOT NULL,
+    written_at     timestamptz NOT NULL,
+    chars          int NOT NULL,
+    tier           text NOT NULL CHECK (tier IN ('recent', 'ranking', 'likely', 'rest')),
+    score          real,
+    is_top_tenth   boolean NOT NULL DEFAULT false,
+    outcome        text CHECK (outcome IN ('llm', 'offline', 'skipped')),
+    seconds        real,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (person, version),
+    FOREIGN KEY (upload, place) REFERENCES upload_file ON DELETE CASCADE
+);
+CREATE INDEX import_backlog_file ON import_backlog (upload, place, outcome);
+
+-- A sign-in link works once, even if its person and their sessions are erased before it expires. The IDs are random.
+CREATE TABLE used_session_id (
+    id             text PRIMARY KEY,
+    transaction_id text NOT NULL
+);
