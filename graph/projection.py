@@ -15,10 +15,9 @@ from graph.rows import AS_OF, PRECEDENCE
 from parley.ballots import Ballot, BallotRound
 from parley.identity import derive_id, person_group, project_group, twin_address
 from parley.journal import Episode, EpisodeKind
-from parley.legacy.migration import read_correction, read_statement
-from parley.legacy.summary import EntryKind, ValueSummary, summarise_value
 from parley.profile.calendars import Busy
-from parley.profile.entries import Statement
+from parley.profile.entries import Correction, Statement
+from parley.profile.summary import EntryKind, ValueSummary, summarise_value
 from parley.profile.values import Preference, TextConstraint
 from parley.proposals import Option, Proposal
 from parley.records import Attribute, Entity, Fact, Value
@@ -69,7 +68,7 @@ def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) ->
             case EpisodeKind.PREFERENCE:
                 facts += _build_preference_facts(owner, episode)
             case EpisodeKind.CORRECTION:
-                corrected = read_correction(episode.payload).preferences
+                corrected = Correction.model_validate(episode.payload).preferences
                 facts += [_build_statement_fact(owner, id, statement) for id, statement in corrected.items()]
             case EpisodeKind.BUSY:
                 facts.append(_build_busy_fact(owner, episode))
@@ -160,7 +159,7 @@ def _build_end_marker(fact: Fact, key: str) -> Fact:
 
 
 def _build_preference_facts(owner: Entity, episode: Episode) -> list[Fact]:
-    statement = read_statement(episode.payload)
+    statement = Statement.model_validate(episode.payload, extra="ignore")
     fact = _build_statement_fact(owner, str(episode.id), statement)
     facts = [fact, *(_build_end_marker(fact, key) for key in statement.supersedes if key != fact.slot)]
     if statement.span is None:

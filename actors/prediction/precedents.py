@@ -5,9 +5,9 @@ from collections.abc import Callable, Sequence
 from statistics import fmean
 
 from parley.ballots import NO_OPINION, Ground, Position, Stance
-from parley.legacy.summary import summarise_value
 from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
 from parley.profile.entries import Profile
+from parley.profile.summary import summarise_value
 from parley.text.words import collect_stems, list_content_words, split_words
 
 type Similarity = Callable[[str, str], float]

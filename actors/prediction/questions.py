@@ -7,8 +7,8 @@ from typing import NamedTuple
 from actors.prediction.crowd import Proposition, lacks_evidence
 from parley.ballots import Stance
 from parley.identity import derive_id
-from parley.legacy.summary import summarise_value
 from parley.profile.entries import Profile
+from parley.profile.summary import summarise_value
 from parley.records import Value
 
 MAX_QUESTIONS = 3

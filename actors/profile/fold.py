@@ -10,11 +10,10 @@ from actors.profile.validity import resolve_entries
 from actors.profile.voice import derive_tuning, extract_own_writing
 from parley.disclosure import DisclosureChange, DisclosureRecord, DisclosureSettings, LimitUse
 from parley.journal import Episode, EpisodeKind
-from parley.legacy.migration import link_legacy_endings, read_correction, read_statement
 from parley.profile.bookings import Booking
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision
-from parley.profile.entries import Change, Profile, Statement
+from parley.profile.entries import Change, Correction, Profile, Statement
 from parley.profile.ratings import Rating
 from parley.records import Value
 from parley.style import StyleTally
@@ -187,7 +186,7 @@ class ProfileFold:
             name=self.name,
             timezone=self.timezone,
             position=state.position,
-            entries=resolve_entries(link_legacy_endings(select(state.statements)), state.read_at, withdrawn),
+            entries=resolve_entries(select(state.statements), state.read_at, withdrawn),
             busy=self._list_appointments(is_visible),
             calendars=self._list_calendars(is_visible),
             decisions=dict(sorted(select(state.decisions).items(), key=lambda item: (item[1].at, item[0]))),
@@ -285,7 +284,7 @@ class ProfileFold:
 
     def _add_statement(self, episode: Episode) -> None:
         state, entry_id = self.state, str(episode.id)
-        statement = state.statements[entry_id] = read_statement(episode.payload, self.timezone)
+        statement = state.statements[entry_id] = Statement.model_validate(episode.payload, extra="ignore")
         is_unmarked_secret = not statement.private and has_credentials(statement.quote)
         if is_unmarked_secret or episode.transaction_id in state.confidential_transactions:
             self._make_confidential(entry_id)
@@ -313,7 +312,7 @@ class ProfileFold:
         )
 
     def _correct(self, episode: Episode) -> None:
-        state, correction = self.state, read_correction(episode.payload, self.timezone)
+        state, correction = self.state, Correction.model_validate(episode.payload)
         for entry_id in correction.evidence:
             state.corrected[entry_id] = correction.change
             if correction.change == "private":

@@ -2,8 +2,8 @@
 
 from pydantic import Field
 
-from parley.legacy.summary import summarise_value
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.summary import summarise_value
 from parley.records import Value
 from parley.text.words import split_words
 

@@ -9,10 +9,10 @@ from actors.profile.attribution import ROOM
 from memory.retrieval.query import strip_vocatives
 from parley.identity import derive_id
 from parley.journal import Episode, EpisodeKind
-from parley.legacy.migration import read_statement
-from parley.legacy.summary import summarise_value
 from parley.ports import NewMemory
 from parley.profile.decisions import Decision
+from parley.profile.entries import Statement
+from parley.profile.summary import summarise_value
 from parley.records import Authorship, Evidence, EvidenceSource, Memory, Span
 from parley.text.quotation import split_by_author
 
@@ -122,7 +122,7 @@ def _extract_outcome(verdict: str) -> str:
 
 def _project_statement(person: str, episode: Episode) -> NewMemory:
     payload = episode.payload
-    summary = summarise_value(read_statement(payload).value)
+    summary = summarise_value(Statement.model_validate(payload, extra="ignore").value)
     span: dict[str, Any] = payload.get("span") or {}
     return _build_memory(
         episode,

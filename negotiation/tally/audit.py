@@ -19,7 +19,6 @@ from parley.ballots import Ballot, IssueStance, Move, Position, Stance
 from parley.debate import MoveRejected, Speech, Turn
 from parley.identity import twin_address
 from parley.journal import Draft, Episode, EpisodeKind
-from parley.legacy.migration import read_statement
 from parley.moves import names_candidate, redact_fact
 from parley.night import AWAKE, NIGHT_EVIDENCE, list_outside, list_sittings
 from parley.ports import Participant
@@ -226,9 +225,13 @@ def _read_evidence(id: str, trail: Sequence[Episode], timezone: str) -> _Evidenc
         return _Evidence(decision, event.recorded_at) if decision.polarity < 0 else None
     if event.kind is not EpisodeKind.PREFERENCE:
         return None
-    statement = read_statement(event.payload, timezone)
+    statement = Statement.model_validate(event.payload, extra="ignore")
     stated = (each for each in trail if each.kind is EpisodeKind.PREFERENCE)
-    since = min(each.recorded_at for each in stated if read_statement(each.payload, timezone).value == statement.value)
+    since = min(
+        each.recorded_at
+        for each in stated
+        if Statement.model_validate(each.payload, extra="ignore").value == statement.value
+    )
     return _Evidence(statement, since)
 
 

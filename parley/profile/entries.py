@@ -15,7 +15,7 @@ Change = Literal["confirm", "not_me", "not_any_more", "stronger", "weaker", "pri
 DatedBy = Literal["message", "header", "upload", "calendar"]
 PrivateMatter = Literal["health", "money", "beliefs", "law", "other"]
 EntryStatus = Literal["suggested", "confirmed"]
-EntryOrigin = Literal["form", "llm", "offline", "migration"]
+EntryOrigin = Literal["form", "llm", "offline"]
 
 
 class Statement(Value):
@@ -37,7 +37,6 @@ class Statement(Value):
         confided: If `private`: the person asked for confidentiality, as opposed to the topic being sensitive.
         private_about: The sensitive topic.
         about_person: It says what they think of somebody. None unless an LLM judged that.
-        legacy_slot: For a migrated statement, the name by which it was superseded before values had keys.
     """
 
     value: ProfileValue
@@ -54,8 +53,7 @@ class Statement(Value):
     private: bool = False
     confided: bool = False
     private_about: PrivateMatter | None = None
-    about_person: bool | None = Field(default=None, exclude_if=lambda judged: judged is None)
-    legacy_slot: str | None = Field(default=None, exclude_if=lambda slot: slot is None)
+    about_person: bool | None = None
 
     @property
     def is_ending(self) -> bool:

@@ -10,14 +10,13 @@ from actors.chat.retrieval import as_stored
 from actors.profile.memories import build_memories, cite_memory
 from parley.identity import parse_owner
 from parley.journal import Episode, EpisodeKind
-from parley.legacy.migration import read_statement
-from parley.legacy.summary import summarise_value
 from parley.profile import entries as typed
 from parley.profile.calendars import Busy, KnownBusy
 from parley.profile.claims import identify_claim
 from parley.profile.decisions import Decision
 from parley.profile.description import describe_value
-from parley.profile.entries import Profile
+from parley.profile.entries import Profile, Statement
+from parley.profile.summary import summarise_value
 from parley.profile.values import Preference
 from parley.records import Evidence
 from serving.api.dependencies import Replica
@@ -153,7 +152,7 @@ def _cite_event(episode: Episode) -> Evidence:
     evidence_id = str(episode.id)
     match episode.kind:
         case EpisodeKind.PREFERENCE:
-            return _cite_statement(evidence_id, read_statement(payload))
+            return _cite_statement(evidence_id, Statement.model_validate(payload, extra="ignore"))
         case EpisodeKind.CHOICE:
             return _cite_decision(evidence_id, Decision.model_validate(payload))
         case EpisodeKind.BUSY:

@@ -20,10 +20,9 @@ from parley.errors import SyncError
 from parley.extraction import Author, Extraction
 from parley.identity import twin_address
 from parley.journal import Draft, Episode, EpisodeKind
-from parley.legacy.migration import read_statement
 from parley.log import bind_scope
 from parley.ports import ChatModel
-from parley.profile.entries import ProfileEntry
+from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.values import Allergy
 from serving.backlog.progress import MIN_LIKELY_CHARS, get_likely_share
 from serving.composition import Adapters
@@ -143,7 +142,7 @@ class _BacklogStep:
             if each.payload.get("asked") and each.recorded_at >= self._file.uploaded_at:
                 ids = ids.union(each.payload["ids"]).difference(each.payload.get("restores", ()))
         forgotten = (each for each in events if ids and each.kind is EpisodeKind.PREFERENCE and str(each.id) in ids)
-        return {read_statement(each.payload, self._author.timezone).value.key for each in forgotten}
+        return {Statement.model_validate(each.payload, extra="ignore").value.key for each in forgotten}
 
     def _build_drafts(
         self,

@@ -7,7 +7,7 @@ from memory.erasure.rewrite import JournalRewrite
 from negotiation.people.participation import list_all_participants
 from parley.identity import new_pseudonym, parse_owner, twin_address
 from parley.journal import Episode, EpisodeKind
-from parley.legacy.migration import read_statement
+from parley.profile.entries import Statement
 from serving.erasure.payloads import Payload, collect_strings, get_event_id, walk_objects
 from serving.erasure.redaction import RoomRedaction
 
@@ -52,9 +52,8 @@ async def remove_erased_keys(rewrite: JournalRewrite, person: str) -> None:
     superseding = await rewrite.fetch_events("superseding", stream=stream)
     if not superseding:
         return
-    (timezone,) = await rewrite.fetch_ids("timezone_of", person=person)
     statements = await rewrite.fetch_events("statements_of", stream=stream)
-    keys = {read_statement(event.payload, timezone).value.key for event in statements}
+    keys = {Statement.model_validate(event.payload, extra="ignore").value.key for event in statements}
     for event in superseding:
         payload = deepcopy(event.payload)
         for statement in walk_objects(payload):

@@ -5,7 +5,6 @@ from collections.abc import Iterable, Sequence
 from actors.chat.evidence import spans_overlap
 from actors.profile.fold import ProfileFold
 from parley.journal import Episode, EpisodeKind
-from parley.legacy.migration import read_statement
 from parley.profile.entries import Statement
 from serving.rereading.texts import StoredText
 
@@ -21,7 +20,7 @@ class StatementMerger:
     def __init__(self, fold: ProfileFold, events: Sequence[Episode]) -> None:
         self._fold = fold
         payloads = {str(each.id): each.payload for each in events if each.kind is EpisodeKind.PREFERENCE}
-        stated = {id: read_statement(payload, fold.timezone) for id, payload in payloads.items()}
+        stated = {id: Statement.model_validate(payload, extra="ignore") for id, payload in payloads.items()}
         changed = {id for id, change in fold.state.corrected.items() if change != "confirm"}
         changed.update(fold.forgotten, *(each.entries for each in fold.state.disclosure.values()))
         decided = changed.union(fold.state.corrected, (id for id, each in stated.items() if each.origin == "form"))

@@ -9,9 +9,9 @@ from actors.prediction.faithfulness import Faithfulness
 from actors.profile.golden import GoldenFact
 from parley.fallback import Fallback
 from parley.identity import PersonId, SessionId
-from parley.legacy.summary import EntryKind
 from parley.profile.entries import Change, EntryOrigin, EntryStatus, PrivateMatter
 from parley.profile.ratings import Manner, VoiceRequest
+from parley.profile.summary import EntryKind
 from parley.profile.values import Availability, ProfileValue
 from parley.records import Evidence
 from serving.schemas.base import Schema, ShortText, Timestamp

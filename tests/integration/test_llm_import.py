@@ -15,7 +15,6 @@ from memory.journal.uploads import FileKey, FileStatus, NewFile, NewUpload
 from parley.errors import LlmError, SyncError
 from parley.identity import new_transaction, project_address, twin_address
 from parley.journal import Draft, EpisodeKind
-from parley.legacy.migration import read_statement
 from parley.profile.entries import Statement
 from serving.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction, claim
@@ -56,7 +55,10 @@ async def import_file(
 
 
 async def load_statements(harness: TwinHarness, uid: str) -> list[Statement]:
-    return [read_statement(each.payload) for each in await events(harness, uid, EpisodeKind.PREFERENCE)]
+    return [
+        Statement.model_validate(each.payload, extra="ignore")
+        for each in await events(harness, uid, EpisodeKind.PREFERENCE)
+    ]
 
 
 @pytest.mark.parametrize("form", ["note", "export"])

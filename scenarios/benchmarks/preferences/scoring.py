@@ -12,8 +12,8 @@ from typing import TextIO
 
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from parley.extraction import Author, SourceText
-from parley.legacy.summary import summarise_value
 from parley.profile.entries import Statement
+from parley.profile.summary import summarise_value
 from parley.profile.values import Opinion, TextConstraint
 from scenarios.benchmarks.preferences.labels import (
     MAX_EXTRA_FACT_WORDS,

@@ -6,7 +6,7 @@ from typing import Any
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import FoldState, ProfileFold
 from parley.journal import Episode, EpisodeKind
-from parley.legacy.summary import summarise_value
+from parley.profile.summary import summarise_value
 
 AT = datetime(2026, 5, 3, 12, tzinfo=UTC)
 

@@ -1,1 +1,0 @@
-"""Compatibility with the untyped preferences of earlier versions: their journal events and their API fields."""
