@@ -1,9 +1,7 @@
 """Batches of simulated rooms: the unit of parallel work and of resuming a study."""
 
 import asyncio
-import subprocess
 from contextlib import AsyncExitStack
-from pathlib import Path
 from random import Random
 from typing import Any, NamedTuple
 
@@ -12,7 +10,6 @@ from parley.errors import RequestError
 from parley.ports import ChatModel
 from parley.settings import Settings
 from scenarios.simulation.liars import LIES, Liar
-from scenarios.simulation.negmas import run_alternating_offers, start_negmas
 from scenarios.simulation.poll import RoomSetup, simulate_polls
 from scenarios.simulation.room import simulate_room
 from scenarios.studies.condition import StudyCondition
@@ -31,14 +28,12 @@ class StudyBatch(NamedTuple):
 
     Attributes:
         label: Names the condition in progress and error messages.
-        negmas: The path of NegMAS's environment.
         settings: The LLM endpoint, if the study uses one.
     """
 
     label: str
     condition: StudyCondition
     rooms: range
-    negmas: Path
     settings: Settings | None
 
 
@@ -58,17 +53,14 @@ async def _simulate_rooms(batch: StudyBatch, responses: ResponseStore) -> TableB
     condition, tables, model = batch.condition, TableBuilder(batch.condition.metrics), None
     population = load_population(condition.population, condition.seed, condition.now)
     async with AsyncExitStack() as stack:
-        negmas = stack.enter_context(start_negmas(batch.negmas if condition.negmas else None))
         if condition.llm and batch.settings:
             model = ReplayingModel(condition.llm, condition.seed, batch.settings, responses)
             stack.push_async_callback(model.close)
         rooms = [_draw_room(condition, population, number, model) for number in batch.rooms]
         setups = [room.setup for room in rooms]
-        polls = [None] * len(rooms) if negmas or condition.policy else simulate_polls(setups, condition.now)
+        polls = [None] * len(rooms) if condition.policy else simulate_polls(setups, condition.now)
         for number, room, poll in zip(batch.rooms, rooms, polls, strict=True):
-            if negmas:
-                trial = _run_negmas(room.group, negmas)
-            elif poll:
+            if poll:
                 trial = Trial.from_poll(poll)
             else:
                 trial = await _run_room(condition, room, model)
@@ -111,12 +103,3 @@ async def _run_room(condition: StudyCondition, room: _DrawnRoom, model: ChatMode
         if each.person not in absent:
             raise ValueError(f"{each.person} gave no valid answer ({each.phase}): {each.reason}")
     return Trial.from_run(run, await group.measure_utilities(run))
-
-
-def _run_negmas(group: SampledGroup, negmas: subprocess.Popen[str]) -> Trial:
-    assert group.game is not None, "NegMAS needs a random population"
-    deal, offers = run_alternating_offers(group.game, negmas)
-    if deal is None:
-        return Trial("no_agreement", "", offers, [0.0] * len(group.people))
-    label = " · ".join(issue.options[value].label for issue, value in zip(group.issues, deal, strict=True))
-    return Trial("decided", label, offers, [float(utilities[deal]) for utilities in group.game.utilities])

@@ -24,7 +24,6 @@ class StudyCondition(Value):
         liar: The name of the strategy in `LIES` that each room's first participant uses.
         absent: How many of each room's last participants do not respond.
         says: By person ID, a text that the twin learns before the room opens.
-        negmas: Negotiate with NegMAS instead of a room.
         policy: Builds a participant from an honest twin, like `TwinPolicy`.
         adopters: How many of each room's first participants use `policy`. None means all.
         mediator: Builds a `Mediator`.
@@ -41,7 +40,6 @@ class StudyCondition(Value):
     liar: str | None = None
     absent: int = Field(default=0, ge=0)
     says: dict[str, str] = Field(default_factory=dict)
-    negmas: bool = False
     policy: Plugin | None = None
     adopters: int | None = Field(default=None, ge=0)
     mediator: Plugin | None = None
@@ -102,6 +100,4 @@ class StudyCondition(Value):
             raise ValueError("each task has its own group of two to six people: remove `size`")
         if self.llm and kind in ("random", "polis") and not (self.policy or self.mediator):
             raise ValueError("`llm` needs twins with profiles: use an invented, tasks, files or profiles population")
-        if self.negmas and (kind != "random" or self.policy or self.mediator):
-            raise ValueError("NegMAS needs a random population, and takes no policy or mediator")
         return self

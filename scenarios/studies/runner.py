@@ -13,7 +13,6 @@ from threading import Thread
 
 from parley.settings import Settings, load_settings
 from scenarios.benchmarks.table import Progress
-from scenarios.simulation.negmas import install_negmas
 from scenarios.studies.batches import StudyBatch, run_batch
 from scenarios.studies.condition import StudyCondition
 from scenarios.studies.responses import ResponseFolder
@@ -34,7 +33,6 @@ def run_study(
     workers: int | None = 1,
     ray_address: str | None = None,
     cache: Path | str | None = None,
-    negmas: Path = Path("out/negmas"),
 ) -> StudyResults:
     """Run the batches that are missing from the folder `out`, then write the tables and the report there.
 
@@ -42,17 +40,14 @@ def run_study(
         workers: The number of local processes. 1 runs in this process, and None uses one per core.
         ray_address: A Ray cluster to use instead of local processes.
         cache: The folder for LLM responses, which studies may share. By default `out/responses`.
-        negmas: The virtual environment for NegMAS. It is created if a variant needs it.
 
     Raises:
         ValueError: The study is invalid, a plugin or the LLM failed, or the run was interrupted.
     """
-    folder, negmas = Path(out), negmas.resolve()
+    folder = Path(out)
     conditions = [(arm, condition) for arm in study.list_arms() for condition in arm.conditions]
     if (ray_address or workers != 1) and any(_uses_main_module(each) for _, each in conditions):
         raise ValueError("Other processes cannot import plugins from a script or notebook. Move them to a module.")
-    if any(each.negmas for _, each in conditions):
-        install_negmas(negmas)
     settings = _load_llm_settings() if any(each.llm for _, each in conditions) else None
 
     saved, pending = list[SavedBatch](), dict[Path, StudyBatch]()
@@ -60,7 +55,7 @@ def run_study(
         for path, rooms in _split_rooms(condition, range(study.rooms), folder / "batches").items():
             saved.append(SavedBatch(arm, condition.seed, path))
             if not path.exists() or _uses_main_module(condition):
-                pending[path] = StudyBatch(arm.label, condition, rooms, negmas, settings)
+                pending[path] = StudyBatch(arm.label, condition, rooms, settings)
     responses = ResponseFolder(Path(cache or folder / "responses").resolve())
     try:
         _save_batches(pending, _run_batches(pending, responses, workers, ray_address))

@@ -176,14 +176,6 @@ def questions(data: OwnData = None, split: Split = "dev", with_model: WithModel 
 
 
 @register
-def answers(data: OwnData = None, split: Split = "dev") -> Benchmark:
-    """Score how well offline search finds the sentence that answers a question."""
-    from scenarios.benchmarks.answers import scoring
-
-    return Benchmark(scoring.run, data or scoring.PEOPLE, options={"split": split})
-
-
-@register
 def chat(
     data: Annotated[Path | None, Option(help="A conversation file. Default: the bundled one.")] = None,
     with_model: WithModel = False,
@@ -305,64 +297,16 @@ def calbench(data: Data) -> Benchmark:
 
 
 @register
-def casino(data: Data) -> Benchmark:
-    """Divide camping supplies between two people (CaSiNo)."""
-    from scenarios.benchmarks.negotiation import casino, scoring
-
-    return Benchmark(casino.run, data, scoring.print_results)
-
-
-@register
-def dialop(data: Data) -> Benchmark:
-    """Solve the DialOp decision tasks."""
-    from scenarios.benchmarks.negotiation import dialop, scoring
-
-    return Benchmark(dialop.run, data, scoring.print_results)
-
-
-@register
-def llm_deliberation(data: Data) -> Benchmark:
-    """Negotiate the multi-party games of LLM-Deliberation."""
-    from scenarios.benchmarks.negotiation import llm_deliberation, scoring
-
-    return Benchmark(llm_deliberation.run, data, scoring.print_results)
-
-
-@register
-def social_reasoning(data: Data) -> Benchmark:
-    """Negotiate the tasks of SocialReasoning-Bench."""
-    from scenarios.benchmarks.negotiation import scoring, social_reasoning
-
-    return Benchmark(social_reasoning.run, data, scoring.print_results)
-
-
-@register
-def random_utilities(
-    negmas: Annotated[Path, Option(resolve_path=True, help="Virtual environment for NegMAS.")] = Path("out/negmas"),
-    without_negmas: Annotated[bool, Option("--without-negmas", help="Skip the NegMAS baseline.")] = False,
-) -> Benchmark:
-    """Compare with NegMAS on random utility functions."""
-    from scenarios.benchmarks.negotiation import random_utilities, scoring
-
-    return Benchmark(
-        random_utilities.run,
-        print_result=scoring.print_results,
-        options={"negmas": negmas, "without_negmas": without_negmas},
-    )
-
-
-@register
 def negotiation(
     split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
     only: Parts = None,
-    negmas: Annotated[Path, Option(resolve_path=True, help="Virtual environment for NegMAS.")] = Path("out/negmas"),
     details: Details = None,
     written: Annotated[bool, Option("--written", help="Run the natural-language rooms with the LLM instead.")] = False,
     slow_model: SlowModel = False,
 ) -> Benchmark:
     """Measure what a debate adds to a poll, in generated rooms with hidden true utilities.
 
-    The poll and the open debate always run. The parts are open, default_in_project, default, lies and negmas.
+    The poll and the open debate always run. The parts are open, default_in_project, default and lies.
     """
     from scenarios.benchmarks.negotiation import written as rooms
     from scenarios.benchmarks.negotiation.generated import runner
@@ -372,7 +316,7 @@ def negotiation(
     return Benchmark(
         runner.run,
         print_result=runner.print_results,
-        options={"split": split, "only": select_choices(only, runner.PARTS), "negmas": negmas, "details": details},
+        options={"split": split, "only": select_choices(only, runner.PARTS), "details": details},
     )
 
 

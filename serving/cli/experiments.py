@@ -47,7 +47,6 @@ def simulate(
     workers: Annotated[int | None, Option(min=1, help="Number of processes. Default: one per core.")] = None,
     ray: Annotated[str | None, Option(metavar="ADDRESS", help="Run on a Ray cluster.")] = None,
     cache: Annotated[Path | None, Option(help="Folder for LLM responses. Default: in the results folder.")] = None,
-    negmas: Annotated[Path, Option(resolve_path=True, help="Virtual environment for NegMAS.")] = Path("out/negmas"),
     as_json: Json = False,
 ) -> None:
     """Simulate many rooms and compare variants of a study."""
@@ -56,7 +55,7 @@ def simulate(
     from scenarios.studies import read_study, run_study
 
     study, folder = read_study(file), out or Path("out", file.stem)
-    variants = run_study(study, folder, workers=workers, ray_address=ray, cache=cache, negmas=negmas).summary
+    variants = run_study(study, folder, workers=workers, ray_address=ray, cache=cache).summary
     if not as_json:
         print_table(study.title, {name: {"": figures} for name, figures in variants.items()}, sys.stdout)
     files = {"report": str(folder / "report.html"), "rooms": str(folder / "rooms.csv")}

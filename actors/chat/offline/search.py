@@ -16,7 +16,6 @@ from parley.text.words import measure_overlap
 
 SEARCH_LABEL = "Search results, which may not answer this:"
 
-# Chosen on the dev split of `bench answers`.
 _MIN_SCORE, _ALL_WORDS_BONUS, _NEAR_MISS_PENALTY, _NO_NUMBER_PENALTY = 0.38, 0.3, 0.1, 0.3
 _MIN_GUEST_SCORE = 0.55  # a guest does not know the person's notes, and would take a near miss for the answer
 _QUANTITY_QUESTIONS = ("how much", "how many", "how old", "how long", "how far", "what time", "what year")

@@ -2,7 +2,6 @@
 
 import asyncio
 import json
-import subprocess
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from statistics import fmean, stdev
@@ -16,11 +15,9 @@ from scenarios.benchmarks.negotiation.generated.lies import LIES
 from scenarios.benchmarks.negotiation.generated.rooms import Disclosure, build_twin, has_leak, play_room, read_result
 from scenarios.benchmarks.negotiation.generated.world import Result, World
 from scenarios.benchmarks.table import Bench, Figures, Progress, print_table
-from scenarios.simulation.games import Game
-from scenarios.simulation.negmas import run_alternating_offers, start_negmas
 
 ROOMS_PER_FAMILY = 60
-PARTS = (*get_args(Disclosure), "lies", "negmas")
+PARTS = (*get_args(Disclosure), "lies")
 _TOLERANCE = 1e-9
 
 
@@ -56,11 +53,9 @@ def run(bench: Bench, progress: Progress) -> scoring.Result:
         for number in range(bench.limit or ROOMS_PER_FAMILY)
     ]
     progress.begin(len(trials))
-    with start_negmas(bench.options["negmas"] if "negmas" in parts else None) as negmas, asyncio.Runner() as runner:
+    with asyncio.Runner() as runner:
         for trial in trials:
             runner.run(_play_trial(trial, parts))
-            if negmas and trial.family == "trade":  # it needs a fixed set of outcomes and fully informed agents
-                trial.results["negmas"] = _play_negmas(trial.world, negmas)
             progress.step(trial.family)
     if details := bench.options["details"]:
         rows = (
@@ -84,15 +79,6 @@ async def _play_trial(trial: WorldTrial, parts: Sequence[str]) -> None:
         trial.moves[solver] = [f"{move.speaker} {move.kind}: {move.text}" for move in room.moves]
     for lie in LIES if "lies" in parts else ():
         trial.results[lie.__name__] = read_result(world, await play_room(world, lie(world)))
-
-
-def _play_negmas(world: World, negmas: subprocess.Popen[str]) -> Result:
-    issues = list(world.listed.values())
-    utilities = [
-        [[world.rate_option(person, label) for label in labels] for labels in issues] for person in world.people
-    ]
-    deal, _ = run_alternating_offers(Game(np.array(utilities) / len(issues), {}), negmas)
-    return Result(tuple(labels[at] for labels, at in zip(issues, deal, strict=True))) if deal else Result()
 
 
 def summarise_solver(trials: Sequence[WorldTrial], solver: str) -> scoring.Families:

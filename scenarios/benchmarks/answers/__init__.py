@@ -1,1 +1,0 @@
-"""Benchmark of offline search: does it find the answering sentence, and abstain if there is none?"""
