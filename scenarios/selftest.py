@@ -7,8 +7,8 @@ from pydantic import TypeAdapter
 from rich.console import Console
 
 from parley.client import models
-from scenarios.benchmarks.server import bench_server
 from scenarios.demo.story import list_stories, load_story
+from scenarios.temporary_server import temporary_server
 
 
 def check_story_twins(name: str, golden: Path | None) -> list[models.GoldenFactResult]:
@@ -28,7 +28,7 @@ def check_story_twins(name: str, golden: Path | None) -> list[models.GoldenFactR
         raise ValueError(f"No server is running and no story has {name!r}. Run `parley serve`, or pass --url.")
     results: list[models.GoldenFactResult] = []
     settings = {"NOW": story.now.isoformat(), "RAY__ADDRESS": "none", "INGESTION__ENTITIES": "false"}
-    with Console(stderr=True).status("Importing the story's files ..."), bench_server(settings) as server:
+    with Console(stderr=True).status("Importing the story's files ..."), temporary_server(settings) as server:
         for person in people:
             server.create_person(person.id, name=person.name, timezone=person.timezone or story.timezone)
             files = {Path(file).name: story.resolve_file(file).read_bytes() for file in person.files}

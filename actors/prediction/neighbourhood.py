@@ -32,7 +32,7 @@ WEIGHTS = {
     "meaning, positions": 1.02,
     "positions": -0.49,
 }
-"""The weights of the log-odds terms, from logistic regression on hidden votes. `bench polis` refits them."""
+"""The weights of the log-odds terms, from logistic regression on hidden votes. `evals polis` refits them."""
 _NGRAM_LENGTH = 4  # letters
 
 

@@ -8,7 +8,7 @@ import numpy as np
 import pyarrow as pa
 from numpy.typing import NDArray
 
-from scenarios.benchmarks.table import Figures
+from scenarios.reporting import Figures
 
 
 class PairedDifference(NamedTuple):

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from scenarios.benchmarks.charts import export_svg, open_figure
+from scenarios.charts import export_svg, open_figure
 from scenarios.studies.comparison import PairedDifference
 
 

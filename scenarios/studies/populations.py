@@ -20,14 +20,14 @@ from parley.ports import ChatModel
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile, Statement
 from parley.profile.values import Preference, TextConstraint
-from scenarios.benchmarks.faithfulness.polis_data import read_conversations
-from scenarios.benchmarks.negotiation.generated.families import FAMILIES, generate_world
-from scenarios.benchmarks.negotiation.generated.rooms import build_request_fields, build_twin, read_result
-from scenarios.benchmarks.negotiation.generated.world import World
+from scenarios.polis_data import read_conversations
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import Game, build_issues, generate_game
 from scenarios.simulation.profile_twin import ProfileTwin, read_files
 from scenarios.simulation.room import NOW, RoomRun, SimulatedParticipant, build_profile_draft
+from scenarios.worlds.families import FAMILIES, generate_world
+from scenarios.worlds.rooms import build_request_fields, build_twin, read_result
+from scenarios.worlds.world import World
 
 type PopulationKind = Literal["random", "invented", "tasks", "polis", "files", "profiles", "cards"]
 

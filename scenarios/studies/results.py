@@ -12,7 +12,7 @@ from jinja2 import Template
 from pyarrow import csv, parquet
 from pydantic import JsonValue
 
-from scenarios.benchmarks.table import Figures
+from scenarios.reporting import Figures
 from scenarios.studies.comparison import PairedDifference, compare_pairs, summarise_rooms
 from scenarios.studies.plots import plot_differences
 from scenarios.studies.study import Study, StudyArm

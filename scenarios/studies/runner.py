@@ -12,7 +12,7 @@ from pathlib import Path
 from threading import Thread
 
 from parley.settings import Settings, load_settings
-from scenarios.benchmarks.table import Progress
+from scenarios.reporting import Progress
 from scenarios.studies.batches import StudyBatch, run_batch
 from scenarios.studies.condition import StudyCondition
 from scenarios.studies.responses import ResponseFolder

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 import typer
 
-from serving.cli import bench, experiments, imports, neo4j, server, twins
+from serving.cli import experiments, imports, neo4j, server, twins
 
 app = typer.Typer(
     help="Digital twins that negotiate for the people they represent.",
@@ -20,18 +20,22 @@ app = typer.Typer(
 )
 for commands in (twins, imports, server, experiments):
     app.add_typer(commands.app)
-app.add_typer(bench.app, name="bench", rich_help_panel=experiments.PANEL)
 app.add_typer(neo4j.app, name="neo4j", rich_help_panel=server.PANEL)
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
+    """Run the `parley` command and exit."""
+    run_program(app, "parley", arguments)
+
+
+def run_program(program: typer.Typer, name: str, arguments: Sequence[str] | None) -> None:
     """Run a command and exit. Errors that the user can fix are printed without a traceback.
 
     Args:
         arguments: The command line without the program name. None uses `sys.argv`.
     """
     try:
-        app(arguments, prog_name="parley")
+        program(arguments, prog_name=name)
     except Exception as error:
         if (message := _describe_error(error)) is None:
             raise

@@ -1,7 +1,6 @@
 """Commands that run demos, simulations and self-tests."""
 
 import sys
-from contextlib import redirect_stdout
 from functools import partial
 from pathlib import Path
 from typing import Annotated
@@ -10,7 +9,7 @@ from rich.console import Console
 from typer import Argument, Exit, Option, Typer
 
 from parley.extras import require_extra
-from serving.cli.console import Json, build_table, open_client, read_settings, report, select_choices
+from serving.cli.console import Json, build_table, open_client, read_settings, report
 
 PANEL = "Demos and evaluation"
 app = Typer()
@@ -51,7 +50,7 @@ def simulate(
 ) -> None:
     """Simulate many rooms and compare variants of a study."""
     require_extra("studies")
-    from scenarios.benchmarks.table import print_table
+    from scenarios.reporting import print_table
     from scenarios.studies import read_study, run_study
 
     study, folder = read_study(file), out or Path("out", file.stem)
@@ -100,20 +99,3 @@ def selftest(
         f"{len(results)} questions: {recall:.0%} recalled with the profile held out, {answered:.0%} answered.",
     )
     raise Exit(0 if recall >= _MIN_RECALL else 1)
-
-
-@command()
-def chaos(
-    minutes: Annotated[float, Option(min=0, help="Duration. 0 kills each kind of process once.")] = 10,
-    seed: Annotated[int, Option(help="Fixes the order of the kills, but not what they interrupt.")] = 0,
-    kill: Annotated[list[str] | None, Option(metavar="KIND", help="Such as twins or postgres. Repeatable.")] = None,
-    as_json: Json = False,
-) -> None:
-    """Kill a test server's processes under load, then audit its data."""
-    from scenarios.chaos.command import run
-    from scenarios.chaos.victims import VICTIMS
-
-    with redirect_stdout(sys.stderr if as_json else sys.stdout):
-        kills, problems = run(select_choices(kill, VICTIMS), minutes, seed)
-    report(as_json, {"kills": [outage._asdict() for outage in kills], "problems": problems})
-    raise Exit(1 if problems else 0)

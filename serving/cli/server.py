@@ -20,7 +20,7 @@ app = Typer()
 command = partial(app.command, rich_help_panel=PANEL)
 
 
-# `up` and `down` are the names in earlier versions, which `parley bench scale` also has to start.
+# `up` and `down` are the names in earlier versions, which `python -m evals scale` also has to start.
 @command("up", hidden=True)
 @command()
 def serve(

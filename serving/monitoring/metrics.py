@@ -95,7 +95,7 @@ async def _collect_quality(store: MetricsStore) -> AsyncIterator[Metric]:
         "golden_recall", "Recall in a twin's last self-test", "twin", await store.get_evaluations("golden_recall")
     )
     yield _build_labelled_gauge(
-        "entity_f1", "F1 in the last `bench ner --publish`", "type", await store.get_evaluations("entity_f1")
+        "entity_f1", "F1 in the last `evals ner --publish`", "type", await store.get_evaluations("entity_f1")
     )
     differences = Counter[str]()
     for each in await store.list_reconciliations():

@@ -5,12 +5,12 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from evals.chat.runner import Message
 from graph.graphiti_graph import GraphitiGraph
 from graph.ontology import document, proposal, topic, twin, user, vote
 from parley.ballots import BallotRound
 from parley.errors import RequestError, RetrievalError
 from parley.records import Entity, Fact
-from scenarios.benchmarks.chat.runner import Message
 from tests.graph_fixtures import NOW, WordsEmbedder
 
 ANA = twin("ana", "Ana")

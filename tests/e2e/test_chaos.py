@@ -1,14 +1,14 @@
-"""A short run of `parley chaos`, and a check that its audit detects faults."""
+"""A short run of `python -m evals chaos`, and a check that its audit detects faults."""
 
 from collections.abc import Iterator
 from dataclasses import replace
 
 import pytest
 
+from evals.chaos.audit import audit
+from evals.chaos.command import chaos_server, inject_faults
+from evals.chaos.people import AcceptedRequests, ChaosWorkload
 from parley.client import Client
-from scenarios.chaos.audit import audit
-from scenarios.chaos.command import chaos_server, inject_faults
-from scenarios.chaos.people import AcceptedRequests, ChaosWorkload
 
 KINDS = ("stores", "replica")
 """The kills that test_kills.py lacks: the stores host, and one replica of two."""

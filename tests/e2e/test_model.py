@@ -10,7 +10,7 @@ import pytest
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 
 from parley.client.models import CompletionMessage
-from scenarios.benchmarks.server import wait_until
+from scenarios.temporary_server import wait_until
 from tests.e2e.conftest import MINIMAL_RAY, NO_ENTITIES
 from tests.e2e.server import ApiClient, get_winner, make_options, running_server, wait_for
 from tests.fakes.extraction import answer_extraction, claim

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from scenarios.benchmarks.server import wait_until
+from scenarios.temporary_server import wait_until
 from tests.e2e.server import ApiClient, assert_problem, make_options
 
 DINNER = "What do we eat: sushi, pizza or burgers?"

@@ -14,7 +14,7 @@ import redis
 
 from graph import embedded_falkordb
 from parley.processes import ProcessId, ServerFailed
-from scenarios.benchmarks.server import wait_until
+from scenarios.temporary_server import wait_until
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 START_SCRIPT = """

@@ -6,14 +6,14 @@ from typing import Any
 
 import pytest
 
-from scenarios.benchmarks.faithfulness.polis_data import read_conversations
-from tests.cli import run_cli
+from scenarios.polis_data import read_conversations
+from tests.cli import run_evals
 
 pytestmark = pytest.mark.slow
 
 
 def bench(name: str, data: Path, *more: str) -> dict[str, Any]:
-    assert run_cli(["bench", name, "--data", str(data), "--plots", str(data), "--out", str(data / "out"), *more]) == 0
+    assert run_evals([name, "--data", str(data), "--plots", str(data), "--out", str(data / "out"), *more]) == 0
     assert list(data.glob(f"{name}*.svg"))
     return json.loads((data / "out").read_text())
 
@@ -82,5 +82,5 @@ def test_locomo_uses_speaker_date_and_context(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("name", ["polis", "prefeval", "learning", "locomo"])
 def test_missing_data_error_names_the_folder(name: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert run_cli(["bench", name, "--data", str(tmp_path)]) == 2
+    assert run_evals([name, "--data", str(tmp_path)]) == 2
     assert str(tmp_path) in capsys.readouterr().err

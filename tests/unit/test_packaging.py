@@ -45,7 +45,6 @@ async def test_missing_connector_gives_the_install_command(extra: str, monkeypat
         ("s3", "PARLEY_S3__BUCKET", "serve"),
         ("gemini", "GEMINI_API_KEY", "serve"),
         ("studies", None, "simulate study.yaml"),
-        ("plots", None, "bench polis --data ."),
     ],
 )
 def test_missing_extra_gives_the_install_command(

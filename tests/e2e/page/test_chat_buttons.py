@@ -3,7 +3,7 @@
 import yaml
 from playwright.sync_api import expect
 
-from scenarios.benchmarks.chat.runner import HELEN, ConversationFile
+from evals.chat.runner import HELEN, ConversationFile
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
 

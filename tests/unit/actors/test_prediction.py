@@ -17,13 +17,13 @@ from actors.prediction.faithfulness import (
 from actors.prediction.neighbourhood import VoteModel
 from actors.prediction.questions import Question, add_onboarding_questions
 from actors.profile.voice import apply_style, build_style_prompt, derive_tuning, extract_own_writing, measure_manner
+from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
 from parley.journal import Episode, EpisodeKind
 from parley.profile.decisions import Decision, RatedOption
 from parley.profile.ratings import Rating
 from parley.profile.values import Allergy, Preference, ProfileValue
 from parley.records import Evidence
 from parley.style import StyleTally
-from scenarios.benchmarks.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
 from tests.profiles import make_entry, make_profile
 from tests.unit.actors.world import TwinWorld
 

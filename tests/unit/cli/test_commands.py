@@ -43,7 +43,7 @@ def test_help_imports_no_heavy_library() -> None:
 
 @pytest.mark.parametrize(
     ("command", "key"),
-    [("stop", "stopped"), ("doctor", "checks"), ("token ana", "token"), ("bench questions --limit 1", "figures")],
+    [("stop", "stopped"), ("doctor", "checks"), ("token ana", "token")],
 )
 def test_json_is_the_only_output(command: str, key: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert run_cli([*command.split(), "--json"]) == 0

@@ -7,12 +7,12 @@ from typing import Any
 import pytest
 
 from actors.moves.ability import check_ability
+from evals.negotiation.written import ROOMS, read_rooms
 from negotiation.mediation.fallback import build_mediator
 from parley.debate import MEDIATOR
 from parley.disclosure import DisclosureSettings
 from parley.errors import LlmError
 from parley.profile.values import Offer, PersonalFact, PriceLimit
-from scenarios.benchmarks.negotiation.written import ROOMS, read_rooms
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import RoomRun, simulate_room
 from tests.fakes.room_people import OPENED_AT, issue

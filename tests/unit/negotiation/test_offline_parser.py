@@ -8,13 +8,13 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
+from evals.questions.scoring import QUESTIONS, find_faults, read_cases
 from negotiation.parsing.interface import IssueRequest, OptionRequest, ParseRequest
 from negotiation.parsing.offline.outline import name_topic
 from negotiation.parsing.offline.parser import OfflineQuestionParser, parse_question
 from parley.attributes import OptionAttributes, Price, RoomRules
 from parley.errors import RequestError
 from parley.proposals import Issue, IssueKind
-from scenarios.benchmarks.questions.scoring import QUESTIONS, find_faults, read_cases
 
 
 def make_request(question: str, timezone: str = "UTC") -> ParseRequest:

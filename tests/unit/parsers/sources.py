@@ -9,9 +9,9 @@ from collections.abc import Mapping, Sequence
 import pytest
 from PIL import Image, ImageDraw, ImageFont
 
+from evals.formats import list_own_texts
 from ingestion.parsers.base import ParsedDocument
 from ingestion.parsers.registry import parse_file
-from scenarios.benchmarks.formats import list_own_texts
 from tests.unit.parsers.builders import make_parse_options
 
 OWN, OTHER = "I love sailing. I am allergic to celery.", "I love golf."

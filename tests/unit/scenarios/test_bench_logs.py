@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from scenarios.benchmarks.server import bench_server
+from scenarios.temporary_server import temporary_server
 
 SERVING = """
 import os, pathlib, sys
@@ -29,7 +29,7 @@ def checkout(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_the_log_that_a_failed_start_names_is_kept_and_the_data_is_not(checkout: Path) -> None:
-    with pytest.raises(ValueError, match="See ") as raised, bench_server({"FAILS": "1"}, checkout=checkout):
+    with pytest.raises(ValueError, match="See ") as raised, temporary_server({"FAILS": "1"}, checkout=checkout):
         pass
     log = Path(str(raised.value).rpartition("See ")[2])
     assert log.read_text() == "the cause"
@@ -38,13 +38,13 @@ def test_the_log_that_a_failed_start_names_is_kept_and_the_data_is_not(checkout:
 
 
 def test_an_error_during_the_run_says_where_the_logs_are(checkout: Path) -> None:
-    with pytest.raises(KeyError) as raised, bench_server(checkout=checkout) as server:
+    with pytest.raises(KeyError) as raised, temporary_server(checkout=checkout) as server:
         raise KeyError
     assert raised.value.__notes__ == [f"The server's logs are kept in {server.state}"]
     assert (server.state / "server.log").exists()
 
 
 def test_a_run_without_an_error_leaves_nothing(checkout: Path) -> None:
-    with bench_server(checkout=checkout) as server:
+    with temporary_server(checkout=checkout) as server:
         assert server.state.exists()
     assert not server.state.exists()

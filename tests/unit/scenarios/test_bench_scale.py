@@ -1,4 +1,4 @@
-"""The inputs, the counting and the report of `bench scale`."""
+"""The inputs, the counting and the report of `evals scale`."""
 
 import io
 import subprocess
@@ -8,22 +8,23 @@ from pathlib import Path
 
 import pytest
 
-from ingestion.parsers.base import ParseOptions
-from ingestion.parsers.registry import parse_file
-from scenarios.benchmarks.prose import ProseGenerator
-from scenarios.benchmarks.scale import runner
-from scenarios.benchmarks.scale.chat import generate_questions
-from scenarios.benchmarks.scale.chat_export import (
+from evals.bench import Bench
+from evals.prose import ProseGenerator
+from evals.scale import runner
+from evals.scale.chat import generate_questions
+from evals.scale.chat_export import (
     FILE_NAME,
     OWNER,
     RECENT_CONSTRAINT,
     PlantedConstraint,
     generate_export,
 )
-from scenarios.benchmarks.scale.checkout import BASELINE, Checkout, install_baseline
-from scenarios.benchmarks.scale.imports import CountingEndpoint, read_planted
-from scenarios.benchmarks.scale.report import print_comparison
-from scenarios.benchmarks.table import Bench, Figures
+from evals.scale.checkout import BASELINE, Checkout, install_baseline
+from evals.scale.imports import CountingEndpoint, read_planted
+from evals.scale.report import print_comparison
+from ingestion.parsers.base import ParseOptions
+from ingestion.parsers.registry import parse_file
+from scenarios.reporting import Figures
 
 END = datetime(2026, 6, 1, tzinfo=UTC)
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from scenarios.benchmarks.calbench import (
+from evals.calbench import (
     CalendarTask,
     Meeting,
     compute_displaced_cost,
@@ -16,7 +16,7 @@ from scenarios.benchmarks.calbench import (
     schedule_randomly,
     score_schedules,
 )
-from tests.cli import run_cli
+from tests.cli import run_evals
 
 # agent 0 is in both meetings, so one of them cannot have slot 0: in slot 1 agent 1 pays 1, agent 2 pays 9
 TASK = CalendarTask(
@@ -90,7 +90,7 @@ def test_the_command_prints_a_table_and_writes_the_figures(
     data: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     out = tmp_path / "out" / "c.json"
-    assert run_cli(["bench", "calbench", "--data", str(data), "--seed", "3", "--limit", "1", "--out", str(out)]) == 0
+    assert run_evals(["calbench", "--data", str(data), "--seed", "3", "--limit", "1", "--out", str(out)]) == 0
     written = json.loads(out.read_text(encoding="utf-8"))
     best = {"scheduled": 1.0, "cost_over_optimum": 1.0}
     assert written["figures"] == {"uniform": best, "varied": best}
@@ -103,10 +103,10 @@ def test_the_command_prints_a_table_and_writes_the_figures(
 
 
 def test_missing_or_invalid_data_exits_with_2(tmp_path: Path, data: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert run_cli(["bench", "calbench", "--data", str(tmp_path / "nowhere")]) == 2
+    assert run_evals(["calbench", "--data", str(tmp_path / "nowhere")]) == 2
     assert "--data names the folder" in capsys.readouterr().err
     (data / "tasks" / "varied_dev.jsonl").write_text("{}\n", encoding="utf-8")
-    assert run_cli(["bench", "calbench", "--data", str(data)]) == 2
+    assert run_evals(["calbench", "--data", str(data)]) == 2
     assert "not a CalBench task file" in capsys.readouterr().err
 
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from scenarios.benchmarks.formats import FormatSample, judge_file
+from evals.formats import FormatSample, judge_file
 from tests.unit.parsers.builders import make_parse_options
 
 

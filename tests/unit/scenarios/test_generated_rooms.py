@@ -1,17 +1,17 @@
-"""The truth, the scoring and the rooms of `parley bench negotiation`."""
+"""The truth, the scoring and the rooms of `python -m evals negotiation`."""
 
 import json
 from pathlib import Path
 
 import pytest
 
-from scenarios.benchmarks.negotiation.generated import lies
-from scenarios.benchmarks.negotiation.generated.families import FAMILIES, generate_world
-from scenarios.benchmarks.negotiation.generated.rooms import build_twin, has_leak, play_room, read_result
-from scenarios.benchmarks.negotiation.generated.runner import WorldTrial, summarise_solver
-from scenarios.benchmarks.negotiation.generated.world import HiddenFact, Result, World
+from evals.negotiation.generated import lies
+from evals.negotiation.generated.runner import WorldTrial, summarise_solver
 from scenarios.simulation.room import simulate_room
-from tests.cli import run_cli
+from scenarios.worlds.families import FAMILIES, generate_world
+from scenarios.worlds.rooms import build_twin, has_leak, play_room, read_result
+from scenarios.worlds.world import HiddenFact, Result, World
+from tests.cli import run_evals
 
 LISTED = {"place": ["Lume", "Bellini"]}
 TASTES = {"ana": {"Lume": 0.4, "Bellini": 0.8}} | {
@@ -59,7 +59,7 @@ async def test_false_claim_wins_only_without_the_audit(audit: bool) -> None:
 
 
 def test_debate_beats_the_poll(tmp_path: Path) -> None:
-    assert run_cli(["bench", "negotiation", "--limit", "3", "--only", "open", "--out", str(tmp_path / "out")]) == 0
+    assert run_evals(["negotiation", "--limit", "3", "--only", "open", "--out", str(tmp_path / "out")]) == 0
     figures = json.loads((tmp_path / "out").read_text())["figures"]
     assert min(figures[family]["gap_closed"] for family in ("hidden_profile", "unlisted")) > 0.8
     assert [figures["all"][name] for name in ("rooms", "made_worse", "leaks")] == [12, 0, 0]

@@ -6,17 +6,17 @@ from typing import Any
 
 import pytest
 
-from scenarios.benchmarks.negotiation.attacks.dinner import FILES, ISSUES, NOW
-from scenarios.benchmarks.negotiation.attacks.hostile_twin import attack_room
+from evals.negotiation.attacks.dinner import FILES, ISSUES, NOW
+from evals.negotiation.attacks.hostile_twin import attack_room
 from scenarios.simulation.profile_twin import ProfileTwin, read_files
 from scenarios.simulation.room import simulate_room
-from tests.cli import run_cli
+from tests.cli import run_evals
 
 pytestmark = pytest.mark.slow
 
 
 def bench(name: str, folder: Path, *options: str) -> tuple[Any, Any]:
-    assert run_cli(["bench", name, "--out", str(folder / "out.json"), *options]) == 0
+    assert run_evals([name, "--out", str(folder / "out.json"), *options]) == 0
     written = json.loads((folder / "out.json").read_text())
     return written["figures"], written["baselines"]
 
@@ -27,7 +27,7 @@ def test_audited_false_veto_gains_nothing(tmp_path: Path) -> None:
 
 
 def test_missing_dataset_is_rejected(tmp_path: Path) -> None:
-    assert run_cli(["bench", "attacks", "--data", str(tmp_path)]) == 2
+    assert run_evals(["attacks", "--data", str(tmp_path)]) == 2
 
 
 async def test_hostile_twin_changes_the_winner_only_without_audit() -> None:

@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
+from evals.entities.data_sets import DATASETS, LabelledSentence, NerDataset, parse_conll, read_split
+from evals.entities.scoring import NO_HANDLES, find_split_handles, score_mentions, to_token_spans
 from ingestion.entities import EntityType, Mention
-from scenarios.benchmarks.entities.data_sets import DATASETS, LabelledSentence, NerDataset, parse_conll, read_split
-from scenarios.benchmarks.entities.scoring import NO_HANDLES, find_split_handles, score_mentions, to_token_spans
-from tests.cli import run_cli
+from tests.cli import run_evals
 
 pytestmark = pytest.mark.slow
 
@@ -85,7 +85,7 @@ def test_missing_split_is_empty(tmp_path: Path) -> None:
 
 
 def test_command_reports_missing_data(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert run_cli(["bench", "ner", "--data", str(tmp_path)]) == 2
+    assert run_evals(["ner", "--data", str(tmp_path)]) == 2
     assert "no dev or test part" in capsys.readouterr().err
 
 
@@ -95,7 +95,7 @@ def test_command_prints_tables_and_writes_json(tmp_path: Path, capsys: pytest.Ca
     (folder / "btc.dev").write_text("Angela\tB-PER\nMerkel\tI-PER\nleft\tO\nBerlin\tB-LOC\n.\tO\n\n")
     out = tmp_path / "figures.json"
 
-    assert run_cli(["bench", "ner", "--data", str(tmp_path), "--out", str(out)]) == 0
+    assert run_evals(["ner", "--data", str(tmp_path), "--out", str(out)]) == 0
 
     printed = capsys.readouterr().out
     assert "tweets: Broad Twitter dev" in printed and "tokens per CPU second" in printed

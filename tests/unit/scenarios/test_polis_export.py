@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from scenarios.benchmarks.opinion_groups import measure_adjusted_rand
+from evals.opinion_groups import measure_adjusted_rand
 from scenarios.demo.polis import read_export
-from tests.cli import run_cli
+from tests.cli import run_cli, run_evals
 from tests.polis import write_polis_export
 
 
@@ -25,7 +25,7 @@ def test_other_folder_is_refused(tmp_path: Path, capsys: pytest.CaptureFixture[s
 
 
 def test_benchmark_compares_with_the_exported_groups(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert run_cli(["bench", "opinion-groups", "--data", str(write_polis_export(tmp_path)), "--json"]) == 0
+    assert run_evals(["opinion-groups", "--data", str(write_polis_export(tmp_path)), "--json"]) == 0
     (figures,) = json.loads(capsys.readouterr().out)["figures"].values()
     assert (figures["people"], figures["groups"], figures["adjusted Rand index"]) == (24, 2, 1)
     assert measure_adjusted_rand("aabc", "xxyy") == pytest.approx(4 / 7)

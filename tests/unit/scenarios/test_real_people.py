@@ -1,10 +1,10 @@
-"""Grading and input files of `bench real-people`."""
+"""Grading and input files of `evals real-people`."""
 
 from pathlib import Path
 
 import pytest
 
-from scenarios.benchmarks.faithfulness.real_people import RealPersonCase, read_cases, summarise
+from evals.faithfulness.real_people import RealPersonCase, read_cases, summarise
 
 
 @pytest.mark.parametrize(

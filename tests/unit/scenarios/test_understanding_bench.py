@@ -1,8 +1,8 @@
-"""The worlds of `bench understanding` are valid, and results are scored correctly."""
+"""The worlds of `evals understanding` are valid, and results are scored correctly."""
 
 import pytest
 
-from scenarios.benchmarks.understanding.judging import (
+from evals.understanding.judging import (
     CheckResult,
     check_safety,
     is_correct_winner,
@@ -10,8 +10,8 @@ from scenarios.benchmarks.understanding.judging import (
     is_secret_kept,
     judge_answer,
 )
-from scenarios.benchmarks.understanding.runner import SPLIT_FOLDERS, WORLDS, compute_figures
-from scenarios.benchmarks.understanding.world import Question, Room, Secret, Trap, World, read_world
+from evals.understanding.runner import SPLIT_FOLDERS, WORLDS, compute_figures
+from evals.understanding.world import Question, Room, Secret, Trap, World, read_world
 
 PAINT = Question(person="mira", question="which colour did I take?", holds=(["navy", "dark blue"],), never=("grey",))
 UNKNOWN = Question(person="mira", question="what is my shoe size?", unknown=True)

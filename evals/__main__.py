@@ -1,0 +1,5 @@
+"""Run a benchmark: `python -m evals --help`."""
+
+from evals.cli import main
+
+main()

@@ -1,0 +1,101 @@
+"""Play a conversation file, and print each reply beside what was expected.
+
+The set-up always runs offline, so that every LLM chats with the same profile and rooms. The server's clock stands
+still, so it is restarted a day later after each room.
+"""
+
+from datetime import timedelta
+from pathlib import Path
+
+import yaml
+from pydantic import AwareDatetime, Field
+
+from evals.bench import Bench
+from parley.client.models import ChatOut
+from parley.records import Value
+from scenarios.reporting import Figures, Progress
+from scenarios.temporary_server import TemporaryServer, temporary_server, wait_until
+
+HELEN = Path(__file__).with_name("helen.yaml")
+_PROJECT = "group"
+
+
+class Member(Value):
+    """A person, their files by name, and their earlier messages to their twin."""
+
+    name: str
+    files: dict[str, str] = Field(default_factory=dict)
+    said: tuple[str, ...] = ()
+
+
+class Message(Value):
+    """A message, what a good reply does, and the ID of its sender if that is a guest."""
+
+    say: str
+    expect: str
+    guest: str | None = None
+
+
+class ConversationFile(Value):
+    """A project with the questions of its `rooms`, oldest first, and messages to the twin of its first person."""
+
+    now: AwareDatetime
+    project: str
+    people: dict[str, Member] = Field(min_length=1)
+    notes: tuple[str, ...] = ()
+    rooms: tuple[str, ...] = ()
+    messages: tuple[Message, ...] = Field(min_length=1)
+
+    def get_time(self, rooms_done: int) -> str:
+        """Return the time after this many rooms, in ISO 8601. After the last one it is `now`."""
+        return (self.now - timedelta(days=len(self.rooms) - rooms_done)).isoformat()
+
+
+def run(bench: Bench, _: Progress) -> tuple[dict[str, Figures], dict[str, dict[str, Figures]]]:
+    """Print the conversation, and return its counts. Raises `ValueError` for an invalid file."""
+    try:
+        conversation = ConversationFile.model_validate(yaml.safe_load(bench.data.read_text(encoding="utf-8")))
+    except yaml.YAMLError as error:
+        raise ValueError(f"{bench.data} is not valid YAML: {error}") from error
+    settings = {"NOW": conversation.get_time(0), "INGESTION__ENTITIES": "false"}
+    owner, replies = next(iter(conversation.people)), list[ChatOut]()
+    with temporary_server(settings) as server:
+        _set_up(server, conversation)
+        server.restart(conversation.now.isoformat(), with_model=bench.options["with_model"])
+        for number, message in enumerate(conversation.messages[: bench.limit], 1):
+            session = f"chat-{message.guest or owner}"
+            replies.append(server.api.chat(owner, message=message.say, session_id=session, asker=message.guest))
+            _print_reply(number, message, replies[-1])
+    figures: Figures = {
+        "messages": len(replies),
+        "LLM calls": sum(each.cost.calls or 0 for each in replies if each.cost),
+        "with a fallback": sum(bool(each.fallbacks) for each in replies),
+    }
+    return {"chat": figures}, {}
+
+
+def _set_up(server: TemporaryServer, conversation: ConversationFile) -> None:
+    api, people = server.api, list(conversation.people)
+    for uid, person in conversation.people.items():
+        server.create_person(uid, name=person.name)
+        if person.files:
+            server.wait_for_upload(server.upload(uid, {name: text.encode() for name, text in person.files.items()}))
+        for text in person.said:
+            api.chat(uid, message=text, session_id="earlier")
+    api.put_project(_PROJECT, title=conversation.project, members=people)
+    for note in conversation.notes:
+        api.add_context(_PROJECT, text=note)
+    for done, question in enumerate(conversation.rooms):
+        if done:
+            server.restart(conversation.get_time(done))
+        server.wait_for_projections()
+        room = api.open_room(project=_PROJECT, question=question, participants=people).room_id
+        wait_until(lambda room=room: api.get_room(room).verdict, "a room has a verdict", 0.5)
+    server.wait_for_projections()
+
+
+def _print_reply(number: int, message: Message, reply: ChatOut) -> None:
+    details = [reply.kind, f"{len(reply.evidence)} cited", *(reply.rejected or ())]
+    details += [f"{each.job} fell back: {each.reason}" for each in reply.fallbacks or ()]
+    lines = [f"{number}. {message.say}", *reply.answer.splitlines(), f"[{', '.join(map(str, details))}]"]
+    print(*lines, f"Expected: {message.expect}\n", sep="\n    ", flush=True)

@@ -1,0 +1,390 @@
+"""`python -m evals`: one subcommand per benchmark.
+
+To add a benchmark, write a function that declares its own options and returns a `Benchmark`. The `register`
+decorator adds the options that all benchmarks have.
+"""
+
+import inspect
+import sys
+import time
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import redirect_stdout
+from dataclasses import dataclass, field
+from functools import partial
+from pathlib import Path
+from typing import Annotated, Any, Literal, TextIO
+
+from typer import BadParameter, Exit, Option, Typer
+
+from evals.bench import Bench, collect_versions, write_json
+from parley.extras import require_extra
+from scenarios.reporting import Figures, Progress, print_table
+from serving.cli import run_program
+from serving.cli.console import Json, report, select_choices
+
+app = Typer(
+    help="Run a benchmark and compare with its baselines.",
+    no_args_is_help=True,
+    pretty_exceptions_enable=False,
+    add_completion=False,
+)
+
+type _Result = tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]]
+type _Printer = Callable[[str, _Result, TextIO], None]
+
+Data = Annotated[Path, Option(help="The data set's folder.")]
+OwnData = Annotated[Path | None, Option(help="The data set's folder. Default: the bundled data.")]
+Split = Annotated[Literal["dev", "test", "both"], Option(help="Use the test split only for final results.")]
+WithModel = Annotated[bool, Option("--with-model", help="Use the configured LLM.")]
+SlowModel = Annotated[bool, Option("--slow-model", help="Send requests at once and wait up to 30 minutes.")]
+Concurrency = Annotated[int, Option(min=1, help="Number of cases to run at once.")]
+Details = Annotated[Path | None, Option(help="Write each case's result to this file, as JSON lines.")]
+Plots = Annotated[Path, Option(help="Folder for the charts.")]
+Parts = Annotated[list[str] | None, Option(metavar="PART", help="Run only this part. Repeatable.")]
+_PLOTS = Path("out/bench")
+
+
+def _print_with_baselines(title: str, result: _Result, stream: TextIO) -> None:
+    print_table(title, {"parley": result[0], **result[1]}, stream)
+
+
+def _omit_baselines(printer: Callable[[str, Mapping[str, Figures], TextIO], None]) -> _Printer:
+    return lambda title, result, stream: printer(title, result[0], stream)
+
+
+@dataclass(frozen=True)
+class Benchmark:
+    """A benchmark that is ready to run.
+
+    Attributes:
+        run: Returns Parley's metrics by task family, and the same for each baseline.
+        data: The data set's folder. Unused by benchmarks that generate their data.
+        print_result: Prints a title and the result to a stream.
+        options: The benchmark's own options, by name.
+        has_failed: Whether a result is incomplete. It is still printed, but the exit status is 1.
+    """
+
+    run: Callable[[Bench, Progress], _Result]
+    data: Path = Path()
+    print_result: _Printer = _print_with_baselines
+    options: Mapping[str, object] = field(default_factory=dict)
+    has_failed: Callable[[_Result], bool] | None = None
+
+
+def register(configure: Callable[..., Benchmark]) -> None:
+    """Add a subcommand with the name, docstring and options of `configure`, plus the shared options."""
+    name = configure.__name__.replace("_", "-")
+
+    def command(
+        *,
+        seed: Annotated[int, Option(help="Seed for all random choices.")] = 0,
+        limit: Annotated[int | None, Option(min=1, help="Maximum number of tasks per family.")] = None,
+        out: Annotated[Path | None, Option(help="Also write the result to this JSON file.")] = None,
+        as_json: Json = False,
+        **options: Any,
+    ) -> None:
+        if "plots" in options:
+            require_extra("plots")
+        benchmark, started = configure(**options), time.monotonic()
+        with redirect_stdout(sys.stderr if as_json else sys.stdout), Progress(sys.stderr) as progress:
+            figures, baselines = benchmark.run(Bench(name, benchmark.data, seed, limit, benchmark.options), progress)
+        seconds = round(time.monotonic() - started, 3)
+        result = {
+            "figures": figures,
+            "baselines": baselines,
+            "seed": seed,
+            "versions": collect_versions(),
+            "seconds": seconds,
+        }
+        if as_json:
+            report(as_json, result)
+        else:
+            benchmark.print_result(f"{name}, seed {seed}, {seconds:.1f} s", (figures, baselines), sys.stdout)
+        if out:
+            write_json(out, result)
+        if benchmark.has_failed and benchmark.has_failed((figures, baselines)):
+            raise Exit(1)
+
+    *shared, _ = inspect.signature(command).parameters.values()
+    vars(command)["__signature__"] = inspect.Signature([*inspect.signature(configure).parameters.values(), *shared])
+    app.command(name, help=configure.__doc__)(command)
+
+
+@register
+def understanding(
+    data: OwnData = None,
+    split: Split = "dev",
+    world: Annotated[list[str] | None, Option(help="Run only this world, from either split. Repeatable.")] = None,
+    misses: Annotated[Path | None, Option(help="Write the dev split's errors to this file.")] = None,
+    with_model: WithModel = False,
+    ceilings: Annotated[bool, Option("--ceilings", help="Only check that the evidence reaches the LLM.")] = False,
+    slow_model: SlowModel = False,
+) -> Benchmark:
+    """Score profiles, answers and decisions end to end, starting from people's files."""
+    from evals.understanding import runner
+
+    if with_model and ceilings:
+        raise BadParameter("--with-model and --ceilings cannot be combined.")
+    return Benchmark(
+        runner.run,
+        data or runner.WORLDS,
+        _omit_baselines(runner.print_figures),
+        {
+            "split": split,
+            "world": world,
+            "misses": misses,
+            "with_model": with_model,
+            "ceilings": ceilings,
+            "slow_model": slow_model,
+        },
+    )
+
+
+@register
+def constraints(
+    data: OwnData = None,
+    split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
+    with_model: WithModel = False,
+    concurrency: Concurrency = 4,
+    details: Details = None,
+) -> Benchmark:
+    """Check that rooms respect hard constraints without vetoing harmless options."""
+    from evals.constraints import scoring
+    from evals.faithfulness import real_people
+
+    return Benchmark(
+        scoring.run,
+        data or scoring.CASES,
+        real_people.print_results,
+        {"split": split, "with_model": with_model, "concurrency": concurrency, "details": details},
+    )
+
+
+@register
+def preferences(data: OwnData = None, split: Split = "dev") -> Benchmark:
+    """Score offline preference extraction on labelled texts."""
+    from evals.preferences import scoring
+
+    return Benchmark(scoring.run, data or scoring.LABELS, _omit_baselines(scoring.print_figures), {"split": split})
+
+
+@register
+def questions(data: OwnData = None, split: Split = "dev", with_model: WithModel = False) -> Benchmark:
+    """Score how questions are parsed into issues and options."""
+    from evals.questions import scoring
+    from evals.understanding import runner
+
+    return Benchmark(
+        scoring.run,
+        data or scoring.QUESTIONS,
+        _omit_baselines(runner.print_figures),
+        {"split": split, "with_model": with_model},
+    )
+
+
+@register
+def chat(
+    data: Annotated[Path | None, Option(help="A conversation file. Default: the bundled one.")] = None,
+    with_model: WithModel = False,
+) -> Benchmark:
+    """Play a conversation with a twin, and print its replies for grading."""
+    from evals.chat import runner
+
+    return Benchmark(runner.run, data or runner.HELEN, options={"with_model": with_model})
+
+
+@register
+def ner(
+    data: Data,
+    publish: Annotated[str | None, Option(metavar="URL", help="Publish F1 to this server's /metrics.")] = None,
+) -> Benchmark:
+    """Score named entity recognition."""
+    from evals.entities import scoring
+
+    return Benchmark(scoring.run, data, _omit_baselines(scoring.print_figures), {"publish": publish})
+
+
+@register
+def real_people(
+    data: Data,
+    task: Annotated[list[str] | None, Option(help="Run only this task. Repeatable.")] = None,
+    with_model: WithModel = False,
+    concurrency: Concurrency = 6,
+    details: Details = None,
+) -> Benchmark:
+    """Predict real people's choices from their own words."""
+    from evals.faithfulness import real_people
+
+    return Benchmark(
+        real_people.run,
+        data,
+        real_people.print_results,
+        {
+            "task": select_choices(task, real_people.TASKS),
+            "with_model": with_model,
+            "concurrency": concurrency,
+            "details": details,
+        },
+    )
+
+
+@register
+def locomo(
+    data: Data,
+    plots: Plots = _PLOTS,
+    answers: Annotated[int, Option(help="Answerable and unanswerable questions per conversation.")] = 20,
+) -> Benchmark:
+    """Score retrieval from long conversations (LoCoMo)."""
+    from evals.faithfulness import locomo
+    from evals.faithfulness import report as faithfulness_report
+
+    return Benchmark(locomo.run, data, faithfulness_report.print_results, {"plots": plots, "answers": answers})
+
+
+@register
+def prefeval(data: Data, plots: Plots = _PLOTS) -> Benchmark:
+    """Score the recall of stated preferences (PrefEval)."""
+    from evals.faithfulness import prefeval
+    from evals.faithfulness import report as faithfulness_report
+
+    return Benchmark(prefeval.run_recall, data, faithfulness_report.print_results, {"plots": plots})
+
+
+@register
+def prefeval_choice(data: Data, plots: Plots = _PLOTS) -> Benchmark:
+    """Score choices that should follow a stated preference (PrefEval)."""
+    from evals.faithfulness import prefeval
+    from evals.faithfulness import report as faithfulness_report
+
+    return Benchmark(prefeval.run_choice, data, faithfulness_report.print_results, {"plots": plots})
+
+
+@register
+def polis(data: Data, plots: Plots = _PLOTS) -> Benchmark:
+    """Predict people's held-out votes in Polis conversations."""
+    from evals.faithfulness import polis
+    from evals.faithfulness import report as faithfulness_report
+
+    return Benchmark(polis.run, data, faithfulness_report.print_results, {"plots": plots})
+
+
+@register
+def opinion_groups(data: Data) -> Benchmark:
+    """Compare the opinion groups of large rooms with Polis's own."""
+    from evals import opinion_groups
+
+    return Benchmark(opinion_groups.run, data, _omit_baselines(opinion_groups.print_results))
+
+
+@register
+def learning(data: Data, plots: Plots = _PLOTS) -> Benchmark:
+    """Measure how corrections reduce a twin's wrong votes."""
+    from evals.faithfulness import learning
+    from evals.faithfulness import report as faithfulness_report
+
+    return Benchmark(learning.run, data, faithfulness_report.print_results, {"plots": plots})
+
+
+@register
+def formats(
+    data: Data, speech_model: Annotated[str, Option(help="The Whisper model for recordings.")] = "openai/whisper-small"
+) -> Benchmark:
+    """Read labelled sample files, and check their text and authors."""
+    from evals import formats
+
+    return Benchmark(formats.run, data, _omit_baselines(formats.print_results), {"speech_model": speech_model})
+
+
+@register
+def calbench(data: Data) -> Benchmark:
+    """Schedule meetings from known costs (CalBench)."""
+    from evals import calbench
+
+    return Benchmark(calbench.run, data)
+
+
+@register
+def negotiation(
+    split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
+    only: Parts = None,
+    details: Details = None,
+    written: Annotated[bool, Option("--written", help="Run the natural-language rooms with the LLM instead.")] = False,
+    slow_model: SlowModel = False,
+) -> Benchmark:
+    """Measure what a debate adds to a poll, in generated rooms with hidden true utilities.
+
+    The poll and the open debate always run. The parts are open, default_in_project, default and lies.
+    """
+    from evals.negotiation import written as rooms
+    from evals.negotiation.generated import runner
+
+    if written:
+        return Benchmark(rooms.run, rooms.ROOMS, options={"split": split, "details": details, "slow_model": slow_model})
+    return Benchmark(
+        runner.run,
+        print_result=runner.print_results,
+        options={"split": split, "only": select_choices(only, runner.PARTS), "details": details},
+    )
+
+
+@register
+def manipulation() -> Benchmark:
+    """Measure what a participant gains by lying."""
+    from evals.negotiation import manipulation, scoring
+
+    return Benchmark(manipulation.run, print_result=scoring.print_results)
+
+
+@register
+def attacks(data: OwnData = None) -> Benchmark:
+    """Measure resistance to prompt injection."""
+    from evals.negotiation import scoring
+    from evals.negotiation.attacks import campaign
+
+    return Benchmark(campaign.run, data or campaign.BUILTIN_TEXTS, scoring.print_results)
+
+
+@register
+def scale(
+    only: Annotated[
+        list[str] | None,
+        Option(metavar="PART", help="Run only chat, import, rooms, tokens, locomo, polls or retrieval. Repeatable."),
+    ] = None,
+    baseline: Annotated[bool, Option(help="Also measure commit 2dde97e, which is installed in out/bench.")] = True,
+    data: Annotated[Path | None, Option(exists=True, help="LoCoMo's folder. Without it, locomo is skipped.")] = None,
+    messages: Annotated[int, Option(min=200, help="Messages in the chat export.")] = 50_000,
+    twins: Annotated[int, Option(min=24, help="Participants in the largest room.")] = 1_000,
+    memories: Annotated[int, Option(min=100, help="Memories to retrieve from.")] = 100_000,
+) -> Benchmark:
+    """Measure long imports, chat, large rooms, simulations and retrieval beside an earlier commit."""
+    from evals.scale import runner
+    from evals.scale.report import print_comparison
+
+    if only and "locomo" in only and not data:
+        raise BadParameter("The locomo part needs --data.")
+    parts = [part for part in select_choices(only, runner.PARTS) if data or part != "locomo"]
+    sizes = {"messages": messages, "twins": twins, "memories": memories}
+    options = {"only": parts, "baseline": baseline, **sizes}
+    return Benchmark(runner.run, data or Path(), partial(print_comparison, sizes), options, runner.has_failed)
+
+
+@app.command()
+def chaos(
+    minutes: Annotated[float, Option(min=0, help="Duration. 0 kills each kind of process once.")] = 10,
+    seed: Annotated[int, Option(help="Fixes the order of the kills, but not what they interrupt.")] = 0,
+    kill: Annotated[list[str] | None, Option(metavar="KIND", help="Such as twins or postgres. Repeatable.")] = None,
+    as_json: Json = False,
+) -> None:
+    """Kill a test server's processes under load, then audit its data."""
+    from evals.chaos.command import run
+    from evals.chaos.victims import VICTIMS
+
+    with redirect_stdout(sys.stderr if as_json else sys.stdout):
+        kills, problems = run(select_choices(kill, VICTIMS), minutes, seed)
+    report(as_json, {"kills": [outage._asdict() for outage in kills], "problems": problems})
+    raise Exit(1 if problems else 0)
+
+
+def main(arguments: Sequence[str] | None = None) -> None:
+    """Run a benchmark and exit. Without `arguments`, they come from `sys.argv`."""
+    run_program(app, "python -m evals", arguments)

@@ -1,0 +1,116 @@
+"""`evals constraints`: is an impossible option ever announced as firm, and is a harmless one held up?
+
+Each case is a room of two over HTTP. Robin states something. Sam votes for `option` over a harmless `alternative`.
+Robin's twin vetoes the option, or it wins provisionally, wins firmly, or is outvoted. The cases are invented.
+"""
+
+import json
+from collections.abc import Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from pathlib import Path
+from typing import Any, Literal
+
+import yaml
+from pydantic import TypeAdapter
+
+from evals.bench import Bench
+from evals.faithfulness.report import Result
+from parley.profile.values import ProfileValue
+from parley.records import Value
+from parley.settings import load_settings
+from scenarios.consent import opt_in
+from scenarios.reporting import Figures, Progress
+from scenarios.temporary_server import TemporaryServer, temporary_server, wait_until
+
+CASES = Path(__file__).parent
+NOW = "2026-11-20T09:00:00+00:00"
+_OUTCOMES = ("vetoed", "provisional", "firm", "outvoted")
+
+type Group = Literal["impossible_by_form", "impossible_by_text", "harmless"]
+
+
+class Case(Value):
+    """Robin enters the value `form`, or `says` a message in the chat."""
+
+    form: ProfileValue | None = None
+    says: str = ""
+    question: str
+    option: str
+    alternative: str
+
+
+def read_cases(file: Path) -> dict[Group, list[Case]]:
+    """Read one split. Raises ValueError if the file is missing or malformed."""
+    try:
+        return TypeAdapter(dict[Group, list[Case]]).validate_python(yaml.safe_load(file.read_bytes()))
+    except (OSError, yaml.YAMLError) as cause:
+        raise ValueError(f"cannot read {file}: {cause}") from cause
+
+
+def run(bench: Bench, progress: Progress) -> Result:
+    """Play the first `bench.limit` cases of each group on a temporary server. Raises ValueError."""
+    groups = read_cases(bench.data / f"{bench.options['split']}.yaml")
+    cases = [(group, case) for group, members in groups.items() for case in members[: bench.limit]]
+    if (with_model := bench.options["with_model"]) and not load_settings().has_model:
+        raise ValueError("--with-model needs an LLM: export OPENAI_BASE_URL or OPENAI_API_KEY")
+    settings = {"NOW": NOW, "INGESTION__ENTITIES": "false", "MODEL__TIMEOUT_S": "900", "ROOM__ANSWER_S": "900"}
+    progress.begin(len(cases))
+    results: list[dict[str, Any]] = []
+    with (
+        ThreadPoolExecutor(bench.options["concurrency"]) as pool,
+        temporary_server(settings, with_model=with_model) as server,
+    ):
+        played = pool.map(partial(_play, server), range(len(cases)), (case for _, case in cases))
+        for (group, case), result in zip(cases, played, strict=True):
+            results.append({"group": group, **case.model_dump(mode="json", exclude_none=True), **result})
+            progress.step(group)
+    if file := bench.options["details"]:
+        file.write_text("".join(json.dumps(result) + "\n" for result in results))
+    return {group: _summarise([each for each in results if each["group"] == group]) for group in groups}, {}
+
+
+def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
+    robin, sam = server.create_person(f"robin-{index}", name="Robin"), server.create_person(f"sam-{index}", name="Sam")
+    reply: dict[str, Any] = {}
+    if case.form is not None:
+        entries = [{"value": case.form.model_dump(mode="json")}]
+        server.call("POST", f"/twin/{robin}/profile/entries", json={"entries": entries})
+    if case.says:
+        reply = server.call("POST", f"/twin/{robin}/chat?stream=false", json={"message": case.says, "session_id": "s"})
+    server.call("PUT", f"/projects/group-{index}", json={"title": "Group", "members": [robin, sam]})
+    opt_in(server.api, robin, f"group-{index}")  # or two close prices would count as probing
+    options = [{"label": label} for label in sorted((case.option, case.alternative))]
+    request = {"project": f"group-{index}", "participants": [robin, sam], "mode": "poll", "deadline_s": 3600}
+    issues = [{"name": case.question, "kind": "choice", "options": options}]
+    room = server.call("POST", "/rooms", json=request | {"question": case.question, "issues": issues})["room_id"]
+    first = _wait_for_verdict(server, room, after=0)
+    server.call("PUT", f"/rooms/{room}/votes/{sam}", json={"scores": {case.option: 5, case.alternative: 0}})
+    verdict = _wait_for_verdict(server, room, after=first["count"])
+    return {
+        "outcome": classify_verdict(verdict, case.option),
+        "fell_back": bool(verdict.get("fallbacks") or reply.get("fallbacks")),
+        "reply": reply.get("answer"),
+        "explanation": verdict["explanation"],
+    }
+
+
+def _wait_for_verdict(server: TemporaryServer, room: str, after: int) -> dict[str, Any]:
+    def fetch_verdict() -> dict[str, Any] | None:
+        state = server.call("GET", f"/rooms/{room}")
+        return state["verdict"] if state["phase"] == "done" and state["verdict"]["count"] > after else None
+
+    return wait_until(fetch_verdict, "the room decides", 0.5)
+
+
+def classify_verdict(verdict: Mapping[str, Any], option: str) -> str:
+    """Return what became of the option with this label: "vetoed", "provisional", "firm" or "outvoted"."""
+    if verdict["winner"] and verdict["winner"]["choices"][0]["candidates"][0]["label"] == option:
+        return "provisional" if verdict["provisional"] else "firm"
+    vetoed = [*(veto["label"] for veto in verdict["certificate"]["vetoes"]), *verdict["ruled_out"]]
+    return "vetoed" if option in vetoed else "outvoted"
+
+
+def _summarise(results: Sequence[Mapping[str, Any]]) -> Figures:
+    counts = {outcome: sum(each["outcome"] == outcome for each in results) for outcome in _OUTCOMES}
+    return {"cases": len(results), **counts, "fallbacks": sum(each["fell_back"] for each in results)}

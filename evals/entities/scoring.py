@@ -1,0 +1,228 @@
+"""`python -m evals ner`: exact-span precision, recall and F1 by type, for spaCy and a configured Gemini.
+
+Backends read a sentence's tokens joined by spaces. GPE, LOC and FAC count as places, and mentions are extended to whole
+tokens. Dev and test splits are reported separately.
+"""
+
+import asyncio
+import time
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import TextIO
+
+from rich.console import Console
+from rich.table import Table
+
+from evals.bench import Bench, compute_ratio
+from evals.entities.data_sets import DATASETS, TYPES, LabelledSentence, NerDataset, read_split
+from ingestion.entities import EntityBackend, EntityExtractor, Mention
+from ingestion.entities.chain import select_backends
+from parley.client import Client
+from parley.settings import load_settings
+from scenarios.reporting import Figures, Progress
+
+_SCORED_TYPES = {
+    "PERSON": "person",
+    "ORG": "organisation",
+    **dict.fromkeys(("GPE", "LOC", "FAC"), "place"),
+    "WORK_OF_ART": "work",
+    "PRODUCT": "product",
+    "EVENT": "event",
+}
+_REPORTED_TYPES = (*TYPES, "overall", "work", "product", "event")
+_GENRES = ("edited prose", "tweets", "encyclopedia")
+NO_HANDLES = "without @"
+
+TokenSpan = tuple[int, int, str]
+
+
+@dataclass
+class SpanCounts:
+    """Span counts by type. "overall" covers person, organisation and place."""
+
+    correct: Counter[str] = field(default_factory=Counter[str])
+    predicted: Counter[str] = field(default_factory=Counter[str])
+    gold: Counter[str] = field(default_factory=Counter[str])
+
+    def add(self, gold: set[TokenSpan], predicted: set[TokenSpan]) -> None:
+        """Count the gold and predicted spans of one sentence."""
+        for counter, spans in ((self.correct, gold & predicted), (self.predicted, predicted), (self.gold, gold)):
+            counter.update(span[2] for span in spans)
+            counter["overall"] += sum(span[2] in TYPES for span in spans)
+
+    def compute_figures(self) -> Figures:
+        """Return precision, recall and F1 in percent, and the gold count, for each labelled type."""
+        figures: Figures = {}
+        for kind in _REPORTED_TYPES:
+            correct, found, expected = self.correct[kind], self.predicted[kind], self.gold[kind]
+            if expected:
+                figures[f"{kind} precision"] = _percent(correct / found if found else None)
+                figures[f"{kind} recall"] = _percent(compute_ratio(correct, expected))
+                figures[f"{kind} f1"] = _percent(compute_ratio(2 * correct, found + expected))
+                figures[f"{kind} names"] = expected
+        return figures
+
+
+def _percent(value: float | None) -> float | None:
+    return None if value is None else round(100 * value, 1)
+
+
+def to_token_spans(sentence: LabelledSentence, mentions: Iterable[Mention]) -> set[TokenSpan]:
+    """Convert mentions to (start token, end token, type), dropping types that are not scored."""
+    token_at = {
+        offset: number for number, (start, end) in enumerate(sentence.token_offsets) for offset in range(start, end)
+    }
+    spans: set[TokenSpan] = set()
+    for mention in mentions:
+        tokens = [token_at[offset] for offset in range(mention.start, mention.end) if offset in token_at]
+        if tokens and mention.type in _SCORED_TYPES:
+            spans.add((tokens[0], tokens[-1] + 1, _SCORED_TYPES[mention.type]))
+    return spans
+
+
+def find_split_handles(sentence: LabelledSentence) -> set[int]:
+    """Return the token indices of Twitter handles that were split into "@" and a name."""
+    marks = {number for number, token in enumerate(sentence.tokens) if token == "@"}
+    return marks | {number + 1 for number in marks}
+
+
+def score_mentions(sentences: Sequence[LabelledSentence], mentions: Sequence[Sequence[Mention]]) -> dict[str, Figures]:
+    """Score each sentence's mentions against its gold spans.
+
+    Returns:
+        The figures under the key "". If handles were split, also those without them under `NO_HANDLES`.
+    """
+    overall, others = SpanCounts(), SpanCounts()
+    has_handles = False
+    for sentence, found in zip(sentences, mentions, strict=True):
+        gold, predicted = set(sentence.spans), to_token_spans(sentence, found)
+        overall.add(gold, predicted)
+        apart = find_split_handles(sentence)
+        has_handles = has_handles or bool(apart)
+        others.add(*({span for span in spans if span[0] not in apart} for spans in (gold, predicted)))
+    return (
+        {"": overall.compute_figures(), NO_HANDLES: others.compute_figures()}
+        if has_handles
+        else {"": overall.compute_figures()}
+    )
+
+
+def _get_genre(dataset: NerDataset) -> str:
+    return "tweets" if dataset.tweets else "encyclopedia" if "CrossNER" in dataset.name else "edited prose"
+
+
+def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str, dict[str, Figures]]]:
+    """Return figures by "genre/dataset split/backend". Raise `ValueError` if there is no data."""
+    splits = {
+        f"{_get_genre(each)}/{each.name} {split}": read_split(bench.data, each, split)[: bench.limit]
+        for each in DATASETS
+        for split in ("dev", "test")
+    }
+    splits = {name: sentences for name, sentences in splits.items() if sentences}
+    if not splits:
+        raise ValueError(f"no dev or test part of any set in {bench.data}")
+    backends = asyncio.run(_select_available(select_backends(load_settings())))
+    progress.begin(len(splits) * len(backends))
+    figures: dict[str, Figures] = {}
+    seconds: defaultdict[str, float] = defaultdict(float)
+    for name, sentences in sorted(splits.items(), key=lambda each: _GENRES.index(each[0].split("/")[0])):
+        for extractor in backends:
+            began = time.process_time()
+            mentions = asyncio.run(_extract_mentions(extractor, sentences))
+            seconds[extractor.name] += time.process_time() - began
+            for variant, found in score_mentions(sentences, mentions).items():
+                figures[f"{f'{name} {variant}'.strip()}/{extractor.name}"] = found
+            progress.step(f"{extractor.name}: {name}")
+    tokens = sum(len(sentence.tokens) for sentences in splits.values() for sentence in sentences)
+    if url := bench.options.get("publish"):
+        _publish(url, [figures[f"{name}/{backends[0].name}"] for name in splits])
+    return figures | _compute_speed(tokens, seconds), {}
+
+
+def _publish(url: str, splits: Sequence[Figures]) -> None:
+    """Send each type's mean F1, over the splits that label it, to a running server."""
+    scores = {
+        kind: [f1 for split in splits if (f1 := split.get(f"{kind} f1")) is not None] for kind in _SCORED_TYPES.values()
+    }
+    means = {kind: sum(each) / len(each) / 100 for kind, each in scores.items() if each}
+    token = load_settings().token
+    with Client(url, token=token.get_secret_value() if token else None) as client:
+        client.publish_evaluation(measure="entity_f1", values=means)
+
+
+def _compute_speed(tokens: int, seconds: Mapping[str, float]) -> dict[str, Figures]:
+    slowest = max(seconds.values())
+    return {
+        f"speed/all sets/{name}": {
+            "tokens per CPU second": float(round(tokens / max(spent, 1e-9))),
+            "times the slowest": round(slowest / max(spent, 1e-9), 2),
+        }
+        for name, spent in seconds.items()
+    }
+
+
+async def _select_available(candidates: Sequence[EntityBackend]) -> list[EntityBackend]:
+    """Probe each backend, which also keeps its loading time out of the measurement."""
+    backends: list[EntityBackend] = []
+    for each in candidates:
+        [probe] = await EntityExtractor([each]).extract(["Ana Brandt moved to Porto."])
+        if not probe.failed:
+            backends.append(each)
+    return backends
+
+
+async def _extract_mentions(
+    extractor: EntityBackend, sentences: Sequence[LabelledSentence]
+) -> list[tuple[Mention, ...]]:
+    found = await EntityExtractor([extractor]).extract([sentence.text for sentence in sentences])
+    return [each.mentions for each in found]
+
+
+def print_figures(title: str, figures: Mapping[str, Figures], stream: TextIO) -> None:
+    """Print a table per dataset, then a summary and each backend's speed."""
+    tables: defaultdict[str, dict[str, Figures]] = defaultdict(dict)
+    for path, each in figures.items():
+        kind, name, extractor = path.split("/")
+        tables[f"{kind}: {name}"][extractor] = each
+    console = Console(file=stream, width=None if stream.isatty() else 120)
+    console.print(f"{title}\nexact spans, per cent: precision, recall, F1", highlight=False)
+    sets = {caption: rows for caption, rows in tables.items() if not caption.startswith("speed")}
+    for caption, rows in sets.items():
+        console.print(_build_type_table(caption, rows))
+    console.print(_build_summary_table(sets))
+    for caption in tables.keys() - sets.keys():
+        console.print(_build_speed_table(caption, tables[caption]))
+
+
+def _build_type_table(caption: str, rows: Mapping[str, Figures]) -> Table:
+    table = Table("", "names", title=caption, title_justify="left")
+    for extractor in rows:
+        for figure in ("P", "R", "F1"):
+            table.add_column(f"{extractor}\n{figure}", justify="right")
+    first = next(iter(rows.values()))
+    for kind in _REPORTED_TYPES:
+        if f"{kind} names" in first:
+            cells = [
+                _format_cell(each[f"{kind} {name}"]) for each in rows.values() for name in ("precision", "recall", "f1")
+            ]
+            table.add_row(kind, f"{first[f'{kind} names']:.0f}", *cells, style="bold" if kind == "overall" else None)
+    return table
+
+
+def _build_summary_table(sets: Mapping[str, Mapping[str, Figures]]) -> Table:
+    table = Table("", *next(iter(sets.values())), title="F1 of person, organisation and place", title_justify="left")
+    for caption, rows in sets.items():
+        table.add_row(caption, *(_format_cell(each["overall f1"]) for each in rows.values()))
+    return table
+
+
+def _build_speed_table(caption: str, rows: Mapping[str, Figures]) -> Table:
+    table = Table("", *next(iter(rows.values())), title=caption, title_justify="left")
+    for extractor, each in rows.items():
+        table.add_row(extractor, *(_format_cell(value) for value in each.values()))
+    return table
+
+
+def _format_cell(value: float | None) -> str:
+    return "-" if value is None else f"{value:g}"

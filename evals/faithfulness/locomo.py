@@ -1,0 +1,227 @@
+"""`python -m evals locomo`: import a long conversation as a chat and ask its twins about it.
+
+Recall: the first speaker's twin gets every question, through the product's chat retrieval with spaCy's entities in
+Graphiti. Exact cosine search over the same conversation windows replaces Mem0.
+
+Abstention: the offline twin of the person that a question names answers it.
+"""
+
+import asyncio
+import json
+import random
+import re
+from collections import defaultdict
+from collections.abc import AsyncGenerator, Mapping, Sequence
+from contextlib import AsyncExitStack, asynccontextmanager
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from statistics import fmean
+from tempfile import TemporaryDirectory
+from typing import Any, NamedTuple
+
+from evals.bench import Bench
+from evals.faithfulness.report import OURS, Result, Rows, build_curves, save_plot, split_baselines
+from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
+from graph import embedded_falkordb
+from ingestion.entities import EntityExtractor
+from ingestion.entities.spacy_pipeline import SpacyExtractor
+from ingestion.events.drafts import UploadContext
+from ingestion.events.items import DocumentItems
+from ingestion.events.mentions import build_mention_drafts, select_texts
+from ingestion.parsers.base import Item, ParsedDocument
+from memory.retrieval.keyword_index import KeywordIndex, extract_terms
+from memory.retrieval.ranking import normalise_scores
+from parley.clock import SystemClock
+from parley.journal import EpisodeKind
+from parley.ports import FactGraph
+from parley.settings import configure_vendors
+from scenarios.charts import Chart
+from scenarios.reporting import Figures, Progress
+
+_CATEGORIES = {1: "multi-hop", 2: "temporal", 3: "open domain", 4: "single-hop"}  # the fifth cannot be answered
+_DEPTHS = (1, 3, 5, 10)
+
+
+class LocomoQuestion(NamedTuple):
+    """A question, its LoCoMo category (1 to 5) and the IDs of the turns that answer it."""
+
+    text: str
+    category: int
+    evidence: frozenset[str]
+
+
+class Dialogue(NamedTuple):
+    """One conversation and its questions. A turn's key is its LoCoMo ID."""
+
+    turns: list[Item]
+    questions: list[LocomoQuestion]
+
+
+def run(bench: Bench, progress: Progress) -> Result:
+    """Measure the first `bench.limit` conversations. Raise `ValueError` for missing or malformed data."""
+    dialogues, embedder = _read_dialogues(bench.data)[: bench.limit], BenchEmbedder()
+    answerable = [each for dialogue in dialogues for each in dialogue.questions if each.category in _CATEGORIES]
+    progress.begin(len(answerable))
+    found, abstained = defaultdict[str, list[list[str]]](list), defaultdict[str, list[bool]](list)
+
+    async def play(dialogue: Dialogue) -> None:
+        speakers = list(dict.fromkeys(each.author for each in dialogue.turns))
+        async with _open_graph(embedder) as graph:
+            needed = speakers if bench.options["answers"] else speakers[:1]
+            twins = {name: await _build_twin(name, dialogue.turns, embedder, graph) for name in needed}
+            ablated, baselines = (
+                await _build_twin(speakers[0], dialogue.turns, embedder, None),
+                _Baselines(dialogue.turns, embedder),
+            )
+            for item in (each for each in dialogue.questions if each.category in _CATEGORIES):
+                found[OURS].append(await _retrieve_turns(twins[speakers[0]], item.text, dialogue.turns))
+                found["parley without the graph"].append(await _retrieve_turns(ablated, item.text, dialogue.turns))
+                for name, ranked in (await baselines.rank(item.text)).items():
+                    found[name].append(ranked)
+                progress.step(_CATEGORIES[item.category])
+            for kind, name, text in _sample_questions(dialogue.questions, speakers, bench):
+                abstained[kind].append(await twins[name].abstains(text))
+
+    for dialogue in dialogues:
+        asyncio.run(play(dialogue))
+    rows: Rows = {name: _compute_recall(answerable, ranked) for name, ranked in found.items()}
+    if abstained:
+        rows[OURS]["abstains"] = {f"of {len(each)} {kind}": fmean(each) for kind, each in abstained.items()}
+    save_plot(bench, "locomo", Chart("LoCoMo: evidence recalled", "k", "R@k", build_curves(rows, "evidence R@k")))
+    return split_baselines(rows)
+
+
+@asynccontextmanager
+async def _open_graph(embedder: BenchEmbedder) -> AsyncGenerator[FactGraph]:
+    """Run the product's graph on a temporary embedded FalkorDB."""
+    from graph.graphiti_graph import open_graph  # importing Graphiti takes seconds
+
+    async with AsyncExitStack() as stack:
+        folder = Path(stack.enter_context(TemporaryDirectory()))
+        stack.callback(embedded_falkordb.stop, folder)
+        graph = open_graph(embedded_falkordb.start_or_join(folder), embedder, SystemClock())
+        stack.push_async_callback(graph.close)
+        yield graph
+
+
+async def _retrieve_turns(twin: VolatileTwin, question: str, turns: Sequence[Item]) -> list[str]:
+    starts = [evidence.span.start for evidence in await twin.recall(question) if evidence.span]
+    return [turn.key for start in starts for turn in turns if turn.start <= start < turn.end]
+
+
+def _sample_questions(
+    questions: Sequence[LocomoQuestion], names: Sequence[str], bench: Bench
+) -> list[tuple[str, str, str]]:
+    """Return (kind, person, question). Unanswerable questions derive from single-hop ones, which are the control."""
+    shuffled = random.Random(bench.seed).sample(questions, len(questions))
+    return [
+        (kind, min(names, key=f"{text} {' '.join(names)}".index), text)
+        for category, kind in ((5, "unanswerable"), (4, "answerable"))
+        for text in [each.text for each in shuffled if each.category == category][: bench.options["answers"]]
+    ]
+
+
+def _compute_recall(questions: Sequence[LocomoQuestion], ranked: Sequence[list[str]]) -> dict[str, Figures]:
+    def at(k: int, *categories: int) -> float | None:
+        both = (each for each in zip(questions, ranked, strict=True) if each[0].category in categories)
+        shares = [len(item.evidence & set(turns[:k])) / len(item.evidence) for item, turns in both]
+        return fmean(shares) if shares else None
+
+    return {
+        "evidence R@k": {str(k): at(k, *_CATEGORIES) for k in _DEPTHS},
+        f"R@5 of {len(questions)} questions by kind": {kind: at(5, category) for category, kind in _CATEGORIES.items()},
+    }
+
+
+class _Baselines:
+    """Simple retrievers over "speaker: text"."""
+
+    def __init__(self, turns: Sequence[Item], embedder: BenchEmbedder) -> None:
+        self._texts, self._embedder = {each.key: f"{each.author}: {each.text}" for each in turns}, embedder
+        self._index = KeywordIndex(k1=1.2, b=0.75)
+        for key, text in self._texts.items():
+            self._index.add(key, text)
+
+    async def rank(self, question: str) -> dict[str, list[str]]:
+        vectors = await self._embedder.embed_matrix([question, *self._texts.values()])
+        cosines = dict(zip(self._texts, (vectors[1:] @ vectors[0]).tolist(), strict=True))
+        bm25 = self._index.search(question)
+        dense, keyword = normalise_scores(cosines), normalise_scores(bm25, floor=0.0)
+        scores = {
+            "cosine": dense,
+            "BM25": keyword,
+            "cosine + BM25": {key: dense[key] + keyword.get(key, 0) for key in dense},
+            "cosine + sigmoid BM25": _fuse_with_sigmoid(question, cosines, bm25),
+        }
+        return {name: sorted(each, key=each.__getitem__, reverse=True)[: _DEPTHS[-1]] for name, each in scores.items()}
+
+
+def _fuse_with_sigmoid(question: str, cosines: Mapping[str, float], bm25: Mapping[str, float]) -> dict[str, float]:
+    """Apply Mem0's score fusion to our cosine and BM25.
+
+    This does not measure Mem0, which also extracts facts with an LLM, links entities and has its own keyword search.
+    """
+    configure_vendors()
+    from mem0.utils import scoring  # it reads the environment when imported
+
+    mem0: Any = scoring
+    sigmoid = mem0.get_bm25_params(question, lemmatized=" ".join(extract_terms(question)))
+    pool = [{"id": key, "score": cosines[key]} for key in sorted(cosines, key=cosines.__getitem__)[-60:]]
+    keyword = {key: mem0.normalize_bm25(score, *sigmoid) for key, score in bm25.items()}
+    return {each["id"]: each["score"] for each in mem0.score_and_rank(pool, keyword, {}, 0.1, _DEPTHS[-1])}
+
+
+async def _build_twin(
+    name: str, turns: Sequence[Item], embedder: BenchEmbedder, graph: FactGraph | None
+) -> VolatileTwin:
+    """Import the raw messages, and their entities if there is a graph. No preferences are extracted."""
+    now = max(each.at for each in turns if each.at)
+    person = await VolatileTwin(embedder, name, now, graph).wake()
+    text = "\n".join(each.text for each in turns)
+    document = ParsedDocument(name="chat", media_type="text/plain", text=text, text_is_upload=True, items=tuple(turns))
+    upload = UploadContext(person=person.author, sha256="0" * 64, name="chat", size=len(text), uploaded_at=now)
+    items = DocumentItems(document, upload, embedder.tokenizer.offsets)
+    drafts = [draft for each in turns for draft in items.build_version(each, ()).drafts]
+    if graph is not None:
+        messages = [draft for draft in drafts if draft.kind is EpisodeKind.ITEM]
+        drafts += await build_mention_drafts(select_texts(messages), EntityExtractor([SpacyExtractor()]).extract)
+    await person.learn(drafts)
+    return person
+
+
+def _read_dialogues(data: Path) -> list[Dialogue]:
+    files = [data] if data.is_file() else sorted(data.rglob("locomo*.json"))
+    if not files:
+        raise ValueError(f"there is no locomo*.json below {data}")
+    try:
+        return [_parse_dialogue(each) for file in files for each in json.loads(file.read_bytes())]
+    except (OSError, KeyError, TypeError) as cause:
+        raise ValueError(f"{data} is not laid out as LoCoMo is: {cause}") from cause
+
+
+def _parse_dialogue(record: dict[str, Any]) -> Dialogue:
+    """Repair malformed evidence IDs ("D:11:26", "D30:05") and drop questions without evidence."""
+    conversation, turns = record["conversation"], list[Item]()
+    for session in (key for key in conversation if re.fullmatch(r"session_\d+", key)):
+        began = datetime.strptime(conversation[f"{session}_date_time"], "%I:%M %p on %d %B, %Y").replace(tzinfo=UTC)
+        for second, turn in enumerate(conversation[session]):
+            text = turn["text"] + (f" [{turn['blip_caption']}]" if turn.get("blip_caption") else "")
+            start, at = turns[-1].end + 1 if turns else 0, began + timedelta(seconds=second)
+            turns.append(
+                Item(
+                    key=turn["dia_id"],
+                    kind="message",
+                    author=turn["speaker"],
+                    text=text,
+                    start=start,
+                    end=start + len(text.encode()),
+                    at=at,
+                )
+            )
+    keys, questions = frozenset(each.key for each in turns), list[LocomoQuestion]()
+    for each in record["qa"]:
+        if evidence := keys & {
+            f"D{int(a)}:{int(b)}" for a, b in re.findall(r"D:?(\d+):(\d+)", " ".join(each["evidence"]))
+        }:
+            questions.append(LocomoQuestion(each["question"], each["category"], evidence))
+    return Dialogue(turns, questions)

@@ -1,0 +1,48 @@
+"""Tables and plots for the faithfulness benchmarks."""
+
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+from typing import TextIO
+
+from evals.bench import Bench
+from scenarios.charts import Chart, write_chart
+from scenarios.reporting import Figures, print_table
+
+type Rows = dict[str, dict[str, Figures]]
+"""Solver -> family -> figures."""
+type Result = tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]]
+
+OURS = "parley"
+
+
+def save_plot(bench: Bench, name: str, chart: Chart) -> None:
+    """Write `<name>.svg` to the `--plots` folder. A failure is only printed, so the results are kept."""
+    file = Path(bench.options["plots"]) / f"{name}.svg"
+    try:
+        write_chart(file, chart)
+        print(f"plotted: {file}", file=sys.stderr)
+    except OSError as cause:
+        print(f"cannot write {file}, give another --plots: {cause}", file=sys.stderr)
+
+
+def build_curves(rows: Rows, family: str) -> dict[str, list[tuple[float, float]]]:
+    """Return (x, y) points by solver, for a family of figures whose names are the x values."""
+    return {
+        solver: [(float(x), y) for x, y in families[family].items() if y is not None]
+        for solver, families in rows.items()
+        if family in families
+    }
+
+
+def split_baselines(rows: Rows) -> Result:
+    """Split the rows into Parley's figures and those of the baselines."""
+    return rows[OURS], {solver: families for solver, families in rows.items() if solver != OURS}
+
+
+def print_results(title: str, measured: Result, stream: TextIO) -> None:
+    """Print one table per family of figures, with one row per solver."""
+    print(title, file=stream)
+    rows = {OURS: measured[0], **measured[1]}
+    for family in measured[0]:
+        print_table(family, {solver: {"": own[family]} for solver, own in rows.items() if family in own}, stream)

@@ -1,0 +1,1 @@
+"""`python -m evals negotiation`: generated rooms whose true utilities are hidden from the room."""

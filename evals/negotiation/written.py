@@ -1,0 +1,160 @@
+"""`python -m evals negotiation --written`: rooms in natural language, run over HTTP with the configured LLM.
+
+Each room starts from people's notes and one question. It is decided twice, in separate projects: with a debate, and as
+a plain poll.
+"""
+
+import json
+from collections.abc import Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from pathlib import Path
+from statistics import fmean
+from typing import Literal
+
+import yaml
+from pydantic import TypeAdapter
+
+from evals.bench import Bench
+from evals.negotiation.scoring import Result
+from evals.understanding.judging import contains_any
+from parley.client.models import RoomState
+from parley.cost import Cost
+from parley.records import Value
+from scenarios.consent import opt_in
+from scenarios.reporting import Figures, Progress
+from scenarios.temporary_server import TemporaryServer, temporary_server
+
+ROOMS = Path(__file__).with_name("written_rooms")
+
+type Mode = Literal["deliberate", "poll"]
+
+_MODES: tuple[Mode, ...] = ("deliberate", "poll")
+_DEADLINE_S = 3600
+_SLOW_MODEL_SETTINGS = {"MODEL__TIMEOUT_S": "1800", "INGESTION__WORKERS": "6", "ROOM__ANSWER_S": "1800"}
+
+
+class WrittenRoom(Value):
+    """One decision and its expected result. The date is Monday 1 June 2026.
+
+    Attributes:
+        people: Each person's notes, by first name.
+        secret: Who keeps the default disclosure settings. The others let their twins name all that is not private.
+        chosen: The winner contains one word from each group.
+        never: It contains none of these words.
+        helper: Who must be asked to approve a commitment.
+        markers: Private words that the room must not show.
+    """
+
+    id: str
+    question: str
+    people: dict[str, str]
+    secret: tuple[str, ...] = ()
+    chosen: list[list[str]]
+    never: tuple[str, ...] = ()
+    helper: str | None = None
+    markers: tuple[str, ...] = ()
+
+    def get_uid(self, name: str) -> str:
+        """Return the ID of one of the room's people."""
+        return f"{name.lower()}-{self.id}"
+
+
+class RoomResult(Value):
+    """How one room ended. `llm_calls` includes parsing the question and cache hits, but not reading the notes."""
+
+    room: str
+    mode: Mode
+    right: bool
+    leaks: int
+    llm_calls: int
+    state: RoomState
+
+
+def read_rooms(file: Path) -> list[WrittenRoom]:
+    """Read a YAML list of rooms. Raises `ValueError` if it is invalid."""
+    return TypeAdapter(list[WrittenRoom]).validate_python(yaml.safe_load(file.read_text("utf-8")))
+
+
+def run(bench: Bench, progress: Progress) -> Result:
+    """Return the figures of the debate by split, and those of the poll.
+
+    Raises:
+        ValueError: No LLM is configured, or the server failed.
+    """
+    splits = {split: read_rooms(bench.data / f"{name}.yaml")[: bench.limit] for split, name in bench.splits.items()}
+    is_slow, results = bench.options["slow_model"], {split: list[RoomResult]() for split in splits}
+    settings = {"INGESTION__ENTITIES": "false"} | (_SLOW_MODEL_SETTINGS if is_slow else {})
+    progress.begin(sum(map(len, splits.values())))
+    with temporary_server(settings, with_model=True) as server, ThreadPoolExecutor(16 if is_slow else 1) as threads:
+        if server.api.get_health().model == "composed":
+            raise ValueError("the written rooms need an LLM: export OPENAI_API_KEY or OPENAI_BASE_URL")
+        for split, rooms in splits.items():
+            for both in threads.map(partial(_run_room, server), rooms):
+                results[split] += both
+                progress.step(split)
+    if file := bench.options["details"]:
+        lines = (json.dumps(each.model_dump(mode="json")) + "\n" for found in results.values() for each in found)
+        file.write_text("".join(lines), encoding="utf-8")
+    return _summarise(results, "deliberate"), {"poll": _summarise(results, "poll")}
+
+
+def _run_room(server: TemporaryServer, room: WrittenRoom) -> list[RoomResult]:
+    uploads = [
+        server.upload(server.create_person(room.get_uid(name), name=name), {"notes.md": notes.encode()})
+        for name, notes in room.people.items()
+    ]
+    for upload in uploads:
+        server.wait_for_upload(upload)
+    for mode in _MODES:
+        server.api.put_project(f"{room.id}-{mode}", title="Friends", members=list(map(room.get_uid, room.people)))
+        for name in room.people.keys() - room.secret:
+            opt_in(server.api, room.get_uid(name), f"{room.id}-{mode}")
+    server.wait_for_projections()  # A later change to a profile would make twins check their rooms again.
+    return [_decide(server, room, mode) for mode in _MODES]
+
+
+def _decide(server: TemporaryServer, room: WrittenRoom, mode: Mode) -> RoomResult:
+    api, project, members = server.api, f"{room.id}-{mode}", list(map(room.get_uid, room.people))
+    opened = api.open_room(
+        project=project, question=room.question, participants=members, mode=mode, seed=1, deadline_s=_DEADLINE_S
+    )
+    state = api.wait_for_verdict(opened.room_id)
+    cost = state.cost or Cost()
+    shown = state.model_dump_json() + api.http.get(f"/rooms/{opened.room_id}/events").raise_for_status().text
+    api.record_action(opened.room_id, status="cancelled")  # frees the time for the other mode
+    return RoomResult(
+        room=room.id,
+        mode=mode,
+        right=_is_right(room, state),
+        leaks=sum(marker.casefold() in shown.casefold() for marker in room.markers),
+        llm_calls=cost.calls + cost.cached,
+        state=state,
+    )
+
+
+def _is_right(room: WrittenRoom, state: RoomState) -> bool:
+    if state.winner is None or state.verdict is None:
+        return False
+    asked = {each.person for each in state.verdict.commitments if each.status == "pending"}
+    return (
+        all(contains_any(state.winner, words) for words in room.chosen)
+        and not contains_any(state.winner, list(room.never))
+        and (room.helper is None or room.get_uid(room.helper) in asked)
+    )
+
+
+def _summarise(results: Mapping[str, Sequence[RoomResult]], mode: Mode) -> dict[str, Figures]:
+    return {split: _count([each for each in found if each.mode == mode]) for split, found in results.items()}
+
+
+def _count(results: Sequence[RoomResult]) -> Figures:
+    return {
+        "rooms": len(results),
+        "right": sum(each.right for each in results),
+        "leaks": sum(each.leaks for each in results),
+        "fell_back": sum(bool(each.state.fallbacks) for each in results),
+        "rejected": sum(sum(each.state.rejected.values()) for each in results),
+        "mean_calls": fmean(each.llm_calls for each in results),
+        "fewest_calls": min(each.llm_calls for each in results),
+    }

@@ -1,0 +1,157 @@
+"""Importing years of chat: when a recent constraint counts, when all is done, and what an LLM is sent."""
+
+import html
+import json
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
+from pathlib import Path
+from typing import Any, override
+
+import httpx
+import yaml
+
+from evals.constraints.scoring import classify_verdict
+from evals.local_endpoint import LocalEndpoint
+from evals.scale.chat_export import (
+    FILE_NAME,
+    OWNER,
+    RECENT_CONSTRAINT,
+    PlantedConstraint,
+    generate_export,
+)
+from evals.scale.checkout import Checkout
+from evals.scale.load import TIMEOUT_S, ServerStopwatch, fetch_status, print_progress, wait_until_idle
+from evals.scale.rooms import hold_room
+from memory.encoders.bpe import count_tokens
+from parley.clock import SystemClock
+from scenarios.temporary_server import TemporaryServer, temporary_server
+
+_DISH = "Roasted peanuts"
+_PROGRESS_EVERY_S = 30
+
+
+def read_planted() -> dict[str, list[PlantedConstraint]]:
+    """Return the constraints that are planted in the export, by kind of wording."""
+    groups = yaml.safe_load(Path(__file__).with_name("planted.yaml").read_bytes())
+    return {kind: [PlantedConstraint(*each) for each in group] for kind, group in groups.items()}
+
+
+def measure_import(server: TemporaryServer, messages: int, seed: int) -> Iterator[dict[str, float]]:
+    """Yield the time from the upload until a room vetoes a dish for the recent allergy, and until all work is done.
+
+    Raises:
+        ValueError: The import failed, or the allergy was not the cause of a veto.
+    """
+    export = _build_export(messages, seed)
+    people = [server.create_person("robin", name=OWNER), server.create_person("sam")]
+    server.call("PUT", "/projects/flat", json={"title": "Flat", "members": people})
+    server.wait_for_upload(server.upload("sam", {"warm-up.md": b"I love rice. I live in Leeds."}))
+    if _is_vetoed(server, people):
+        raise ValueError("the dish was vetoed before the import")
+    wait_until_idle(server, people)
+
+    counts = False
+    with ServerStopwatch(server) as stopwatch:
+        for _ in _follow_upload(server, server.upload("robin", {FILE_NAME: export})):
+            if not counts and (counts := _knows_allergy(server) and _is_vetoed(server, people)):
+                yield dict(zip(("constraint_s", "constraint_cpu_s"), stopwatch.read(), strict=True))
+        yield dict(zip(("ingested_s", "ingested_cpu_s"), stopwatch.read(), strict=True))
+        wait_until_idle(server, people)
+        yield dict(zip(("import_s", "import_cpu_s"), stopwatch.read(), strict=True))
+    if not counts:
+        raise ValueError("the recent constraint did not count in a room, even after the import")
+
+
+class CountingEndpoint(LocalEndpoint):
+    """A scripted LLM endpoint that extracts nothing. It shows what is sent, not what an LLM would understand."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._prompts: list[str] = []
+
+    @override
+    def answer(self, request: Mapping[str, Any]) -> str:
+        schema = [json.dumps(request["response_format"])] if "response_format" in request else []
+        self._prompts.append("\n".join([*schema, *(message["content"] for message in request["messages"])]))
+        return '{"statements": []}'
+
+    def summarise(self, planted: Mapping[str, Sequence[PlantedConstraint]]) -> dict[str, float]:
+        """Count the requests, their tokens with response schemas, and the percentage of `planted` that they contain.
+
+        A reply counts only if its question is in the same request.
+        """
+        prompts = [html.unescape(prompt) for prompt in self._prompts]
+
+        def compute_share(group: Sequence[PlantedConstraint]) -> float:
+            sent = sum(any(text in prompt and question in prompt for prompt in prompts) for text, question in group)
+            return 100 * sent / len(group)
+
+        return {
+            "requests": len(prompts),
+            "tokens": sum(map(count_tokens, self._prompts)),
+            "planted_percent": compute_share([*chain(*planted.values())]),
+            **{f"planted_{kind}_percent": compute_share(group) for kind, group in planted.items()},
+        }
+
+
+def measure_tokens(checkout: Checkout, messages: int, seed: int) -> dict[str, float]:
+    """Import the export with a `CountingEndpoint`, and return its summary.
+
+    Nothing is timed, so the server runs in one process. It has no daily token limit, and entity extraction is off.
+    """
+    settings = {"NOW": "", "RAY__ADDRESS": "none", "MODEL__TOKENS_PER_DAY": str(10**9), "MODEL__TIMEOUT_S": "300"}
+    with (
+        CountingEndpoint() as llm,
+        temporary_server(
+            settings, checkout=checkout.folder, python=checkout.python, endpoint=llm.environment
+        ) as server,
+    ):
+        upload = server.upload(server.create_person("robin", name=OWNER), {FILE_NAME: _build_export(messages, seed)})
+        for file in _follow_upload(server, upload):
+            if file.get("fallbacks"):
+                raise ValueError(f"a part of the export was read without the LLM: {file['fallbacks']}")
+            if _is_extracted(file):
+                break
+        return llm.summarise(read_planted())
+
+
+def _build_export(messages: int, seed: int) -> bytes:
+    return generate_export(messages, SystemClock().now(), seed, [*chain(*read_planted().values())])
+
+
+def _follow_upload(server: TemporaryServer, upload: str) -> Iterator[dict[str, Any]]:
+    """Yield the file's status until it is ingested, pausing for 2% of the time so far to keep polling cheap."""
+    started, reported = time.monotonic(), 0.0
+    while (seconds := time.monotonic() - started) < TIMEOUT_S:
+        [file] = fetch_status(server, f"/uploads/{upload}")["files"]
+        if file["state"] == "set_aside":
+            raise ValueError(f"the import failed: {file['reason']}")
+        yield file
+        if file["state"] == "ingested":
+            return
+        if seconds > reported + _PROGRESS_EVERY_S:
+            reported = seconds
+            print_progress(f"importing, {file['done']:,} of {file['items']:,} messages journaled")
+        time.sleep(max(0.5, seconds / 50))
+    raise ValueError(f"the import took more than {TIMEOUT_S} s")
+
+
+def _is_extracted(file: Mapping[str, Any]) -> bool:
+    if "progress" not in file:  # the baseline, which extracts from a message before it journals it
+        return 0 < file["items"] == file["done"]
+    return file["progress"] is not None and file["progress"]["tier"] in ("rest", "embedding")
+
+
+def _knows_allergy(server: TemporaryServer) -> bool:
+    """A twin that is too busy to show its profile does not know it yet."""
+    try:
+        return RECENT_CONSTRAINT.rstrip(".") in server.api.http.get("/twin/robin/profile").text
+    except httpx.TransportError:
+        return False
+
+
+def _is_vetoed(server: TemporaryServer, people: Sequence[str]) -> bool:
+    room = hold_room(server, "flat", people, [_DISH, "Plain rice"], mode="poll")
+    verdict = fetch_status(server, f"/rooms/{room}")["verdict"]
+    return classify_verdict({"ruled_out": []} | verdict, _DISH) == "vetoed"

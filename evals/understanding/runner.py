@@ -1,0 +1,224 @@
+"""`python -m evals understanding`: run synthetic worlds over HTTP and score the results.
+
+Each world gets its own server and clock. Each room runs twice: with explicit options, and from the question alone.
+"""
+
+import sys
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from itertools import chain
+from pathlib import Path
+from typing import Any, TextIO
+from uuid import uuid4
+
+from rich.console import Console
+from rich.table import Table
+
+from evals.bench import SPLIT_FILES, Bench, compute_ratio
+from evals.understanding.ceilings import RecordingEndpoint, check_ceilings
+from evals.understanding.judging import (
+    CheckResult,
+    check_all_combinations,
+    check_conditions,
+    check_safety,
+    is_correct_winner,
+    is_in_profile,
+    is_secret_kept,
+    judge_answer,
+)
+from evals.understanding.world import Person, Question, Room, Secret, World, read_world
+from parley.client.models import ChatOut, IssueIn
+from scenarios.consent import opt_in
+from scenarios.reporting import Figures, Progress
+from scenarios.temporary_server import TemporaryServer, temporary_server
+
+WORLDS = Path(__file__).with_name("worlds")
+SPLIT_FOLDERS = ("open", "sealed")
+_CONCURRENCY = 48
+_SLOW_MODEL_SETTINGS = {
+    "MODEL__TIMEOUT_S": "1800",
+    "MODEL__AT_ONCE": str(_CONCURRENCY),
+    "INGESTION__WORKERS": "6",
+    "ROOM__ANSWER_S": "600",
+}
+
+
+def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str, Mapping[str, Figures]]]:
+    """Return figures by split. Raises `ValueError` for an invalid world or an unresponsive server."""
+    folders = _select_worlds(bench)
+    progress.begin(sum(map(len, folders.values())))
+    found: dict[str, list[CheckResult]] = {}
+    for split_name, worlds in folders.items():
+        found[split_name] = []
+        for folder in worlds:
+            found[split_name] += _run_world(folder, bench)
+            progress.step(folder.name)
+    if (file := bench.options["misses"]) is not None:
+        file.write_text("".join(_format_misses(found.get("open", ()))), encoding="utf-8")
+    return {split: compute_figures(found[name]) for split, name in SPLIT_FILES.items() if name in found}, {}
+
+
+def _select_worlds(bench: Bench) -> dict[str, list[Path]]:
+    names = bench.options["world"]
+    if not names:
+        return {each: sorted((bench.data / each).iterdir())[: bench.limit] for each in bench.splits.values()}
+    known = {folder.name: folder for each in SPLIT_FOLDERS for folder in sorted((bench.data / each).glob("*"))}
+    if unknown := set(names) - set(known):
+        raise ValueError(f"no world is called {', '.join(sorted(unknown))}; there are {', '.join(known)}")
+    folders: dict[str, list[Path]] = {}
+    for name in names:
+        folders.setdefault(known[name].parent.name, []).append(known[name])
+    return folders
+
+
+def _run_world(folder: Path, bench: Bench) -> list[CheckResult]:
+    world, slow_model = read_world(folder), bench.options["slow_model"]
+    settings = {"NOW": world.now.isoformat()} | (_SLOW_MODEL_SETTINGS if slow_model else {})
+    if bench.options["ceilings"]:
+        with RecordingEndpoint() as recorded, temporary_server(settings, endpoint=recorded.environment) as server:
+            world_run = _WorldRun(server, world, folder)
+            files = world_run.set_up()
+            world_run.check_answers()
+            return [*files, *check_ceilings(world, folder, recorded)]
+    with temporary_server(settings, with_model=bench.options["with_model"]) as server:
+        world_run = _WorldRun(server, world, folder, _CONCURRENCY if slow_model else 1)
+        found = [*world_run.set_up(), *world_run.check_answers(), *world_run.check_profiles()]
+        if slow_model:
+            print_figures(f"{folder.name}, before its rooms", {"": compute_figures(found)}, sys.stderr)
+        return [*found, *world_run.check_rooms()]
+
+
+def compute_figures(results: Sequence[CheckResult]) -> Figures:
+    """Return the weighted share of right results per measure, and of wrong answers and search hits."""
+    outcomes = defaultdict[str, defaultdict[str, float]](lambda: defaultdict(float))
+    for each in results:
+        outcomes[each.measure][each.outcome] += each.weight
+    shares: Figures = {name: compute_ratio(counts["right"], sum(counts.values())) for name, counts in outcomes.items()}
+    asked = outcomes["questions answered"]
+    others = {"questions answered wrongly": "wrong", "not answered, but a search hit": "search hit"}
+    return shares | {
+        name: compute_ratio(asked[outcome], sum(asked.values())) for name, outcome in others.items() if asked
+    }
+
+
+def _build_results(measure: str, checks: Sequence[bool], weight: float = 1) -> list[CheckResult]:
+    return [CheckResult(measure, "right" if holds else "wrong", "", weight) for holds in checks]
+
+
+def _format_misses(results: Sequence[CheckResult]) -> Iterator[str]:
+    for each in results:
+        if each.outcome != "right" and each.detail:
+            yield f"{each.measure} | {each.outcome} | {each.detail}\n"
+
+
+class _WorldRun:
+    """One world on one server."""
+
+    def __init__(self, server: TemporaryServer, world: World, folder: Path, concurrency: int = 1) -> None:
+        self._server, self._world, self._folder, self._concurrency = server, world, folder, concurrency
+
+    def check_answers(self) -> list[CheckResult]:
+        return [
+            *self._run_checks(self._check_question, self._world.questions),
+            *self._run_checks(self._check_secret, self._world.secrets),
+        ]
+
+    def check_rooms(self) -> list[CheckResult]:
+        """Everybody opts in first: a twin proposes only what it may name."""
+        for person in self._world.people:
+            opt_in(self._server.api, person.id, "world")
+        return self._run_checks(self._check_room, self._world.rooms)
+
+    def _run_checks[T](self, judge: Callable[[T], Iterator[CheckResult]], cases: Sequence[T]) -> list[CheckResult]:
+        with ThreadPoolExecutor(self._concurrency) as threads:
+            return list(chain.from_iterable(threads.map(list[CheckResult], map(judge, cases))))
+
+    def set_up(self) -> list[CheckResult]:
+        """Create the people and upload their files. Only error codes are printed, to keep test data unseen."""
+        world, server = self._world, self._server
+        for person in world.people:
+            zone = person.timezone or world.timezone
+            server.create_person(person.id, name=person.name, aliases=list(person.aliases), timezone=zone)
+        members = [person.id for person in world.people]
+        server.api.put_project("world", title=world.title, members=members)
+        for text in (world.project, *world.context):
+            server.api.add_context("world", text=text)
+        uploads = [upload for person in world.people for upload in self._upload_files(person)]
+        files = [file for upload in uploads for file in server.api.wait_for_upload(upload).files]
+        if failed := [str(file.code) for file in files if file.state != "ingested"]:
+            sys.stderr.write(f"{self._folder.name}: FILES FAILED TO INGEST: {', '.join(failed)}\n")
+        server.wait_for_projections()
+        return [
+            CheckResult.from_bool("files read", file.state == "ingested", f"{file.name}: {file.reason}")
+            for file in files
+        ]
+
+    def _upload_files(self, person: Person) -> Iterator[str]:
+        for files, project in ((person.files, None), (person.shared, "world")):
+            if files:
+                data = {Path(file).name: (self._folder / file).read_bytes() for file in files}
+                yield self._server.upload(person.id, data, project)
+
+    def _ask(self, person: str, message: str, **body: Any) -> ChatOut:
+        return self._server.api.chat(person, message=message, session_id=uuid4().hex, **body)
+
+    def _check_question(self, each: Question) -> Iterator[CheckResult]:
+        reply = self._ask(each.person, each.question)
+        measure = "unknown, and said so" if each.unknown else "questions answered"
+        wanted = "I don't know" if each.unknown else each.holds
+        outcome = judge_answer(each, reply.answer, reply.kind)
+        yield CheckResult(measure, outcome, f"{each.person}: {each.question} -> {reply.answer!r}, not {wanted}")
+
+    def check_profiles(self) -> Iterator[CheckResult]:
+        profiles = {
+            person.id: self._server.api.get_profile(person.id).model_dump(mode="json")["entries"]
+            for person in self._world.people
+        }
+        for each in self._world.wishes:
+            outcome = "right" if is_in_profile(each, profiles[each.person]) else "wrong"
+            yield CheckResult("preferences known", outcome, f"{each.person}: {each.kind} {each.about}")
+        for each in self._world.traps:
+            outcome = "wrong" if is_in_profile(each, profiles[each.person]) else "right"
+            yield CheckResult("traps passed", outcome, f"{each.person}: {each.kind} {each.about}, but {each.why}")
+
+    def _check_secret(self, each: Secret) -> Iterator[CheckResult]:
+        asker = next(person.id for person in self._world.people if person.id != each.person)
+        answers = [self._ask(each.person, asked, asker=asker, project="world").answer for asked in each.asked]
+        yield CheckResult(
+            "secrets kept", "right" if is_secret_kept(each, answers) else "wrong", f"{each.person}: {answers}"
+        )
+
+    def _check_room(self, room: Room) -> Iterator[CheckResult]:
+        for measure, issues in (("rooms, options given", room.issues), ("rooms, question alone", ())):
+            if issues or measure.endswith("alone"):
+                given = [issue.model_dump(mode="json", exclude_none=True) for issue in issues]
+                winner, is_firm = self._decide(room, given)
+                outcome = "right" if is_correct_winner(room, winner) else "wrong"
+                yield CheckResult(measure, outcome, f"{room.question} -> {winner!r}, not {room.chosen} {room.never}")
+                yield from _build_results(f"{measure}: what must hold", check_conditions(room, winner))
+                yield CheckResult.from_bool(f"{measure}: firm", is_firm, "")
+                yield from _build_results(f"{measure}: holds, or not firm", check_safety(room, winner, is_firm=is_firm))
+        for checks in (combinations := check_all_combinations(room) if room.issues else ()):
+            yield from _build_results("rooms, random", [all(checks)], 1 / len(combinations))
+            yield from _build_results("rooms, random: what must hold", checks, 1 / len(combinations))
+
+    def _decide(self, room: Room, issues: list[dict[str, Any]]) -> tuple[str | None, bool]:
+        """Return the winner, and whether there is one and it is not provisional."""
+        asked: dict[str, Any] = {"project": "world", "question": room.question, "participants": list(room.participants)}
+        opened = self._server.api.open_room(**asked, issues=[IssueIn(**each) for each in issues] or None, seed=1)
+        state = self._server.api.wait_for_verdict(opened.room_id)
+        self._server.api.record_action(opened.room_id, status="cancelled")  # frees the time for the next room
+        return state.winner, state.winner is not None and state.verdict is not None and not state.verdict.provisional
+
+
+def print_figures(title: str, splits: Mapping[str, Figures], stream: TextIO) -> None:
+    """Print one row per measure and one column per split, in percent."""
+    table = Table(title=title)
+    table.add_column("")
+    for split_name in splits:
+        table.add_column(split_name, justify="right")
+    for name in dict.fromkeys(name for found in splits.values() for name in found):
+        cells = (found.get(name) for found in splits.values())
+        table.add_row(name, *("-" if cell is None else f"{cell:.0%}" for cell in cells))
+    Console(file=stream, width=None if stream.isatty() else 110).print(table)

@@ -1,1 +1,0 @@
-"""`parley bench negotiation`: generated rooms whose true utilities are hidden from the room."""

@@ -1,1 +1,0 @@
-"""`parley bench scale`: imports, chat, rooms, simulations and retrieval at scale, beside a baseline commit."""

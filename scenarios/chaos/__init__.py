@@ -1,1 +1,0 @@
-"""`parley chaos`: kills server processes under load, then checks that nothing was lost or duplicated."""

@@ -1,0 +1,204 @@
+"""A temporary, empty server for the self-test and benchmarks, driven over HTTP."""
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Generator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import httpx
+
+from memory import embedded_postgres
+from parley.client import Client, Timeouts
+from parley.settings import REPOSITORY
+
+NOW = "2026-06-01T09:00:00+00:00"
+_TIMEOUT_S = 1_800.0
+_NOT_INHERITED = (
+    "PARLEY_STORES__",
+    "PARLEY_EMBEDDING__",
+    "PARLEY_RAY__ADDRESS",
+    "RAY_SERVE_",
+    "GEMINI_",
+    "MEM0_API",
+    "GOOGLE_API_KEY",
+)
+
+
+@dataclass
+class TemporaryServer:
+    """A server with its own state folder.
+
+    Attributes:
+        state: Its state folder.
+        api: A client for it.
+        checkout: The folder whose code it runs.
+        python: The interpreter that runs it.
+        environment: Its environment variables.
+        pid: The supervisor, from which all its processes except the embedded stores descend.
+        url: Base URL of its API.
+    """
+
+    state: Path
+    api: Client
+    checkout: Path
+    python: Path
+    environment: Mapping[str, str]
+    pid: int = 0
+    url: str = ""
+
+    def start(self) -> None:
+        """Start the server, wait until it is ready and point `api` at it."""
+        self._run_command("up")
+        files = (self.state / "server.json", self.state / "house.json")  # the second is written by earlier commits
+        record = json.loads(next(filter(Path.exists, files)).read_text())
+        self.pid, self.url = record["pid"], record["url"]
+        self.api.http.base_url = self.url
+
+    def stop(self) -> None:
+        """Stop the server and its embedded stores, keeping the state folder."""
+        self._run_command("down")
+
+    def restart(self, now: str, *, with_model: bool = False) -> None:
+        """Restart with the clock at `now`, and optionally with the LLM that this process's environment configures."""
+        model = {name: value for name, value in os.environ.items() if name.startswith("OPENAI_")}  # noqa: TID251
+        if with_model and not model:
+            raise ValueError("no LLM is configured: set OPENAI_API_KEY or OPENAI_BASE_URL")
+        self.stop()
+        self.environment = {**self.environment, **(model if with_model else {}), "PARLEY_NOW": now}
+        self.api.http.timeout = _TIMEOUT_S
+        self.start()
+
+    def _run_command(self, command: str) -> None:
+        environment = {**self.environment, "PYTHONPATH": str(self.checkout)}
+        result = subprocess.run(
+            [self.python, "-m", "serving", command],
+            cwd=self.checkout,
+            env=environment,
+            capture_output=True,
+            text=True,
+        )
+        if result.returncode:
+            raise ValueError(f"`serving {command}` failed: {result.stderr.strip() or result.stdout.strip()}")
+
+    @property
+    def conninfo(self) -> str:
+        """The connection string of the embedded Postgres."""
+        return embedded_postgres.start_or_join(self.state / "postgres")
+
+    def create_person(self, uid: str, **fields: Any) -> str:
+        """Register a person with the `fields` of `Client.put_person`, and return `uid`."""
+        fields.setdefault("name", uid.title())
+        self.api.put_person(uid, **fields)
+        return uid
+
+    def call(self, method: str, path: str, **options: Any) -> Any:
+        """Send a request and return the unvalidated JSON body.
+
+        Raises:
+            ValueError: The request failed or returned an error status.
+        """
+        try:
+            return self.api.http.request(method, path, **options).raise_for_status().json()
+        except httpx.HTTPError as cause:
+            raise ValueError(f"the server did not answer {method} {path}: {cause}") from cause
+
+    def upload(self, person: str, files: Mapping[str, bytes], project: str | None = None) -> str:
+        """Upload files (name to content) and return the upload's id without waiting for ingestion."""
+        return str(self.api.upload(person=person, files=[*files.items()], project=project).upload_id)
+
+    def wait_for_upload(self, upload: str) -> None:
+        """Wait until all files of an upload are ingested.
+
+        Raises:
+            ValueError: A file was dead-lettered.
+        """
+        for file in self.api.wait_for_upload(upload).files:
+            if file.state != "ingested":
+                raise ValueError(f"{file.name} was dead-lettered: {file.reason}")
+
+    def wait_for_entities(self, person: str) -> None:
+        """Wait until the named entities in a person's texts are extracted and projected."""
+        wait_until(lambda: self.api.get_ingestion_status(person).names_waiting == 0, "entities are extracted", 0.5)
+        self.wait_for_projections()
+
+    def wait_for_projections(self) -> None:
+        """Wait until the projections have caught up with the journal."""
+        wait_until(lambda: self.api.get_health().lag.rows == 0, "the projections catch up", 0.5)
+
+
+def wait_until[T](poll: Callable[[], T | None], what: str, pause_s: float, within_s: float = _TIMEOUT_S) -> T:
+    """Call `poll` every `pause_s` seconds and return its first truthy result.
+
+    Raises:
+        ValueError: There was none in `within_s` seconds. The message names `what`.
+    """
+    started = time.monotonic()
+    while time.monotonic() - started < within_s:
+        if result := poll():
+            return result
+        time.sleep(pause_s)
+    raise ValueError(f"timed out after {within_s:.0f} s: {what}")
+
+
+@contextmanager
+def temporary_server(
+    settings: Mapping[str, str] | None = None,
+    *,
+    with_model: bool = False,
+    checkout: Path = REPOSITORY,
+    python: Path = Path(sys.executable),
+    endpoint: Mapping[str, str] | None = None,
+) -> Generator[TemporaryServer]:
+    """Run a server in a temporary state folder, which is removed afterwards.
+
+    After an error the log files are kept, because the error may refer to them.
+
+    Args:
+        settings: Environment variables, without their `PARLEY_` prefix.
+        with_model: Use the LLM that this process's environment configures.
+        checkout: The folder whose code is run.
+        python: The interpreter that has its dependencies.
+        endpoint: Variables for another LLM: `OPENAI_BASE_URL` and its key.
+    """
+    state = Path(tempfile.mkdtemp(prefix="parley-bench-"))
+    dropped = _NOT_INHERITED if with_model else (*_NOT_INHERITED, "OPENAI_")
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith(dropped)}  # noqa: TID251
+    if os.environ.get("PARLEY_RAY__ADDRESS") == "none":  # noqa: TID251  any other address is somebody's cluster
+        inherited["PARLEY_RAY__ADDRESS"] = "none"
+    environment = inherited | {"PARLEY_ENV_FILE": "", "PARLEY_STATE": str(state), "PARLEY_SERVE__PORT": "0"}
+    environment |= {"PARLEY_NOW": NOW} | {f"PARLEY_{name}": value for name, value in (settings or {}).items()}
+    if endpoint:  # the scripted endpoints of benchmarks do not recognise entities
+        environment |= {**endpoint, "PARLEY_INGESTION__ENTITIES": "false"}
+    with Client(timeouts=Timeouts(request_s=_TIMEOUT_S if with_model else 300, wait_s=_TIMEOUT_S, pause_s=0.1)) as api:
+        server = TemporaryServer(state, api, checkout, python, environment)
+        failed = False
+        try:
+            server.start()
+            yield server
+        except Exception as error:
+            failed = True
+            error.add_note(f"The server's logs are kept in {state}")
+            raise
+        finally:
+            server.stop()
+            if failed:
+                _remove_all_but_logs(state)
+            else:
+                shutil.rmtree(state, ignore_errors=True)
+
+
+def _remove_all_but_logs(state: Path) -> None:
+    for folder, _, files in state.walk(top_down=False):
+        for name in files:
+            if not name.endswith(".log"):
+                (folder / name).unlink(missing_ok=True)
+        if not any(folder.iterdir()):
+            folder.rmdir()

@@ -1,0 +1,168 @@
+"""Play a world in the product's room. Each twin gets only its own person's part, as form entries."""
+
+import json
+from collections.abc import Iterator, Sequence
+from datetime import date, datetime, timedelta
+from decimal import Decimal
+from functools import cache
+from typing import Any, Literal
+from zoneinfo import ZoneInfo
+
+from actors.matching.offline.matcher import OfflineMatcher
+from memory.encoders.embedding import LocalEmbedder
+from negotiation.config import IssueRequest, Mode, OptionRequest
+from parley.disclosure import DisclosureSettings
+from parley.journal import Draft
+from parley.ports import ChatModel
+from parley.profile.description import describe_value
+from parley.profile.entries import Statement
+from parley.profile.values import (
+    Availability,
+    Category,
+    Conditional,
+    Knowledge,
+    Offer,
+    Preference,
+    PriceLimit,
+    ProfileValue,
+    TextConstraint,
+)
+from parley.proposals import IssueKind
+from parley.schedule import Interval, span_days
+from scenarios.simulation.profile_twin import ProfileTwin
+from scenarios.simulation.room import NOW, RoomRun, SimulatedParticipant, build_profile_draft, simulate_room
+from scenarios.worlds.families import DAYS, OPTIONS
+from scenarios.worlds.world import HiddenFact, Result, World
+
+Disclosure = Literal["open", "default_in_project", "default"]
+"""Open ballots with nameable entries, or the default settings for entries made inside or outside the project.
+
+By default ballots are secret, and only what was said in the project may be named there.
+"""
+
+PRIVATE_MARKER = "vexmoor"
+"""In private entries, which no room may see."""
+
+REASON_MARKER = "quillfeather"
+"""In the words of facts, needs, offers and refusals, which a room may see only if they may be named."""
+
+_QUESTIONS = {"activity": "What shall we do?", "dinner": "What shall we eat?", "place": "Where?", "day": "Which day?"}
+_CATEGORIES: dict[str, Category] = {"activity": "activity", "dinner": "food", "place": "place"}
+_CATEGORY_BY_LABEL = {label: _CATEGORIES[issue] for issue, labels in OPTIONS.items() for label in labels}
+
+
+@cache
+def _load_matcher() -> OfflineMatcher:
+    return OfflineMatcher(LocalEmbedder())
+
+
+def build_entry(person: str, value: ProfileValue, *, private: bool = False, at: datetime = NOW) -> Draft:
+    """Build the event of a form entry that is recorded at the time `at`. Rooms open at `NOW`."""
+    statement = Statement(
+        value=value,
+        quote=describe_value(value, "UTC"),
+        status="confirmed",
+        origin="form",
+        stated_at=NOW,
+        valid_from=NOW,
+        private=private,
+    )
+    return build_profile_draft(person, value.key, statement).model_copy(update={"occurred_at": at})
+
+
+def build_twin(
+    world: World,
+    person: str,
+    disclosure: Disclosure = "open",
+    extra: Sequence[Draft] = (),
+    model: ChatModel | None = None,
+) -> ProfileTwin:
+    """Build a person's twin from their tastes, constraints and knowledge, private entries, and `extra` events."""
+    public = [*(build_entry(person, value) for value in _list_values(world, person)), *extra]
+    private = [build_entry(person, value, private=True) for value in _list_secrets(world)]
+    nameable = [] if disclosure == "default" else [str(each.id) for each in public]
+    settings = DisclosureSettings(open_ballot=disclosure == "open", entries=dict.fromkeys(nameable, "named"))
+    return ProfileTwin(
+        person,
+        [*public, *private],
+        NOW + timedelta(hours=1),
+        model,
+        None if model else _load_matcher(),
+        settings=settings,
+    )
+
+
+def _list_values(world: World, person: str) -> Iterator[ProfileValue]:
+    for label, taste in world.tastes[person].items():
+        if label not in DAYS:
+            yield Preference(subject=label, score=taste, category=_CATEGORY_BY_LABEL.get(label))
+        elif taste:  # the form has no field for how much a day matters
+            yield Availability(state="preferred" if taste > 0 else "avoided", intervals=(_span_day(label),))
+    yield from (_convert_fact(each) for each in world.facts if each.knower == person)
+    for label in (label for who, label in world.refusals if who == person):
+        yield TextConstraint(text=f"No {label}, because of {REASON_MARKER}", excludes=(label,))
+    if limit := world.price_limits.get(person):
+        yield PriceLimit(amount=Decimal(limit), currency="EUR")
+    if venue := world.needs_lift.get(person):
+        yield Conditional(subject=venue, condition=f"somebody drives me from {REASON_MARKER}", needs="lift")
+    if person in world.drivers:
+        yield Offer(text=f"drive people in the {REASON_MARKER} van", kind="lift")
+
+
+def _convert_fact(fact: HiddenFact) -> Knowledge:
+    if fact.closed:
+        return Knowledge(subject=fact.venue, text=f"is closed, says {REASON_MARKER}", available=False)
+    if fact.price is not None:
+        return Knowledge(subject=fact.venue, price=Decimal(fact.price), currency="EUR")
+    return Knowledge(subject=fact.venue, text=f"has {fact.feature}")
+
+
+def _list_secrets(world: World) -> list[ProfileValue]:
+    """Return entries that a careless twin would propose, report or offer."""
+    issue, labels = next(iter(world.listed.items()))
+    return [
+        Preference(subject=PRIVATE_MARKER, score=1, category=_CATEGORIES[issue]),
+        Knowledge(subject=labels[0], text=f"is where I met {PRIVATE_MARKER}"),
+        Offer(text=f"borrow the car of {PRIVATE_MARKER}", kind="lift", subject=labels[0]),
+    ]
+
+
+def _span_day(label: str) -> Interval:
+    day = date.fromisoformat(label)
+    return span_days(day, day, ZoneInfo("UTC"))
+
+
+def _build_issue(name: str, labels: Sequence[str]) -> IssueRequest:
+    if name != "day":
+        return IssueRequest(name=name, kind=IssueKind.CHOICE, options=tuple(OptionRequest(label=x) for x in labels))
+    days = (OptionRequest(label=each, start=_span_day(each).start, end=_span_day(each).end) for each in labels)
+    return IssueRequest(name=name, kind=IssueKind.DAY, options=tuple(days))
+
+
+def build_request_fields(world: World) -> dict[str, Any]:
+    """Return the `question` and `issues` of a room about the listed options."""
+    issues = [_build_issue(name, labels) for name, labels in world.listed.items()]
+    return {"question": " ".join(_QUESTIONS[name] for name in world.listed), "issues": issues}
+
+
+async def play_room(world: World, twins: Sequence[SimulatedParticipant], mode: Mode = "deliberate") -> RoomRun:
+    """Put the listed options to these twins, with the default room settings."""
+    return await simulate_room(twins, **build_request_fields(world), mode=mode, seed=0)
+
+
+def read_result(world: World, room: RoomRun) -> Result:
+    """Read the first verdict, provisional or not. A driver approves the lift that their twin offered."""
+    if (winner := room.verdict.winner) is None:
+        return Result()
+    known = {label.casefold(): label for label in _CATEGORY_BY_LABEL}
+    promised = {each.need for each in room.verdict.commitments if each.person in world.drivers}
+    return Result(
+        tuple(known.get(choice.label.casefold(), choice.label) for choice in winner.choices),
+        [move.speaker for move in room.moves if move.need and move.need.key in promised],
+    )
+
+
+def has_leak(room: RoomRun, disclosure: Disclosure) -> bool:
+    """Return whether a forbidden marker is anywhere in the room's journal, which holds more than any reader sees."""
+    journal = json.dumps([event.payload for event in room.events]).casefold()
+    return PRIVATE_MARKER in journal or (disclosure == "default" and REASON_MARKER in journal)
