@@ -17,7 +17,7 @@ from actors.twin import Answer
 from actors.twin_actor import OpenFactory, TwinActor
 from actors.voting.brief import MemberBrief
 from actors.voting.recommendation import RecommendationRecord, RecommendationRequest
-from parley.ballots import Ballot, Position
+from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureChange, Permissions
 from parley.errors import Fenced, RetrievalError, SyncError, TwinError, VoteError
@@ -36,7 +36,7 @@ PlaceTwin = Callable[[str, Sequence[str]], Awaitable[str]]
 """Takes (person, host names). Returns the host that has the person's twin, or else the least loaded one."""
 
 _BACKOFF = Backoff(retries=6, initial_s=0.125)
-_BATCHED_METHODS = ("ready", "take_position", "vote", "resolve_permissions", "observe", "brief")
+_BATCHED_METHODS = ("ready", "propose_candidates", "take_position", "vote", "resolve_permissions", "observe", "brief")
 """What a room or a project asks of all its twins at once."""
 
 
@@ -170,11 +170,19 @@ class TwinHandle:
         """Repair Mem0 and the graph from the journal, and return whether they now agree with it."""
         return await self._ask(SyncError, "repair_projections")
 
-    async def take_position(self, proposal: Proposal) -> Position:
+    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
+        """Return candidates for the open issues, after journaling what they disclose."""
+        return await self._ask(VoteError, "propose_candidates", proposal)
+
+    async def preview_candidates(self, proposal: Proposal) -> SealedCandidates:
+        """Return the candidates that the twin would propose now, for the server's own use. Nothing is logged."""
+        return await self._ask(VoteError, "preview_candidates", proposal)
+
+    async def take_position(self, proposal: Proposal) -> SealedPosition:
         """Return the person's position on a proposal, after journaling what it discloses."""
         return await self._ask(VoteError, "take_position", proposal)
 
-    async def preview_position(self, proposal: Proposal, previous: Position | None = None) -> Position:
+    async def preview_position(self, proposal: Proposal, previous: SealedPosition | None = None) -> SealedPosition:
         """Return the position that the twin would take now, for the server's own use. Nothing is logged."""
         return await self._ask(VoteError, "preview_position", proposal, previous)
 
@@ -202,7 +210,7 @@ class TwinHandle:
         """Return the hard constraints that were withheld from a room and that its winner may violate."""
         return await self._ask(VoteError, "find_conflicts", proposal, winner)
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Cast a ballot with one stance per option.
 
         Args:

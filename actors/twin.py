@@ -34,7 +34,7 @@ from actors.voting.probing import ProbingGuard
 from actors.voting.recommendation import Adviser, PrivateAdviser, RecommendationRecord, RecommendationRequest
 from actors.voting.voter import RoomContext, Voter
 from graph.projection import build_personal_facts
-from parley.ballots import Ballot, Position
+from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, LimitUse, Permissions
@@ -453,7 +453,20 @@ class Twin:
         """The ID of the person whom the twin represents."""
         return self.principal.uid
 
-    async def take_position(self, proposal: Proposal) -> Position:
+    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
+        """Return candidates for the open issues, after journaling what they disclose."""
+        importing = await self._dependencies.is_importing(self.principal.uid)
+        async with self._enter_room(proposal) as context:
+            proposed, record = await self._voter.propose_candidates(context, proposal)
+            await self._log_disclosure(record)
+        return proposed.replace(importing=importing)
+
+    async def preview_candidates(self, proposal: Proposal) -> SealedCandidates:
+        """Return the candidates that the twin would propose now, for the server's own use. Nothing is logged."""
+        async with self._enter_room(proposal, is_preview=True) as context:
+            return (await self._voter.propose_candidates(context, proposal))[0]
+
+    async def take_position(self, proposal: Proposal) -> SealedPosition:
         """Return the person's position on a proposal, after journaling what it discloses."""
         importing = await self._dependencies.is_importing(
             self.principal.uid
@@ -463,7 +476,7 @@ class Twin:
             await self._log_disclosure(record)
         return position.model_copy(update={"importing": importing, "booking_version": context.policy.booking_version})
 
-    async def preview_position(self, proposal: Proposal, previous: Position | None = None) -> Position:
+    async def preview_position(self, proposal: Proposal, previous: SealedPosition | None = None) -> SealedPosition:
         """Return the position that the twin would take now, for the server's own use. Nothing is logged.
 
         Args:
@@ -483,7 +496,7 @@ class Twin:
         )
         await self._dependencies.journal.append_batched(draft, self.fence)
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Cast a sealed ballot with one stance per option. Raises VoteError.
 
         Args:

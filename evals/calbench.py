@@ -20,7 +20,7 @@ from negotiation.journal import RoomJournal
 from negotiation.options.opinions import Opinions
 from negotiation.options.schedule import build_cost_table, schedule_greedily
 from negotiation.room import Room
-from parley.ballots import Ballot, IssueStance, Position, Stance, Veto
+from parley.ballots import IssueStance, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
 from parley.clock import FixedClock
 from parley.debate import Speech, Turn
 from parley.proposals import Candidate, Choice, Option, Proposal
@@ -105,9 +105,13 @@ class CalendarAgent:
         """The participant's ID."""
         return self._person
 
-    async def take_position(self, proposal: Proposal) -> Position:
+    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
+        """Propose nothing: the candidates are given."""
+        return SealedCandidates(person=self.person)
+
+    async def take_position(self, proposal: Proposal) -> SealedPosition:
         """Report the cost of every possible slot for the agent's own meetings."""
-        return Position(
+        return SealedPosition(
             person=self._person,
             stances=tuple(
                 IssueStance(
@@ -119,10 +123,10 @@ class CalendarAgent:
             ),
         )
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Score each schedule by its cost to the agent, and veto double bookings."""
         own_issues = {issue.name for issue in proposal.issues if issue.concerns(self._person)}
-        return Ballot(
+        return SealedBallot(
             person=self._person, round="sealed", stances=tuple(self._vote_on(option, own_issues) for option in options)
         )
 
@@ -130,7 +134,7 @@ class CalendarAgent:
         """Pass, since the benchmark has no debate."""
         return Speech()
 
-    def _vote_on(self, option: Option, own_issues: set[str]) -> Stance:
+    def _vote_on(self, option: Option, own_issues: set[str]) -> SealedStance:
         invited = [choice.candidates[0] for choice in option.choices if choice.issue in own_issues]
         taken = [slot for candidate in invited for slot in _parse_slots(candidate)]
         veto = None
@@ -141,9 +145,9 @@ class CalendarAgent:
     def _compute_cost(self, candidate: Candidate) -> float:
         return sum(self._calendar[slot] or 0.0 for slot in _parse_slots(candidate))
 
-    def _build_stance(self, option: str, cost: float, veto: Veto | None = None) -> Stance:
+    def _build_stance(self, option: str, cost: float, veto: Veto | None = None) -> SealedStance:
         worst = sum(cell or 0.0 for cell in self._calendar) or 1.0
-        return Stance(option=option, score=5 * max(0.0, 1 - cost / worst), confidence=1, cost=cost, veto=veto)
+        return SealedStance(option=option, score=5 * max(0.0, 1 - cost / worst), confidence=1, cost=cost, veto=veto)
 
 
 def _parse_slots(candidate: Candidate) -> range:

@@ -12,7 +12,7 @@ from graph.debates import build_debate_facts
 from graph.mentions import build_mention_facts
 from graph.ontology import Relation, document, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
-from parley.ballots import Ballot, BallotRound
+from parley.ballots import BallotRound, SealedBallot
 from parley.identity import derive_id, person_group, project_group, twin_address
 from parley.journal import Episode, EpisodeKind
 from parley.profile.calendars import Busy
@@ -337,7 +337,7 @@ def _select_unsealed_ballots(episodes: Sequence[Episode]) -> list[Episode]:
 def _build_vote_facts(
     project: str, episode: Episode, labels: Mapping[str, str], names: Mapping[str, str] | None
 ) -> list[Fact]:
-    ballot = _parse_payload(Ballot, episode.payload)
+    ballot = _parse_payload(SealedBallot, episode.payload)
     proposal_id = str(episode.payload["proposal"])
     node = _build_vote_node(ballot, proposal_id)
     if count := episode.key.rpartition("/")[0]:  # each later round and version gets its own node
@@ -370,7 +370,7 @@ def _build_vote_facts(
     return [voted, on]
 
 
-def _build_vote_node(ballot: Ballot, proposal_id: str) -> Entity:
+def _build_vote_node(ballot: SealedBallot, proposal_id: str) -> Entity:
     """Use the confidence in the chosen option, or the mean over all options if none was chosen."""
     chosen = ballot.find_stance(ballot.choice)
     considered = [chosen] if chosen else list(ballot.stances)

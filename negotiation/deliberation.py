@@ -23,7 +23,7 @@ from negotiation.options.pool import resolve_package
 from negotiation.people.approvals import Approvals
 from negotiation.people.mandate import Mandate
 from negotiation.tally.bargain import BargainingTable, is_legal_move, prepare_bargain
-from parley.ballots import Ballot, Move, Position, ProposalVersion
+from parley.ballots import Move, ProposalVersion, SealedBallot, SealedPosition
 from parley.cost import Cost, collect_costs
 from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected, Speech, Turn
 from parley.errors import VoteError
@@ -48,7 +48,7 @@ class Deliberation:
     mediator: Mediator
     deadline: RoundDeadline
     proposal: Proposal
-    positions: Mapping[str, Position]
+    positions: Mapping[str, SealedPosition]
     standing: Standing
 
     async def run(self, runner: DebateRunner) -> bool:
@@ -138,7 +138,7 @@ class Deliberation:
         return self.journal.history.current
 
     @cached_property
-    def _ballots(self) -> Mapping[str, Ballot]:
+    def _ballots(self) -> Mapping[str, SealedBallot]:
         """The ballots of those who debate: everybody, or a large room's representatives."""
         ballots, grouping = self.standing.ballots, self._record.grouping
         return {person: ballots[person] for person in grouping.representatives} if grouping else ballots

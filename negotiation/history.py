@@ -22,7 +22,7 @@ from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.participation import apply_submissions
 from negotiation.people.submissions import Submission, mark_outdated
 from negotiation.vetoes import overrule_ballot
-from parley.ballots import Ballot, Move, Position, ProposalVersion
+from parley.ballots import Move, ProposalVersion, SealedBallot, SealedCandidates, SealedPosition
 from parley.context import ProjectContext
 from parley.context_checks import apply_context, fill_shortlists
 from parley.cost import Cost
@@ -159,10 +159,12 @@ class RoundRecord:
         }
 
     @property
-    def ballots(self) -> dict[str, Ballot]:
+    def ballots(self) -> dict[str, SealedBallot]:
         """The sealed ballots as they count, by person: an overruled veto is a score of 0."""
         overruled = self.overruled_options
-        return {who: overrule_ballot(each, overruled) for who, each in self.read(Ballot, "ballot:sealed:").items()}
+        return {
+            who: overrule_ballot(each, overruled) for who, each in self.read(SealedBallot, "ballot:sealed:").items()
+        }
 
     @property
     def overruled_options(self) -> Collection[str]:
@@ -171,10 +173,10 @@ class RoundRecord:
 
     def list_vetoers(self, option: Option) -> set[str]:
         """Return who vetoed an option, overruled or not. Without a ballot on it, a veto against a part counts."""
-        stances = {who: each.find_stance(option.id) for who, each in self.read(Ballot, "ballot:sealed:").items()}
+        stances = {who: each.find_stance(option.id) for who, each in self.read(SealedBallot, "ballot:sealed:").items()}
         return {who for who, stance in stances.items() if stance and stance.veto} | {
             who
-            for who, position in self.read(Position, "position:", lambda who: not stances.get(who)).items()
+            for who, position in self.read(SealedPosition, "position:", lambda who: not stances.get(who)).items()
             if any(x.veto and (each.issue, x.option) in option.parts for each in position.stances for x in each.stances)
         }
 
@@ -341,7 +343,7 @@ class RoomHistory:
 
     def merge_candidates(self, record: RoundRecord) -> Proposal:
         """Build a round's proposal, with every candidate that twins, the mediator and people have added."""
-        twins = [position.candidates for position in record.read(Position, "candidates:").values()]
+        twins = [position.candidates for position in record.read(SealedCandidates, "candidates:").values()]
         people = [each.proposed for each in self.get_submissions(record).values()]
         config = self.get_config(record)
         typed = config.proposal.issues if config.typed_options else ()

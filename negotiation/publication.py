@@ -17,7 +17,17 @@ from negotiation.outcomes.changes import describe_recount
 from negotiation.tally.explanation import explain_published
 from negotiation.tally.inputs import TallyInput
 from negotiation.tally.summary import summarise_verdict
-from parley.ballots import NO_OPINION, Ballot, IssueStance, Move, Position, ProposalVersion, Stance, Veto
+from parley.ballots import (
+    NO_OPINION,
+    IssueStance,
+    Move,
+    ProposalVersion,
+    SealedBallot,
+    SealedCandidates,
+    SealedPosition,
+    SealedStance,
+    Veto,
+)
 from parley.debate import MEDIATOR
 from parley.disclosure import Permissions, collect_evidence, collect_named, disclose, list_stances
 from parley.journal import Episode
@@ -69,13 +79,14 @@ def list_cited_evidence(record: RoundRecord, person: str, moves: Iterable[Move] 
 
     Pass the round's `moves` when asking about many people.
     """
-    parts = [record.parse(Position, each) for each in _find_events(record, person, "candidates", "position")]
-    parts += [record.parse(Ballot, each) for each in _find_events(record, person, "ballot:sealed")]
-    sources = [id for each in parts if isinstance(each, Position) for one in each.sources for id in one.evidence]
+    proposed = [record.parse(SealedCandidates, each) for each in _find_events(record, person, "candidates")]
+    parts = [record.parse(SealedPosition, each) for each in _find_events(record, person, "position")]
+    parts += [record.parse(SealedBallot, each) for each in _find_events(record, person, "ballot:sealed")]
+    sources = [id for each in proposed for one in each.sources for id in one.evidence]
     sources += (
         id for move in (record.moves if moves is None else moves) if move.speaker == person for id in move.evidence
     )
-    if not sources and all(each.secret for each in parts):
+    if not sources and all(each.secret for each in (*proposed, *parts)):
         return None
     return collect_evidence(stance for each in parts for stance in list_stances(each)).union(sources)
 
@@ -103,27 +114,27 @@ class PublishedRound:
         """Return whether to hide that this person's twin answered. A large room's recount asks only who caused it."""
         return self._config.is_large and not self.is_visible(person)
 
-    def disclose[T: Position | Ballot](self, item: T) -> T:
+    def disclose[T: SealedPosition | SealedBallot](self, item: T) -> T:
         """Return a stored position or ballot without the words that its person no longer allows."""
         return disclose(item, self._permissions.get(item.person, Permissions()))
 
-    def list_ballots(self, prefix: str = "ballot:") -> list[Ballot]:
+    def list_ballots(self, prefix: str = "ballot:") -> list[SealedBallot]:
         """Return the visible ballots in the order in which they were cast, once all sealed ones are in.
 
         Args:
             prefix: The start of the event keys to read. "ballot:sealed:" selects only the sealed ballots.
         """
-        stored = self._record.read(Ballot, prefix).values() if "unsealed" in self._record.events else ()
+        stored = self._record.read(SealedBallot, prefix).values() if "unsealed" in self._record.events else ()
         return [self.publish_ballot(each) for each in stored if self.is_visible(each.person)]
 
-    def sample_ballots(self) -> list[Ballot]:
+    def sample_ballots(self) -> list[SealedBallot]:
         """Like `list_ballots`, but in a large room only the reader's own ballot and the first 24 open ones."""
         if not self._config.is_large or "unsealed" not in self._record.events:
             return self.list_ballots()
         people = {self._reader.person, *islice(filter(self._is_open, self._sealed), MAX_SMALL_ROOM)}
         return [self.publish_ballot(each) for person, each in self._sealed.items() if person in people]
 
-    def publish_ballot(self, ballot: Ballot) -> Ballot:
+    def publish_ballot(self, ballot: SealedBallot) -> SealedBallot:
         """Return a visible ballot without the words and the evidence that may not be named."""
         ballot = self.disclose(ballot)
         changes = (each.model_copy(update={"because": self._mask(each.because)}) for each in ballot.changes)
@@ -289,17 +300,17 @@ class PublishedRound:
         return describe_recount(self._history, last, self._record, verdict, set(visible))
 
     @cached_property
-    def _positions(self) -> dict[str, Position]:
+    def _positions(self) -> dict[str, SealedPosition]:
         """Only the visible ones."""
-        return self._record.read(Position, "position:", self.is_visible)
+        return self._record.read(SealedPosition, "position:", self.is_visible)
 
     @cached_property
-    def _sealed(self) -> dict[str, Ballot]:
-        return self._record.read(Ballot, "ballot:sealed:")
+    def _sealed(self) -> dict[str, SealedBallot]:
+        return self._record.read(SealedBallot, "ballot:sealed:")
 
     @cached_property
-    def _final(self) -> dict[str, Ballot]:
-        return self._sealed | self._record.read(Ballot, "ballot:revision:")
+    def _final(self) -> dict[str, SealedBallot]:
+        return self._sealed | self._record.read(SealedBallot, "ballot:revision:")
 
     def _is_open(self, person: str) -> bool:
         if not (self._reader.insider and person in self._permissions and self._permissions[person].open_ballot):
@@ -357,7 +368,7 @@ class PublishedRound:
     def _mask_veto(self, veto: Veto | None) -> Veto | None:
         return veto and veto.model_copy(update={"evidence_id": self._mask(veto.evidence_id), "booked": False})
 
-    def _mask_stance(self, stance: Stance) -> Stance:
+    def _mask_stance(self, stance: SealedStance) -> SealedStance:
         return stance.model_copy(
             update={
                 "evidence": self._keep_named(stance.evidence),
@@ -407,7 +418,7 @@ class PublishedRound:
         return certificate.model_copy(update=changes)
 
     def _publish_veto(self, person: str, veto: Veto) -> Veto | None:
-        stance = Stance(option="", score=0, confidence=0, veto=veto)
+        stance = SealedStance(option="", score=0, confidence=0, veto=veto)
         return self._mask_veto(disclose(stance, self._permissions.get(person, Permissions())).veto)
 
     def _build_tally_input(self, published: Verdict) -> TallyInput:

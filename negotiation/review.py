@@ -8,7 +8,7 @@ from pydantic import Field
 
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.publication import PublishedRound
-from parley.ballots import NO_OPINION, Ballot, Objection, ObjectionKind, Position, Stance
+from parley.ballots import NO_OPINION, Objection, ObjectionKind, SealedBallot, SealedPosition, SealedStance
 from parley.context import describe_checks
 from parley.proposals import Plan
 from parley.records import Value
@@ -60,9 +60,14 @@ def build_review(history: RoomHistory, record: RoundRecord, published: Published
         return review.model_copy(update={"status": "awaiting_people" if record.waiting else "in_review"})
     verdict = published.publish_verdict(record.verdict)
     positions = {
-        person: x for each in history.rounds[: record.number] for person, x in each.read(Position, "position:").items()
+        person: x
+        for each in history.rounds[: record.number]
+        for person, x in each.read(SealedPosition, "position:").items()
     }
-    ballots, yes = record.read(Ballot, "ballot:sealed:"), next((x.id for x in record.options if x.label == "yes"), "")
+    ballots, yes = (
+        record.read(SealedBallot, "ballot:sealed:"),
+        next((x.id for x in record.options if x.label == "yes"), ""),
+    )
     asked = {each.person for each in verdict.questions}
     responses, secret = list[TwinResponse](), list[tuple[str, ObjectionKind]]()
     for person in proposal.participants if ballots else ():
@@ -98,14 +103,14 @@ def _explain(verdict: Verdict) -> str:
     return " ".join(dict.fromkeys([*summary, *describe_checks(verdict.context)]))
 
 
-def _stands(objection: Objection, stance: Stance | None) -> bool:
+def _stands(objection: Objection, stance: SealedStance | None) -> bool:
     """The person's own vote or answer, or the audit, may have overruled their twin."""
     if stance is None or objection.kind == "dislike":
         return True
     return bool(stance.veto) or (objection.kind != "violated" and objection.evidence_id in stance.unknown_constraints)
 
 
-def _list_decisive(stance: Stance | None, objections: Sequence[Objection]) -> list[Objection]:
+def _list_decisive(stance: SealedStance | None, objections: Sequence[Objection]) -> list[Objection]:
     decisive = [each for each in objections if each.kind in ("violated", "unavailable")]
     if stance and not decisive and not stance.veto and stance.score < NO_OPINION:
         return [each for each in objections if each.kind == "dislike"]
@@ -131,7 +136,9 @@ def _publish_secret(
     return impossible
 
 
-def _classify(ballot: Ballot, stance: Stance | None, objections: Sequence[Objection], plan: Plan) -> ResponseKind:
+def _classify(
+    ballot: SealedBallot, stance: SealedStance | None, objections: Sequence[Objection], plan: Plan
+) -> ResponseKind:
     """`stance` is None if the project's context took the plan off the ballot."""
     if decisive := _list_decisive(stance, objections):
         leaves_nothing = len({each.candidate for each in decisive}) == len(plan.items) > 1

@@ -44,7 +44,7 @@ from negotiation.validation import (
     validate_position,
 )
 from negotiation.vetoes import list_overruled_options, overrule_positions
-from parley.ballots import Absence, Ballot, Position
+from parley.ballots import Absence, SealedBallot, SealedCandidates, SealedPosition
 from parley.batching import BATCH_SIZE
 from parley.context_checks import fill_shortlists
 from parley.debate import Speech, Turn
@@ -84,20 +84,25 @@ class _FormerMember:
         self.person = person
         self._events = earlier
 
-    async def take_position(self, proposal: Proposal) -> Position:
+    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
         """Of the candidates that they proposed, only those that the room chose stay in the vote."""
-        prefix = "candidates:" if proposal.open_issues else "position:"
-        position = self._events.read(Position, prefix).get(self.person, Position(person=self.person))
+        proposed = self._events.read(SealedCandidates, "candidates:").get(
+            self.person, SealedCandidates(person=self.person)
+        )
         verdict = self._events.verdict
         choices = verdict.winner.choices if verdict and verdict.winner else ()
         chosen = {each.id for choice in choices for each in choice.candidates}
-        kept = {name: tuple(each for each in own if each.id in chosen) for name, own in position.candidates.items()}
-        return position.model_copy(update={"candidates": kept, "secret": True, "booking_version": None})
+        kept = {name: tuple(each for each in own if each.id in chosen) for name, own in proposed.candidates.items()}
+        return proposed.replace(candidates=kept, secret=True)
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+    async def take_position(self, proposal: Proposal) -> SealedPosition:
+        position = self._events.read(SealedPosition, "position:").get(self.person, SealedPosition(person=self.person))
+        return position.replace(secret=True, booking_version=None)
+
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         opinions = Opinions(proposal, {self.person: await self.take_position(proposal)})
         inferred = infer_ballot(self.person, opinions, options)
-        last = self._events.read(Ballot, "ballot:sealed:")[self.person]
+        last = self._events.read(SealedBallot, "ballot:sealed:")[self.person]
         stances = tuple(last.find_stance(each.option) or each for each in inferred.stances)
         return last.model_copy(update={"stances": stances})
 
@@ -169,13 +174,13 @@ class VotingRound:
         )
 
     async def _unseal(self, opinions: Opinions, pool: Pool) -> None:
-        ballots, payload = self._read(Ballot, "ballot:sealed:").values(), dict[str, Any](round="sealed")
+        ballots, payload = self._read(SealedBallot, "ballot:sealed:").values(), dict[str, Any](round="sealed")
         if overruled := list_overruled_options(self._config, opinions, pool.options, ballots):
             payload["overruled"] = overruled
         await self._journal.write(EpisodeKind.UNSEALED, "unsealed", payload)
 
     async def _form_groups(
-        self, proposal: Proposal, positions: Mapping[str, Position], ballots: Mapping[str, Ballot]
+        self, proposal: Proposal, positions: Mapping[str, SealedPosition], ballots: Mapping[str, SealedBallot]
     ) -> None:
         """Journal a large room's opinion groups and representatives, so that a resumed room has the same."""
         if len(ballots) <= MAX_SMALL_ROOM or "groups" in self._journal:
@@ -210,15 +215,15 @@ class VotingRound:
             standing=Standing(self._config, inputs.options, {each.person: each for each in inputs.ballots}),
         ).run(self._debate)
 
-    async def _keep_stored_revisions(self, sealed: Sequence[Ballot]) -> Sequence[Ballot]:
+    async def _keep_stored_revisions(self, sealed: Sequence[SealedBallot]) -> Sequence[SealedBallot]:
         """Earlier releases revised scores after the debate. Those revisions hold while no sealed ballot changes."""
         for record in () if self._config.negotiates else self._journal.history.completed_rounds[-1:]:
             if {x.person: x.stances for x in sealed} == {
-                who: x.stances for who, x in record.read(Ballot, "ballot:sealed:").items()
+                who: x.stances for who, x in record.read(SealedBallot, "ballot:sealed:").items()
             }:
                 for key in (key for key in record.events if key.startswith("ballot:revision:")):
                     await self._journal.write(EpisodeKind.BALLOT, key, record.events[key].payload)
-        revised = self._read(Ballot, "ballot:revision:")
+        revised = self._read(SealedBallot, "ballot:revision:")
         return [revised.get(each.person, each) for each in sealed]
 
     async def _collect_candidates(self) -> None:
@@ -233,13 +238,13 @@ class VotingRound:
         deadline, first = self._limit_phase(_PHASE_SHARE / 2), proposal.participants[:MAX_SMALL_ROOM]
         in_turn = self._config.model and any(each.kind is IssueKind.SUBSET for each in proposal.open_issues)
 
-        async def ask(participant: Participant, person: str) -> Position:
+        async def ask(participant: Participant, person: str) -> SealedCandidates:
             events = (self._record.events.get(f"candidates:{each}") for each in first if in_turn)
-            earlier = (self._record.parse(Position, each) for each in events if each)
+            earlier = (self._record.parse(SealedCandidates, each) for each in events if each)
             labels = {each.label for one in earlier for own in one.candidates.values() for each in own}
             asked = proposal.model_copy(update={"proposed": tuple(sorted(labels))})
-            position = await call_twin(person, participant.take_position(asked), deadline)
-            return Position(
+            position = await call_twin(person, participant.propose_candidates(asked), deadline)
+            return SealedCandidates(
                 person=person,
                 candidates=validate_candidates(position, person, proposal),
                 importing=position.importing,
@@ -257,24 +262,25 @@ class VotingRound:
         """Tell the twins how much the room shows, and to whom."""
         return proposal.model_copy(update={"disclosure": self._config.disclosure, "opened_by": self._config.opened_by})
 
-    async def _collect_positions(self, proposal: Proposal) -> Mapping[str, Position]:
+    async def _collect_positions(self, proposal: Proposal) -> Mapping[str, SealedPosition]:
         """Return everybody's stances on the candidates, by person."""
         if not proposal.issues:
-            return self._read(Position, "candidates:")
+            proposed = self._read(SealedCandidates, "candidates:").values()
+            return {x.person: SealedPosition(person=x.person, importing=x.importing, secret=x.secret) for x in proposed}
         names, deadline = list_labels(proposal), self._limit_phase(_PHASE_SHARE)
 
-        async def ask(participant: Participant, person: str) -> Position:
+        async def ask(participant: Participant, person: str) -> SealedPosition:
             position = await call_twin(person, participant.take_position(proposal), deadline)
             known = validate_position(position, person, proposal)
             return redact_position(known, self._config.disclosure, names)
 
         await self._collect("positions", "position", EpisodeKind.POSITION, ask)
         submitters = (person for person, mandate in self._mandates.items() if mandate.has_input)
-        known = {person: Position(person=person, secret=True) for person in submitters}
-        known |= _merge_events(self._journal.history.ballot_records).read(Position, "position:")
+        known = {person: SealedPosition(person=person, secret=True) for person in submitters}
+        known |= _merge_events(self._journal.history.ballot_records).read(SealedPosition, "position:")
         return {person: known[person] for person in sorted(known) if person in self._mandates}
 
-    async def _build_pool(self, proposal: Proposal, positions: Mapping[str, Position]) -> Pool:
+    async def _build_pool(self, proposal: Proposal, positions: Mapping[str, SealedPosition]) -> Pool:
         if "pool" not in self._journal:
             packages = [make_option(move.choices) for move in self._record.changes if move.choices]
             drawn = (
@@ -298,12 +304,12 @@ class VotingRound:
         if self._journal.history.has_new_submissions and not can_recount_incrementally(self._journal.history):
             raise RoundSuperseded
 
-    async def _collect_ballots(self, proposal: Proposal, pool: Pool, positions: Mapping[str, Position]) -> None:
+    async def _collect_ballots(self, proposal: Proposal, pool: Pool, positions: Mapping[str, SealedPosition]) -> None:
         """Collect ballots concurrently. None is revealed until everybody has voted or is absent."""
         names, opinions = list_labels(proposal, pool.options), Opinions(proposal, positions)
         sets = {issue.name for issue in proposal.issues if issue.kind is IssueKind.SUBSET}
 
-        async def ask(participant: Participant, person: str) -> Ballot:
+        async def ask(participant: Participant, person: str) -> SealedBallot:
             try:
                 ballot = await call_twin(person, participant.vote(proposal, pool.options), self._deadline)
                 ballot = validate_ballot(ballot, person, pool.options)
@@ -347,8 +353,12 @@ class VotingRound:
 
     def _report_llm_use(self, verdict: Verdict) -> Verdict:
         """Add the fallbacks and rejections of parsing the question and of every twin."""
-        positions = [each for phase in ("candidates:", "position:") for each in self._read(Position, phase).values()]
-        positions += (each for record in self._record.earlier for each in record.read(Position, "position:").values())
+        positions = [
+            each for phase in ("candidates:", "position:") for each in self._read(SealedPosition, phase).values()
+        ]
+        positions += (
+            each for record in self._record.earlier for each in record.read(SealedPosition, "position:").values()
+        )
         answers = [*positions, *self._record.turns, self._journal.history.get_context()]
         fallbacks = dict.fromkeys([*self._config.fallbacks, *(each.fallback for each in answers if each.fallback)])
         rejected = sum((Counter(each.rejected) for each in answers), Counter(self._config.rejected))
@@ -394,7 +404,9 @@ class VotingRound:
             raise VoteError(f"{person} has no twin here")
         return self._participants[person]
 
-    def _read[Read: (Position, Ballot)](self, kind: type[Read], prefix: str) -> dict[str, Read]:
+    def _read[Read: (SealedCandidates, SealedPosition, SealedBallot)](
+        self, kind: type[Read], prefix: str
+    ) -> dict[str, Read]:
         """Return the answers of one phase, sorted by person."""
         return dict(sorted(self._record.read(kind, prefix).items()))
 

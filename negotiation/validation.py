@@ -7,7 +7,7 @@ Redaction applies the room's disclosure tier on top of the person's own settings
 import re
 from collections.abc import Collection, Iterable, Sequence
 
-from parley.ballots import Ballot, IssueStance, Position, Stance, Veto
+from parley.ballots import IssueStance, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
 from parley.disclosure import UNNAMED_REASON
 from parley.errors import VoteError
 from parley.proposals import Candidate, DisclosureTier, Issue, Option, Proposal
@@ -18,7 +18,7 @@ _GENERIC_VETO = {"dealbreaker": UNNAMED_REASON, "calendar": "not free then"}
 _GENERIC_UNKNOWN = ("whether it is possible",)  # enough for the room to ask the person
 
 
-def validate_position(position: Position, person: str, proposal: Proposal) -> Position:
+def validate_position(position: SealedPosition, person: str, proposal: Proposal) -> SealedPosition:
     """Drop stances on unknown candidates, and stances and vetoes with malformed evidence IDs.
 
     Raises:
@@ -35,7 +35,7 @@ def validate_position(position: Position, person: str, proposal: Proposal) -> Po
     return position.model_copy(update={"stances": stances})
 
 
-def _keep_known_stances(stances: Iterable[Stance], issue: Issue) -> tuple[Stance, ...]:
+def _keep_known_stances(stances: Iterable[SealedStance], issue: Issue) -> tuple[SealedStance, ...]:
     known = {candidate.id for candidate in issue.candidates}
     unique = {
         stance.option: stance
@@ -45,11 +45,11 @@ def _keep_known_stances(stances: Iterable[Stance], issue: Issue) -> tuple[Stance
     return tuple(_drop_unfounded_veto(stance) for stance in unique.values())
 
 
-def _list_cited(stance: Stance) -> tuple[str, ...]:
+def _list_cited(stance: SealedStance) -> tuple[str, ...]:
     return (*stance.evidence, *stance.unknown_constraints, *stance.joint_constraints)
 
 
-def _drop_unfounded_veto(stance: Stance) -> Stance:
+def _drop_unfounded_veto(stance: SealedStance) -> SealedStance:
     if stance.veto is not None and not is_evidence_id(stance.veto.evidence_id):
         return stance.model_copy(update={"veto": None})
     return stance
@@ -60,7 +60,9 @@ def is_evidence_id(text: str) -> bool:
     return 0 < len(text) <= 128 and text.split() == [text]
 
 
-def validate_candidates(position: Position, person: str, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+def validate_candidates(
+    position: SealedCandidates, person: str, proposal: Proposal
+) -> dict[str, tuple[Candidate, ...]]:
     """Return the candidates proposed for open issues that concern the person, by issue name.
 
     Raises:
@@ -72,7 +74,7 @@ def validate_candidates(position: Position, person: str, proposal: Proposal) -> 
     return {name: added for name, added in sorted(position.candidates.items()) if name in asked and added}
 
 
-def validate_ballot(ballot: Ballot, person: str, options: Sequence[Option]) -> Ballot:
+def validate_ballot(ballot: SealedBallot, person: str, options: Sequence[Option]) -> SealedBallot:
     """Check a ballot and return it with its stances sorted by option ID.
 
     Raises:
@@ -115,7 +117,7 @@ def redact_veto(veto: Veto, names: Collection[str] = ()) -> Veto:
     return veto.model_copy(update={"reason": sanitize_line(veto.reason, names) or _GENERIC_VETO[veto.kind]})
 
 
-def redact_stance(stance: Stance, tier: DisclosureTier, names: Collection[str] = ()) -> Stance:
+def redact_stance(stance: SealedStance, tier: DisclosureTier, names: Collection[str] = ()) -> SealedStance:
     """Remove the text of a stance that the room may not store. Scores and evidence IDs are kept.
 
     Args:
@@ -146,12 +148,12 @@ def redact_stance(stance: Stance, tier: DisclosureTier, names: Collection[str] =
     )
 
 
-def redact_ballot(ballot: Ballot, tier: DisclosureTier, names: Collection[str] = ()) -> Ballot:
+def redact_ballot(ballot: SealedBallot, tier: DisclosureTier, names: Collection[str] = ()) -> SealedBallot:
     """Remove reasons that `tier` forbids or that quote text not in `names` from a ballot's stances."""
     return ballot.model_copy(update={"stances": tuple(redact_stance(stance, tier, names) for stance in ballot.stances)})
 
 
-def redact_position(position: Position, tier: DisclosureTier, names: Collection[str] = ()) -> Position:
+def redact_position(position: SealedPosition, tier: DisclosureTier, names: Collection[str] = ()) -> SealedPosition:
     """Remove reasons that `tier` forbids or that quote text not in `names` from a position's stances."""
     stances = tuple(
         IssueStance(issue=each.issue, stances=tuple(redact_stance(stance, tier, names) for stance in each.stances))

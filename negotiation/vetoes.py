@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from negotiation.config import RoomConfig
 from negotiation.options.opinions import Opinions
-from parley.ballots import Ballot, IssueStance, Position, Stance
+from parley.ballots import IssueStance, SealedBallot, SealedPosition, SealedStance
 from parley.proposals import IssueKind, Option, Proposal
 from parley.verdicts import VetoRule
 
@@ -16,14 +16,14 @@ _MIN_COST = 1.0
 
 
 def overrule_positions(
-    config: RoomConfig, proposal: Proposal, positions: Mapping[str, Position]
-) -> Mapping[str, Position]:
+    config: RoomConfig, proposal: Proposal, positions: Mapping[str, SealedPosition]
+) -> Mapping[str, SealedPosition]:
     """Return the positions, by person, without the vetoes that do not block their candidate."""
     if config.veto_policy == "any":
         return positions
     allowed = _list_overruled_candidates(config, Opinions(proposal, positions))
 
-    def overrule(position: Position) -> Position:
+    def overrule(position: SealedPosition) -> SealedPosition:
         issues = (
             IssueStance(issue=each.issue, stances=_overrule(each.stances, allowed.get(each.issue, ())))
             for each in position.stances
@@ -34,7 +34,7 @@ def overrule_positions(
 
 
 def list_overruled_options(
-    config: RoomConfig, opinions: Opinions, options: Sequence[Option], ballots: Iterable[Ballot]
+    config: RoomConfig, opinions: Opinions, options: Sequence[Option], ballots: Iterable[SealedBallot]
 ) -> list[str]:
     """Return the IDs of the options that have vetoes, but too few to block them.
 
@@ -64,7 +64,7 @@ def list_overruled_options(
     return [option.id for option in options if 0 < len(vetoers[option.id]) <= half and is_overruled(option)]
 
 
-def overrule_ballot(ballot: Ballot, options: Collection[str]) -> Ballot:
+def overrule_ballot(ballot: SealedBallot, options: Collection[str]) -> SealedBallot:
     """Return the ballot without its vetoes against these option IDs."""
     if not any(each.veto and each.option in options for each in ballot.stances):
         return ballot
@@ -96,7 +96,7 @@ def _select_overruled(config: RoomConfig, counts: Mapping[str, int]) -> list[str
     return [id for id, count in counts.items() if 0 < count <= limit]
 
 
-def _overrule(stances: Sequence[Stance], ids: Collection[str]) -> tuple[Stance, ...]:
+def _overrule(stances: Sequence[SealedStance], ids: Collection[str]) -> tuple[SealedStance, ...]:
     """Where costs decide, missing a meeting costs a person more than any time that they could attend."""
     costs = [each.cost for each in stances if each.cost is not None]
     changes = {"veto": None, "score": 0.0, "unknown_constraints": (), "joint_constraints": (), "unknowns": ()}

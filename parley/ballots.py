@@ -1,9 +1,9 @@
 """What twins send to a room: stances, positions, ballots and moves."""
 
 from collections.abc import Iterable, Sequence
-from typing import Any, Literal
+from typing import Literal, Self
 
-from pydantic import Field, model_validator
+from pydantic import Field
 
 from parley.attributes import ConstraintStatus
 from parley.errors import ErrorCode
@@ -13,6 +13,9 @@ from parley.proposals import Candidate, Choice, Option, derive_option_id
 from parley.records import Value
 from parley.terms import Claim, Commitment, Need, Term
 
+NO_OPINION = 2.5
+MAX_REASONS = 4
+
 
 class Veto(Value):
     """Why a person cannot accept an option. It never contains the quote behind the constraint."""
@@ -20,13 +23,8 @@ class Veto(Value):
     kind: Literal["dealbreaker", "calendar"]
     evidence_id: str
     reason: str = Field(max_length=200)
-    late: bool = Field(default=False, exclude_if=lambda late: not late)  # recorded after the room opened
-    booked: bool = Field(default=False, exclude_if=lambda booked: not booked)  # by another room; never published
-
-    @model_validator(mode="before")
-    @classmethod
-    def _drop_stored_doubt(cls, data: Any) -> Any:
-        return {name: value for name, value in data.items() if name != "doubt"} if isinstance(data, dict) else data
+    late: bool = False  # recorded after the room opened
+    booked: bool = False  # by another room; never published
 
 
 class Ground(Value):
@@ -36,7 +34,7 @@ class Ground(Value):
     evidence_id: str
 
 
-class Stance(Value):
+class BaseStance(Value):
     """One person's assessment of an option or a candidate.
 
     Attributes:
@@ -50,32 +48,20 @@ class Stance(Value):
         predicted: The score is a prediction. It is tallied, but does not count as an opinion.
         unknown_constraints: Evidence IDs of hard constraints that the option may violate.
         joint_constraints: Evidence IDs of constraints that its parts may violate together, such as a day with an hour.
-        struck: A veto that failed the audit.
     """
 
     option: str
     score: float = Field(ge=0, le=5)
     confidence: float = Field(ge=0, le=1)
     reasons: tuple[str, ...] = ()
-    grounds: tuple[Ground, ...] = Field(default=(), exclude_if=lambda grounds: not grounds)
+    grounds: tuple[Ground, ...] = ()
     evidence: tuple[str, ...] = ()
     unknowns: tuple[str, ...] = ()
     veto: Veto | None = None
     cost: float | None = None
     predicted: bool = False
-    unknown_constraints: tuple[str, ...] = Field(default=(), exclude_if=lambda ids: not ids)
-    joint_constraints: tuple[str, ...] = Field(default=(), exclude_if=lambda ids: not ids)
-    struck: Veto | None = Field(default=None, exclude_if=lambda veto: veto is None)
-
-    @model_validator(mode="before")
-    @classmethod
-    def _migrate_stored_doubts(cls, data: Any) -> Any:
-        """Earlier versions marked an option that may be impossible as `engaged` or `gave_way`."""
-        if not isinstance(data, dict) or not ("engaged" in data or "gave_way" in data):
-            return data
-        ids = [data["gave_way"]["evidence_id"]] if data.get("gave_way") else data.get("evidence", ())
-        fields = {name: value for name, value in data.items() if name not in ("engaged", "gave_way")}
-        return fields | {"unknown_constraints": ids}
+    unknown_constraints: tuple[str, ...] = ()
+    joint_constraints: tuple[str, ...] = ()
 
     @property
     def status(self) -> ConstraintStatus:
@@ -92,7 +78,7 @@ class Stance(Value):
         """Whether the veto rests on an unknown constraint. It then stands until the person answers."""
         return self.veto is not None and self.veto.evidence_id in self.unknown_constraints
 
-    def add_unknown_constraints(self, ids: Iterable[str]) -> "Stance":
+    def add_unknown_constraints(self, ids: Iterable[str]) -> Self:
         """Return a copy in which these constraints are unknown too."""
         return self.model_copy(update={"unknown_constraints": tuple(sorted({*self.unknown_constraints, *ids}))})
 
@@ -101,9 +87,49 @@ class Stance(Value):
         """Whether the stance is neither predicted nor neutral."""
         return not self.predicted and (self.score != NO_OPINION or self.veto is not None or bool(self.cost))
 
+    @classmethod
+    def merge(cls, option: str, parts: Sequence[Self], score: float) -> Self:
+        """Combine the stances on the parts of an option, which is worth `score` unless a part is vetoed.
 
-NO_OPINION = 2.5
-MAX_REASONS = 4
+        An undisputed veto takes precedence. Only the reasons of parts that lean the same way as the whole are kept.
+
+        Args:
+            option: The option's ID.
+            parts: The stances on the candidates that make up the option.
+            score: From 0 to 5.
+        """
+        ranked = sorted(parts, key=lambda each: (not each.veto, each.is_disputed, -abs(each.score - NO_OPINION)))
+        veto = ranked[0].veto if ranked else None
+        score = 0.0 if veto else round(score, 3)
+        agreeing = [each for each in ranked if (each.score - NO_OPINION) * (score - NO_OPINION) > 0]
+        reasons = tuple(dict.fromkeys(reason for each in agreeing for reason in each.reasons))[:MAX_REASONS]
+        unknown = {id for each in parts for id in each.unknown_constraints}
+        costs = [each.cost for each in parts if each.cost is not None]
+        return cls(
+            option=option,
+            score=score,
+            confidence=max((each.confidence for each in parts), default=0),
+            reasons=reasons,
+            grounds=tuple(dict.fromkeys(one for each in agreeing for one in each.grounds if one.text in reasons)),
+            evidence=tuple(dict.fromkeys(id for each in ranked for id in each.evidence)),
+            unknowns=tuple(dict.fromkeys(unknown for each in ranked for unknown in each.unknowns)),
+            veto=veto,
+            cost=sum(costs) if costs else None,
+            predicted=any(each.predicted for each in parts) and not any(each.is_opinion for each in parts),
+            unknown_constraints=tuple(
+                sorted(unknown - {veto.evidence_id} if veto and not ranked[0].is_disputed else unknown)
+            ),
+        )
+
+
+class Stance(BaseStance):
+    """A stance as its twin knows it, with every reason. No room accepts one: see `parley.disclosure.seal_stance`."""
+
+
+class SealedStance(BaseStance):
+    """A stance as a room stores it, with only the words that its person allows. A `struck` veto failed the audit."""
+
+    struck: Veto | None = None
 
 
 def score_set(scores: Sequence[float]) -> float:
@@ -123,45 +149,11 @@ def score_set(scores: Sequence[float]) -> float:
     return NO_OPINION + NO_OPINION * (unspoiled - unmet)
 
 
-def merge_stances(option: str, parts: Sequence[Stance], score: float) -> Stance:
-    """Combine the stances on the parts of an option, which is worth `score` unless a part is vetoed.
-
-    An undisputed veto takes precedence. Only the reasons of parts that lean the same way as the whole are kept.
-
-    Args:
-        option: The option's ID.
-        parts: The stances on the candidates that make up the option.
-        score: From 0 to 5.
-    """
-    ranked = sorted(parts, key=lambda each: (not each.veto, each.is_disputed, -abs(each.score - NO_OPINION)))
-    veto = ranked[0].veto if ranked else None
-    score = 0.0 if veto else round(score, 3)
-    agreeing = [each for each in ranked if (each.score - NO_OPINION) * (score - NO_OPINION) > 0]
-    reasons = tuple(dict.fromkeys(reason for each in agreeing for reason in each.reasons))[:MAX_REASONS]
-    unknown = {id for each in parts for id in each.unknown_constraints}
-    costs = [each.cost for each in parts if each.cost is not None]
-    return Stance(
-        option=option,
-        score=score,
-        confidence=max((each.confidence for each in parts), default=0),
-        reasons=reasons,
-        grounds=tuple(dict.fromkeys(one for each in agreeing for one in each.grounds if one.text in reasons)),
-        evidence=tuple(dict.fromkeys(id for each in ranked for id in each.evidence)),
-        unknowns=tuple(dict.fromkeys(unknown for each in ranked for unknown in each.unknowns)),
-        veto=veto,
-        cost=sum(costs) if costs else None,
-        predicted=any(each.predicted for each in parts) and not any(each.is_opinion for each in parts),
-        unknown_constraints=tuple(
-            sorted(unknown - {veto.evidence_id} if veto and not ranked[0].is_disputed else unknown)
-        ),
-    )
-
-
 class IssueStance(Value):
     """A person's stances on the candidates of one issue, before any option is composed."""
 
     issue: str
-    stances: tuple[Stance, ...]  # Stance.option is the candidate's id
+    stances: tuple[SealedStance, ...]  # SealedStance.option is the candidate's id
 
 
 class Reservation(Value):
@@ -192,13 +184,27 @@ class Objection(Value):
     suggestion: str = ""
 
 
-class Position(Value):
-    """A twin's input to a room before options are composed.
-
-    A room requests it twice: first for `candidates`, then, with everybody's candidates merged, for the rest.
+class SealedCandidates(Value):
+    """What a twin proposes for the issues that have no candidates yet.
 
     Attributes:
-        candidates: Proposed candidates, by name of the open issue.
+        candidates: Best first, by name of the open issue.
+        importing: The person's files are still being imported.
+        secret: Nobody else is told who proposed them.
+    """
+
+    person: PersonId
+    candidates: dict[str, tuple[Candidate, ...]] = Field(default_factory=dict)
+    sources: tuple[CandidateSource, ...] = ()
+    importing: bool = False
+    fallback: Fallback | None = None
+    secret: bool = False
+
+
+class SealedPosition(Value):
+    """A twin's assessment of everybody's candidates, from which the room composes options.
+
+    Attributes:
         stances: Stances on the candidates of each issue.
         proposals: Up to three complete options.
         importance: Weights by issue name that sum to 1.
@@ -211,21 +217,19 @@ class Position(Value):
     """
 
     person: PersonId
-    candidates: dict[str, tuple[Candidate, ...]] = Field(default_factory=dict)
     stances: tuple[IssueStance, ...] = ()
     proposals: tuple[Option, ...] = Field(default=(), max_length=3)
     importance: dict[str, float] = Field(default_factory=dict)
     hours: float | None = Field(default=None, ge=0)
     reservation: Reservation | None = None
-    objections: tuple[Objection, ...] = Field(default=(), exclude_if=lambda objections: not objections)
-    max_tasks: int | None = Field(default=None, ge=0, exclude_if=lambda count: count is None)
-    importing: bool = Field(default=False, exclude_if=lambda importing: not importing)
-    fallback: Fallback | None = Field(default=None, exclude_if=lambda fallback: fallback is None)
-    rejected: dict[str, int] = Field(default_factory=dict, exclude_if=lambda rejected: not rejected)
-    sources: tuple[CandidateSource, ...] = Field(default=(), exclude_if=lambda sources: not sources)
-    has_news: bool = Field(default=False, exclude_if=lambda has_news: not has_news)
-    booking_version: int | None = Field(default=None, exclude_if=lambda version: version is None)
-    secret: bool = Field(default=False, exclude_if=lambda secret: not secret)
+    objections: tuple[Objection, ...] = ()
+    max_tasks: int | None = Field(default=None, ge=0)
+    importing: bool = False
+    fallback: Fallback | None = None
+    rejected: dict[str, int] = Field(default_factory=dict)
+    has_news: bool = False
+    booking_version: int | None = None
+    secret: bool = False
 
 
 BallotRound = Literal["sealed", "revision"]
@@ -240,7 +244,7 @@ class ScoreChange(Value):
     because: str  # an evidence id that was disclosed in the debate
 
 
-class Ballot(Value):
+class SealedBallot(Value):
     """One person's stances on all options of a room.
 
     Attributes:
@@ -254,14 +258,14 @@ class Ballot(Value):
 
     person: PersonId
     round: BallotRound
-    stances: tuple[Stance, ...]
+    stances: tuple[SealedStance, ...]
     changes: tuple[ScoreChange, ...] = ()
     predicted: bool = False
     own: bool = False
     members: tuple[IssueStance, ...] = ()
-    secret: bool = Field(default=False, exclude_if=lambda secret: not secret)
+    secret: bool = False
 
-    def find_stance(self, option: str) -> Stance | None:
+    def find_stance(self, option: str) -> SealedStance | None:
         """Return the stance on the option with this ID, or None if there is none."""
         return next((stance for stance in self.stances if stance.option == option), None)
 

@@ -4,7 +4,7 @@ from typing import Literal
 
 from pydantic import Field
 
-from parley.ballots import Ballot, IssueStance, Move, Stance
+from parley.ballots import IssueStance, Move, SealedBallot, SealedStance
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.proposals import Option, Proposal
@@ -72,11 +72,11 @@ class Turn(DebateView):
         restate: Its moves from before a recount. If given, it only repeats those that it still stands by.
     """
 
-    ballot: Ballot
+    ballot: SealedBallot
     stances: tuple[IssueStance, ...] = ()
     restate: tuple[Move, ...] = ()
 
-    def index_stances(self) -> dict[tuple[str, str], Stance]:
+    def index_stances(self) -> dict[tuple[str, str], SealedStance]:
         """Return `stances` by issue name and candidate ID."""
         return {(each.issue, stance.option): stance for each in self.stances for stance in each.stances}
 

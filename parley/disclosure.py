@@ -10,7 +10,7 @@ from typing import Literal, cast
 
 from pydantic import AwareDatetime, Field
 
-from parley.ballots import Ballot, IssueStance, Position, Stance, Veto
+from parley.ballots import BaseStance, Ground, IssueStance, Objection, SealedBallot, SealedPosition, SealedStance, Veto
 from parley.records import Value
 
 DisclosureLevel = Literal["named", "counts", "unused"]
@@ -116,47 +116,54 @@ class Permissions(Value):
     open_ballot: bool = False
     named: frozenset[str] = frozenset()
 
+    def may_explain(self, evidence_id: str) -> bool:
+        """Return whether a ballot may give this evidence as a reason. A secret ballot gives none."""
+        return self.open_ballot and evidence_id in self.named
 
-def disclose[T: Position | Ballot | Stance](item: T, permissions: Permissions) -> T:
+
+def disclose[T: SealedPosition | SealedBallot | SealedStance](item: T, permissions: Permissions) -> T:
     """Remove text that the permissions do not cover; mark the item secret unless the ballot is open.
 
     Scores, vetoes and evidence IDs stay, so the result of a room does not depend on permissions.
     A reason without evidence is removed too. Applying the same permissions again changes nothing.
     """
-    if isinstance(item, Stance):
-        return cast(T, _disclose_stance(item, permissions))
+    if isinstance(item, SealedStance):
+        return cast(T, seal_stance(item, permissions))
     secret = item.secret or not permissions.open_ballot
     permissions = Permissions() if secret else permissions
-    if isinstance(item, Position):
+    if isinstance(item, SealedPosition):
         objections = tuple(
             each if each.evidence_id in permissions.named else each.model_copy(update={"reason": "", "suggestion": ""})
             for each in item.objections
         )
         issues = _disclose_issues(item.stances, permissions)
         return item.model_copy(update={"secret": secret, "stances": issues, "objections": objections})
-    stances = tuple(_disclose_stance(each, permissions) for each in item.stances)
+    stances = tuple(seal_stance(each, permissions) for each in item.stances)
     members = _disclose_issues(item.members, permissions)
     return item.model_copy(update={"secret": secret, "stances": stances, "members": members})
 
 
-def list_stances(item: Position | Ballot) -> Iterator[Stance]:
+def list_stances(item: SealedPosition | SealedBallot) -> Iterator[SealedStance]:
     """Yield the stances on whole options, then those on candidates."""
-    if isinstance(item, Ballot):
+    if isinstance(item, SealedBallot):
         yield from item.stances
-    for issue in item.members if isinstance(item, Ballot) else item.stances:
+    for issue in item.members if isinstance(item, SealedBallot) else item.stances:
         yield from issue.stances
 
 
-def collect_evidence(stances: Iterable[Stance]) -> frozenset[str]:
+def collect_evidence(stances: Iterable[BaseStance]) -> frozenset[str]:
     """Return every evidence ID that the stances rest on."""
     ids = set[str]()
     for stance in stances:
         ids.update(stance.evidence, stance.unknown_constraints, stance.joint_constraints)
-        ids.update(veto.evidence_id for veto in (stance.veto, stance.struck) if veto)
+        if stance.veto:
+            ids.add(stance.veto.evidence_id)
+        if isinstance(stance, SealedStance) and stance.struck:
+            ids.add(stance.struck.evidence_id)
     return frozenset(ids)
 
 
-def collect_named(stances: Iterable[Stance]) -> frozenset[str]:
+def collect_named(stances: Iterable[SealedStance]) -> frozenset[str]:
     """Return the evidence IDs that disclosed stances put into words."""
     ids = set[str]()
     for stance in stances:
@@ -168,26 +175,51 @@ def collect_named(stances: Iterable[Stance]) -> frozenset[str]:
 
 def _disclose_issues(issues: Sequence[IssueStance], permissions: Permissions) -> tuple[IssueStance, ...]:
     return tuple(
-        IssueStance(issue=each.issue, stances=tuple(_disclose_stance(one, permissions) for one in each.stances))
+        IssueStance(issue=each.issue, stances=tuple(seal_stance(one, permissions) for one in each.stances))
         for each in issues
     )
 
 
-def _disclose_stance(stance: Stance, permissions: Permissions) -> Stance:
-    named = permissions.named if permissions.open_ballot else frozenset[str]()
-    grounds = tuple(each for each in stance.grounds if each.evidence_id in named and each.text in stance.reasons)
+def seal_stance(stance: BaseStance, permissions: Permissions) -> SealedStance:
+    """Return a stance with only the words whose evidence may be named.
+
+    Scores, vetoes and evidence IDs do not depend on permissions, so neither does the result of a room.
+    """
+    grounds = [each for each in stance.grounds if permissions.may_explain(each.evidence_id)]
+    grounds = [Ground(text=each.text, evidence_id=each.evidence_id) for each in grounds if each.text in stance.reasons]
     allowed = {OWN_VOTE_REASON, *(each.text for each in grounds)}
-    return stance.model_copy(
-        update={
-            "reasons": tuple(reason for reason in stance.reasons if reason in allowed),
-            "grounds": grounds,
-            "veto": _disclose_veto(stance.veto, named),
-            "struck": _disclose_veto(stance.struck, named),
-        }
+    return SealedStance(
+        option=stance.option,
+        score=stance.score,
+        confidence=stance.confidence,
+        reasons=tuple(reason for reason in stance.reasons if reason in allowed),
+        grounds=tuple(grounds),
+        evidence=stance.evidence,
+        unknowns=stance.unknowns,
+        veto=stance.veto and seal_veto(stance.veto, permissions),
+        cost=stance.cost,
+        predicted=stance.predicted,
+        unknown_constraints=stance.unknown_constraints,
+        joint_constraints=stance.joint_constraints,
+        struck=stance.struck and seal_veto(stance.struck, permissions) if isinstance(stance, SealedStance) else None,
     )
 
 
-def _disclose_veto(veto: Veto | None, named: frozenset[str]) -> Veto | None:
-    if veto is None or veto.evidence_id in named or veto.reason == OWN_VOTE_REASON:
-        return veto
-    return veto.model_copy(update={"kind": "dealbreaker", "reason": UNNAMED_REASON})
+def seal_veto(veto: Veto, permissions: Permissions) -> Veto:
+    """Return a veto that shows its kind and reason only if its constraint may be named."""
+    kind, reason = "dealbreaker", UNNAMED_REASON
+    if permissions.may_explain(veto.evidence_id) or veto.reason == OWN_VOTE_REASON:
+        kind, reason = veto.kind, veto.reason
+    return Veto(kind=kind, evidence_id=veto.evidence_id, reason=reason, late=veto.late, booked=veto.booked)
+
+
+def seal_objection(objection: Objection, permissions: Permissions) -> Objection:
+    """Return an objection that has its reason and suggestion only if its evidence may be named."""
+    is_named = permissions.may_explain(objection.evidence_id)
+    return Objection(
+        candidate=objection.candidate,
+        evidence_id=objection.evidence_id,
+        kind=objection.kind,
+        reason=objection.reason if is_named else "",
+        suggestion=objection.suggestion if is_named else "",
+    )

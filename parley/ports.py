@@ -8,7 +8,7 @@ from typing import Any, Protocol, runtime_checkable
 from pydantic import Field, JsonValue
 from pydantic.alias_generators import to_snake
 
-from parley.ballots import Ballot, Position
+from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.debate import Speech, Turn
 from parley.journal import Draft, Episode
 from parley.proposals import Option, Proposal
@@ -342,11 +342,15 @@ class Participant(Protocol):
         """The ID of the person represented."""
         ...
 
-    async def take_position(self, proposal: Proposal) -> Position:
-        """Propose candidates for open issues, score the listed ones and suggest up to three options."""
+    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
+        """Propose candidates for the open issues."""
         ...
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+    async def take_position(self, proposal: Proposal) -> SealedPosition:
+        """Score the listed candidates, and suggest up to three options."""
+        ...
+
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Return a sealed ballot with one stance per option.
 
         Args:

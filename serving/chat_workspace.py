@@ -12,7 +12,7 @@ from negotiation.history import RoomHistory
 from negotiation.people.mandate import Mandate
 from negotiation.people.submissions import Submission
 from negotiation.publication import Reader
-from parley.ballots import Position, Stance
+from parley.ballots import SealedPosition, SealedStance
 from parley.errors import RequestError
 from parley.identity import derive_id, new_transaction, parse_owner, room_address
 from parley.journal import EpisodeKind
@@ -168,7 +168,9 @@ class ChatWorkspace:
         return _cite_room(" ".join([text, *questions, notification.text]), view)
 
 
-def _split_by_issue(options: Mapping[str, Stance], history: RoomHistory, person: str) -> Mapping[str, Stance]:
+def _split_by_issue(
+    options: Mapping[str, SealedStance], history: RoomHistory, person: str
+) -> Mapping[str, SealedStance]:
     """Replace the stances on combinations with those on their parts, which is what people mark.
 
     Combinations stay if the person scored them, or if they are ruled out for a reason that no part has.
@@ -177,7 +179,7 @@ def _split_by_issue(options: Mapping[str, Stance], history: RoomHistory, person:
         return options
     record = history.completed_rounds[-1]
     proposal, submissions = history.build_proposal(record), history.get_submissions(record)
-    position = record.read(Position, "position:").get(person)
+    position = record.read(SealedPosition, "position:").get(person)
     has_scores = any(each.scores for each in submissions.values() if each.person == person)
     if position is None or has_scores or len(proposal.issues) < 2:
         return options

@@ -32,7 +32,7 @@ from actors.chat.tool_schemas import (
 from actors.chat.workspace import OwnBallotReport, ToolResult
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
-from parley.ballots import Stance
+from parley.ballots import SealedStance
 from parley.errors import RequestError, RetrievalError
 from parley.journal import Episode
 from parley.llm.tool_calling import parse_call
@@ -165,7 +165,7 @@ def _explain_room(report: OwnBallotReport, request: AnswerRequest) -> Iterator[T
         yield ToolResult(f"The room shows {len(omitted)} more options.")
 
 
-def _find_reasons(stance: Stance, request: AnswerRequest) -> Iterator[tuple[str, Evidence]]:
+def _find_reasons(stance: SealedStance, request: AnswerRequest) -> Iterator[tuple[str, Evidence]]:
     """Look the stance's evidence up in the request, which has nothing that was forgotten since the vote."""
     profile, ids = request.profile, {stance.veto.evidence_id} if stance.veto else set(stance.evidence)
     for entry in profile.entries:

@@ -7,7 +7,7 @@ from typing import Protocol
 from pydantic import Field
 
 from actors.chat.tool_schemas import CastVote, OpenRoom, Recommend
-from parley.ballots import Stance
+from parley.ballots import SealedStance
 from parley.records import Evidence, Value
 
 
@@ -32,7 +32,7 @@ class OwnBallotReport:
     """A room's result and one person's stances, by label. `voted_in_person`: not only their twin voted."""
 
     result: ToolResult
-    stances: Mapping[str, Stance]
+    stances: Mapping[str, SealedStance]
     voted_in_person: bool
 
 

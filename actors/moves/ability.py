@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 from actors.moves.interface import MoveRequest
 from actors.moves.llm import LlmPolicy
-from parley.ballots import Ballot, Move
+from parley.ballots import Move, SealedBallot
 from parley.debate import Turn
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
@@ -58,7 +58,9 @@ def _build_request() -> MoveRequest:
         participants=("ana", "ben"),
         asked_at=_NOW,
     )
-    turn = Turn(proposal=proposal, options=(), moves=_MOVES, ballot=Ballot(person="ana", round="sealed", stances=()))
+    turn = Turn(
+        proposal=proposal, options=(), moves=_MOVES, ballot=SealedBallot(person="ana", round="sealed", stances=())
+    )
     return MoveRequest(turn, entries, frozenset(_VALUES), {}, _suggest_nothing)
 
 

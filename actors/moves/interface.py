@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Protocol
 
 from actors.matching.constraints import is_in_force
-from parley.ballots import Stance
+from parley.ballots import SealedStance
 from parley.debate import Speech, Turn
 from parley.profile.entries import ProfileEntry
 from parley.proposals import Candidate, Issue
@@ -27,7 +27,7 @@ class MoveRequest:
     turn: Turn
     entries: Sequence[ProfileEntry]
     nameable: frozenset[str]
-    stances: Mapping[tuple[str, str], Stance]
+    stances: Mapping[tuple[str, str], SealedStance]
     suggest: Callable[[Issue], Awaitable[Sequence[Candidate]]]
     timeout_s: float | None = None
 

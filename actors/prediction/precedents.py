@@ -4,7 +4,7 @@ import math
 from collections.abc import Callable, Sequence
 from statistics import fmean
 
-from parley.ballots import NO_OPINION, Ground, Position, Stance
+from parley.ballots import NO_OPINION, Ground, SealedPosition, Stance
 from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
 from parley.profile.entries import Profile
 from parley.profile.summary import summarise_value
@@ -26,7 +26,7 @@ _SIMILARITY_REASONS = ("chose something like it before", "chose otherwise before
 _BARE_ANSWERS = frozenset(["yes", "no", "maybe", "agree", "disagree", "pass", "abstain", "option", "ja", "nein"])
 
 
-def exclude_room_votes(profile: Profile, room: str, position: Position | None = None) -> Profile:
+def exclude_room_votes(profile: Profile, room: str, position: SealedPosition | None = None) -> Profile:
     """Return the profile without the person's votes in a room.
 
     Args:

@@ -16,7 +16,7 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.voting.evaluation import Evaluation, Evaluator, StanceBuilder, build_request
 from actors.voting.voter import MAX_SUGGESTIONS
 from parley.attributes import ConstraintCheck
-from parley.ballots import Stance
+from parley.ballots import BaseStance, Stance
 from parley.candidates import derive_candidate_id
 from parley.context import ContextCheck, ProjectContext, describe_checks
 from parley.context_checks import add_facts, check_choices, keeps_context
@@ -151,7 +151,7 @@ def record_scores(record: RecommendationRecord, scores: Mapping[str, float], why
     return Decision(subject=record.subject, question=record.request.context, options=rated, at=at, why=why)
 
 
-def rate_option(label: str, score: float, stance: Stance | None) -> RatedOption:
+def rate_option(label: str, score: float, stance: BaseStance | None) -> RatedOption:
     """Pair the person's own score with the stance that their twin had taken."""
     expected, confidence = (stance.score, stance.confidence) if stance else (None, 0)
     return RatedOption(label=label, score=score, expected=expected, confidence=confidence)

@@ -1,11 +1,11 @@
 """Take positions, cast ballots and speak for one person in rooms.
 
 Options are matched once per position; the ballot and the moves follow from that evaluation. Everything that `Voter`
-returns has passed through `parley.disclosure.disclose`.
+returns has passed through `parley.disclosure`.
 """
 
 import asyncio
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import timedelta
 from itertools import islice, product
@@ -32,7 +32,16 @@ from actors.voting.evaluation import (
 from actors.voting.probing import ProbingGuard, find_price_band
 from actors.voting.terms import find_knowledge
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
-from parley.ballots import NO_OPINION, Ballot, CandidateSource, IssueStance, Position, Stance, merge_stances, score_set
+from parley.ballots import (
+    NO_OPINION,
+    CandidateSource,
+    IssueStance,
+    SealedBallot,
+    SealedCandidates,
+    SealedPosition,
+    Stance,
+    score_set,
+)
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
 from parley.disclosure import (
@@ -41,8 +50,9 @@ from parley.disclosure import (
     Permissions,
     collect_evidence,
     collect_named,
-    disclose,
     list_stances,
+    seal_objection,
+    seal_stance,
 )
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile
@@ -87,10 +97,21 @@ class Voter:
         self._evaluator, self._move_policy = evaluator, policy or OfflinePolicy()
         self._evaluations: dict[str, Evaluation] = {}
 
+    async def propose_candidates(
+        self, context: RoomContext, proposal: Proposal
+    ) -> tuple[SealedCandidates, DisclosureRecord]:
+        """Return candidates for the open issues, and what sending them to the room discloses."""
+        policy = context.policy
+        evaluator = replace(self._restrict(context), nameable=policy.list_nameable())
+        secret = not _narrow(policy.resolve_permissions(frozenset()), proposal).open_ballot
+        proposed = await propose_candidates(evaluator, policy.profile, proposal, secret=secret)
+        named = {id for source in proposed.sources for id in source.evidence}
+        return proposed, _build_record(proposed, proposal, named)
+
     async def take_position(
-        self, context: RoomContext, proposal: Proposal, earlier: Position | None = None
-    ) -> tuple[Position, DisclosureRecord]:
-        """Propose candidates if an issue is open; otherwise take a stance on each.
+        self, context: RoomContext, proposal: Proposal, earlier: SealedPosition | None = None
+    ) -> tuple[SealedPosition, DisclosureRecord]:
+        """Take a stance on each candidate.
 
         Args:
             context: The person's rules for this room.
@@ -101,18 +122,15 @@ class Voter:
             The position, and what sending it to the room discloses.
         """
         policy = context.policy
-        if proposal.open_issues:
-            evaluator = replace(self._restrict(context), nameable=policy.list_nameable())
-            position = await propose_candidates(evaluator, policy.profile, proposal)
-            position = disclose(position, _resolve_permissions(policy, Evaluation(policy.profile, proposal)))
-            return position, _build_record(position, proposal, ())
         evaluation = await self._evaluate(context, proposal, earlier)
-        position = await asyncio.to_thread(build_position, evaluation)
-        position = position.model_copy(update={"has_news": _has_news(evaluation, policy)})
-        position = disclose(position, _resolve_permissions(policy, evaluation))
-        return position, _build_record(position, proposal, evaluation.limit_uses)
+        permissions, has_news = _resolve_permissions(policy, evaluation), _has_news(evaluation, policy)
+        position = await asyncio.to_thread(build_position, evaluation, permissions, has_news=has_news)
+        named = collect_named(list_stances(position)) | {
+            each.evidence_id for each in position.objections if each.reason
+        }
+        return position, _build_record(position, proposal, named, evaluation.limit_uses)
 
-    async def vote(self, context: RoomContext, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+    async def vote(self, context: RoomContext, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Cast the sealed ballot.
 
         The options are matched again only after a restart, or if the profile changed.
@@ -122,8 +140,9 @@ class Voter:
             options: The complete answers to vote on. Each has one choice for every issue.
         """
         evaluation = self._find_evaluation(context, proposal) or await self._evaluate(context, proposal)
-        ballot = await asyncio.to_thread(cast_ballot, evaluation, options)
-        return disclose(ballot, _resolve_permissions(context.policy, evaluation))
+        return await asyncio.to_thread(
+            cast_ballot, evaluation, options, _resolve_permissions(context.policy, evaluation)
+        )
 
     async def speak(self, context: RoomContext, turn: Turn) -> tuple[Speech, DisclosureRecord]:
         """Return the moves of one turn, and what sending them to the room discloses."""
@@ -134,9 +153,8 @@ class Voter:
                 request = self._build_move_request(context, turn)
                 chosen = Speech(moves=turn.restate) if turn.restate else await self._move_policy.choose(request)
                 speech = ground_speech(chosen, request)
-        record = _build_record(Position(person=turn.ballot.person, secret=turn.ballot.secret), turn.proposal, ())
-        named = tuple(sorted({id for move in speech.moves for id in move.evidence}))
-        return speech.model_copy(update={"cost": sum(costs, Cost())}), record.model_copy(update={"named": named})
+        named = {id for move in speech.moves for id in move.evidence}
+        return speech.model_copy(update={"cost": sum(costs, Cost())}), _build_record(turn.ballot, turn.proposal, named)
 
     def _build_move_request(self, context: RoomContext, turn: Turn) -> MoveRequest:
         """The stances come from the journaled position, so a restarted twin matches nothing again."""
@@ -158,7 +176,9 @@ class Voter:
         namespace = self._evaluator.load_namespace if policy.uses_passages else None
         return replace(self._evaluator, load_namespace=namespace, unused=policy.unused, guard=context.guard)
 
-    async def _evaluate(self, context: RoomContext, proposal: Proposal, earlier: Position | None = None) -> Evaluation:
+    async def _evaluate(
+        self, context: RoomContext, proposal: Proposal, earlier: SealedPosition | None = None
+    ) -> Evaluation:
         profile, predictions, predictor = context.policy.profile, None, self._evaluator.predictor
         if predictor is not None and earlier is None:
             predictions = await predictor.predict_votes(profile, proposal.project, proposal.room)
@@ -214,24 +234,29 @@ def _narrow(permissions: Permissions, proposal: Proposal) -> Permissions:
     )
 
 
-def _build_record(position: Position, proposal: Proposal, limits: Sequence[LimitUse]) -> DisclosureRecord:
-    named = collect_named(list_stances(position)).union(*(source.evidence for source in position.sources))
-    named |= {each.evidence_id for each in position.objections if each.reason}
+def _build_record(
+    sent: SealedCandidates | SealedPosition | SealedBallot,
+    proposal: Proposal,
+    named: Iterable[str],
+    limits: Sequence[LimitUse] = (),
+) -> DisclosureRecord:
     listed = () if proposal.is_large else proposal.participants
-    audience = {*listed, proposal.opened_by or position.person} - {position.person}
+    audience = {*listed, proposal.opened_by or sent.person} - {sent.person}
     return DisclosureRecord(
         project=proposal.project,
         room=proposal.room,
         audience=tuple(sorted(audience)),
         room_size=len(proposal.participants) if proposal.is_large else None,
-        open_ballot=not position.secret,
+        open_ballot=not sent.secret,
         named=tuple(sorted(named)),
         limits=tuple(limits),
     )
 
 
-async def propose_candidates(evaluator: Evaluator, profile: Profile, proposal: Proposal) -> Position:
-    """Return a position that holds only candidates for the open issues, best first."""
+async def propose_candidates(
+    evaluator: Evaluator, profile: Profile, proposal: Proposal, *, secret: bool = True
+) -> SealedCandidates:
+    """Return candidates for the open issues, best first."""
 
     async def suggest(issue: Issue) -> Suggestions:
         if issue.kind is IssueKind.DAY:
@@ -246,8 +271,9 @@ async def propose_candidates(evaluator: Evaluator, profile: Profile, proposal: P
     found = await asyncio.gather(*map(suggest, issues))
     proposed = (each for ideas in found for each in ideas.candidates if each.start is None)
     sources = (_trace_candidate(each, profile, evaluator.nameable) for each in proposed)
-    return Position(
+    return SealedCandidates(
         person=profile.person,
+        secret=secret,
         sources=tuple(each for each in sources if each.evidence),
         candidates={issue.name: each.candidates for issue, each in zip(issues, found, strict=True) if each.candidates},
         fallback=next((each.fallback for each in found if each.fallback), None),
@@ -262,18 +288,23 @@ def _trace_candidate(candidate: Candidate, profile: Profile, nameable: frozenset
     return CandidateSource(candidate=candidate.id, evidence=tuple(evidence))
 
 
-def build_position(evaluation: Evaluation) -> Position:
+def build_position(evaluation: Evaluation, permissions: Permissions, *, has_news: bool = False) -> SealedPosition:
     """Build the position on a proposal without open issues."""
     hours, tasks = (_find_capacity(evaluation, unit) for unit in ("hours", "tasks"))
-    return Position(
+    return SealedPosition(
         person=evaluation.profile.person,
         stances=tuple(
-            IssueStance(issue=name, stances=evaluation.list_stances(issue)) for name, issue in evaluation.issues.items()
+            IssueStance(
+                issue=name, stances=tuple(seal_stance(each, permissions) for each in evaluation.list_stances(issue))
+            )
+            for name, issue in evaluation.issues.items()
         ),
         proposals=_propose_options(evaluation),
         importance=weigh_issues(evaluation),
         hours=hours,
-        objections=tuple(evaluation.objections),
+        objections=tuple(seal_objection(each, permissions) for each in evaluation.objections),
+        has_news=has_news,
+        secret=not permissions.open_ballot,
         max_tasks=0 if hours == 0 else None if tasks is None else int(tasks),
         fallback=evaluation.fallback,
         rejected=dict(evaluation.rejected),
@@ -316,7 +347,8 @@ def _list_days(proposal: Proposal, issue: Issue) -> Iterator[Candidate]:
 def _propose_options(evaluation: Evaluation) -> tuple[Option, ...]:
     combinations = product(*(_list_choices(evaluation, issue) for issue in evaluation.proposal.issues))
     options = {option.id: option for option in map(make_option, islice(combinations, _MAX_COMBINATIONS))}
-    stances = sorted(cast_ballot(evaluation, list(options.values())).stances, key=_rank)
+    weights = weigh_issues(evaluation)
+    stances = sorted((_judge_option(evaluation, each, weights) for each in options.values()), key=_rank)
     return tuple(options[each.option] for each in stances if each.veto is None)[:_MAX_PROPOSALS]
 
 
@@ -337,13 +369,15 @@ def _rank(stance: Stance) -> tuple[float, float, str]:
     return -stance.score, -stance.confidence, stance.option
 
 
-def cast_ballot(evaluation: Evaluation, options: Sequence[Option]) -> Ballot:
+def cast_ballot(evaluation: Evaluation, options: Sequence[Option], permissions: Permissions) -> SealedBallot:
     """Cast a sealed ballot, with one stance per option in their order."""
     weights = weigh_issues(evaluation)
-    stances = tuple(_judge_option(evaluation, option, weights) for option in options)
-    ballot = Ballot(person=evaluation.profile.person, round="sealed", stances=stances)
+    stances = tuple(seal_stance(_judge_option(evaluation, option, weights), permissions) for option in options)
+    ballot = SealedBallot(
+        person=evaluation.profile.person, round="sealed", stances=stances, secret=not permissions.open_ballot
+    )
     chosen = ballot.find_stance(ballot.choice)
-    return ballot.model_copy(update={"predicted": chosen is not None and (chosen.predicted or bool(chosen.unknowns))})
+    return ballot.replace(predicted=chosen is not None and (chosen.predicted or bool(chosen.unknowns)))
 
 
 def weigh_issues(evaluation: Evaluation) -> dict[str, float]:
@@ -370,7 +404,7 @@ def _judge_option(evaluation: Evaluation, option: Option, weights: dict[str, flo
     tasks = [issue for issue, _ in own if issue.kind is IssueKind.ASSIGNMENT]
     shares = [weights[name] for name in parts]
     score = fmean([each.score for each in parts.values()], shares) - EXTRA_TASK_COST * _count_extra(evaluation, tasks)
-    stance = merge_stances(option.id, list(parts.values()), max(0.0, score))
+    stance = Stance.merge(option.id, list(parts.values()), max(0.0, score))
     subjects = [proposal.find_subject(*each) for each in own]
     clashes = _check_day_and_hour(evaluation, subjects)
     unknown = [
@@ -394,7 +428,7 @@ def _judge_choice(evaluation: Evaluation, choice: Choice) -> Stance:
         builder = StanceBuilder(evaluation.profile)
         strict = [builder.build(each.id, evaluation.assessments[choice.issue, each.id]) for each in choice.candidates]
         members = strict if all(each.veto for each in strict) else members
-    return merge_stances(choice.issue, members, score_set([each.score for each in members]))
+    return Stance.merge(choice.issue, members, score_set([each.score for each in members]))
 
 
 def _count_extra(evaluation: Evaluation, own: Sequence[Issue]) -> float:

@@ -9,7 +9,7 @@ from itertools import count, takewhile
 from zipfile import ZipFile
 
 from evals.chaos.people import PEOPLE, PROJECT, AcceptedRequests
-from parley.ballots import Ballot
+from parley.ballots import SealedBallot
 from parley.client import Client
 
 _PAGE_SIZE = 100
@@ -77,7 +77,7 @@ def _list_markers(api: Client, person: str) -> list[str]:
     return [word for passage in passages for word in re.findall(r"zq\d+x", passage["text"])]
 
 
-def _read_own_ballots(api: Client, room: str, person: str) -> list[Ballot]:
+def _read_own_ballots(api: Client, room: str, person: str) -> list[SealedBallot]:
     """Even an open ballot is hidden from others if it rests on something sensitive."""
     return [each for each in api.get_room(room, person=person).ballots if each.person == person]
 

@@ -8,7 +8,7 @@ from typing import override
 
 from negotiation.mediation.interface import MediationRequest
 from negotiation.options.opinions import Opinions
-from parley.ballots import Move, Stance
+from parley.ballots import Move, SealedStance
 from parley.debate import MEDIATOR, Speech
 from parley.proposals import Choice, Issue
 from scenarios.studies import Trial, TwinPolicy
@@ -21,7 +21,7 @@ class Demanding(TwinPolicy):
     factor: float
 
     @override
-    def report(self, stances: Sequence[Stance]) -> list[Stance]:
+    def report(self, stances: Sequence[SealedStance]) -> list[SealedStance]:
         """Stretch the scores away from the best one."""
         best = max(each.score for each in stances)
         return [each.model_copy(update={"score": max(0, best - self.factor * (best - each.score))}) for each in stances]

@@ -7,7 +7,7 @@ import numpy as np
 
 from negotiation.groups.clustering import Floats, cluster_points, project_votes
 from negotiation.options.opinions import Opinions
-from parley.ballots import NO_OPINION, Stance
+from parley.ballots import NO_OPINION, SealedStance
 from parley.debate import DISLIKED_BELOW
 from parley.proposals import IssueKind
 from parley.records import Value
@@ -88,7 +88,7 @@ def form_clusters(opinions: Opinions, secret: Collection[str]) -> tuple[Cluster,
     )
 
 
-def _to_vote(stance: Stance | None) -> float:
+def _to_vote(stance: SealedStance | None) -> float:
     """Return a value from -1 to 1, or NaN if the twin only guesses or knows nothing. A person's own pass is 0."""
     if stance is None or stance.predicted or not (stance.is_opinion or stance.confidence == 1):
         return np.nan

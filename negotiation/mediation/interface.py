@@ -2,7 +2,7 @@
 
 from typing import Protocol
 
-from parley.ballots import Position
+from parley.ballots import SealedPosition
 from parley.debate import DebateView, Speech
 
 
@@ -12,7 +12,7 @@ class MediationRequest(DebateView):
     A position that is `secret` may be used in arithmetic, but must not be put into words or shown to an LLM.
     """
 
-    positions: dict[str, Position]
+    positions: dict[str, SealedPosition]
     timeout_s: float | None = None
 
 

@@ -4,7 +4,7 @@ The LLM sees only what every participant may see: the debate and the open ballot
 """
 
 from negotiation.mediation.interface import MediationRequest
-from parley.ballots import Move, Position, Stance
+from parley.ballots import Move, SealedPosition, SealedStance
 from parley.debate import MEDIATOR, Speech
 from parley.llm.debate import DebatePrompt, DraftTool
 from parley.ports import ChatModel
@@ -55,5 +55,5 @@ class LlmMediator:
         return await prompt.request_moves(self._model, SYSTEM_PROMPT, {"ballots": ballots}, [DraftCompromise], convert)
 
 
-def _index_stances(position: Position) -> dict[tuple[str, str], Stance]:
+def _index_stances(position: SealedPosition) -> dict[tuple[str, str], SealedStance]:
     return {(issue.issue, each.option): each for issue in position.stances for each in issue.stances}

@@ -11,7 +11,7 @@ from negotiation.options.candidates import MAX_CANDIDATES, normalise_day
 from negotiation.people.approvals import Approvals
 from negotiation.validation import is_evidence_id, sanitize_line
 from parley.attributes import OptionAttributes
-from parley.ballots import NO_OPINION, Ballot, Move, Position, Stance
+from parley.ballots import NO_OPINION, Move, SealedBallot, SealedPosition, SealedStance
 from parley.context_checks import keeps_context
 from parley.debate import MAX_NEW_CANDIDATES, MEDIATOR, MoveRejected
 from parley.disclosure import list_stances
@@ -37,10 +37,10 @@ class MoveRules:
     proposal: Proposal
     options: Sequence[Option]
     extendable: Collection[str]
-    ballot: Ballot | None
+    ballot: SealedBallot | None
     may_decide: bool
     approvals: Approvals
-    position: Position | None = None
+    position: SealedPosition | None = None
 
     def check(self, move: Move, earlier: Sequence[Move]) -> Move:
         """Rebuild a move from the fields that its kind allows, and word it.
@@ -75,7 +75,7 @@ class MoveRules:
             case _:
                 raise MoveRejected("move_invalid")
 
-    def _check_opinion(self, move: Move, ballot: Ballot) -> dict[str, object]:
+    def _check_opinion(self, move: Move, ballot: SealedBallot) -> dict[str, object]:
         if ballot.secret:
             raise MoveRejected("move_not_disclosable")
         listed = {each.id for issue in self.proposal.issues for each in issue.candidates}
@@ -171,7 +171,7 @@ class MoveRules:
     def _find_option(self, id: str | None) -> Option | None:
         return next((each for each in self.options if each.id == id), None)
 
-    def _find_stance(self, move: Move) -> Stance | None:
+    def _find_stance(self, move: Move) -> SealedStance | None:
         """Return the stance behind an objection or an acceptance."""
         if move.kind == "object" and move.option is None and self.position:
             return next((each for each in list_stances(self.position) if each.option in move.candidates), None)

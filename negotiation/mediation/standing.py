@@ -6,7 +6,7 @@ from statistics import fmean
 from negotiation.config import RoomConfig
 from negotiation.voting.registry import select_winner
 from negotiation.voting.rules import APPROVAL_THRESHOLD, TieBreaker, build_matrix
-from parley.ballots import NO_OPINION, Ballot
+from parley.ballots import NO_OPINION, SealedBallot
 from parley.debate import DISLIKED_BELOW
 from parley.proposals import Option
 
@@ -28,7 +28,7 @@ class Standing:
             they like.
     """
 
-    def __init__(self, config: RoomConfig, options: Sequence[Option], ballots: Mapping[str, Ballot]) -> None:
+    def __init__(self, config: RoomConfig, options: Sequence[Option], ballots: Mapping[str, SealedBallot]) -> None:
         self.options, self.ballots = tuple(options), ballots
         ids = [option.id for option in options]
         self._matrix = build_matrix(ids, list(ballots.values()))

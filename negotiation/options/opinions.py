@@ -3,14 +3,14 @@
 from collections.abc import Mapping, Sequence
 from math import inf
 
-from parley.ballots import NO_OPINION, Position, Stance, score_set
+from parley.ballots import NO_OPINION, SealedPosition, SealedStance, score_set
 from parley.proposals import Candidate, Choice, Issue, Proposal
 
 
 class Opinions:
     """The positions of a round, indexed by person ID, issue name and candidate ID. `people` is sorted."""
 
-    def __init__(self, proposal: Proposal, positions: Mapping[str, Position]) -> None:
+    def __init__(self, proposal: Proposal, positions: Mapping[str, SealedPosition]) -> None:
         self.proposal = proposal
         self.people = tuple(sorted(positions))
         self._positions = positions
@@ -25,7 +25,7 @@ class Opinions:
         """Return the people who have a position and whom the issue concerns."""
         return tuple(person for person in self.people if issue.concerns(person))
 
-    def find_stance(self, person: str, issue: str, candidate: str) -> Stance | None:
+    def find_stance(self, person: str, issue: str, candidate: str) -> SealedStance | None:
         """Return the person's stance for an issue name and candidate ID, or None."""
         return self._stances.get((person, issue, candidate))
 

@@ -12,7 +12,7 @@ from negotiation.options.composition import MAX_COMPOSED, combine_choices, compo
 from negotiation.options.opinions import Opinions, exceeds_ceiling, list_acceptable, overlaps, share_attendee
 from negotiation.options.schedule import build_cost_table, solve_schedule
 from negotiation.options.subsets import select_members
-from parley.ballots import Position
+from parley.ballots import SealedPosition
 from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal, make_option
 from parley.records import Value
 from parley.verdicts import Rule
@@ -29,7 +29,11 @@ class Pool(Value):
 
 
 def build_pool(
-    proposal: Proposal, positions: Mapping[str, Position], rule: Rule, rng: Random, packages: Sequence[Option] = ()
+    proposal: Proposal,
+    positions: Mapping[str, SealedPosition],
+    rule: Rule,
+    rng: Random,
+    packages: Sequence[Option] = (),
 ) -> Pool:
     """Build the options for a vote: up to 3 proposed by each twin and up to 16 composed ones.
 
@@ -76,7 +80,9 @@ def resolve_package(option: Option, opinions: Opinions) -> Option | None:
     return make_option(choices) if is_available(make_option(choices), proposal) else None
 
 
-def _compose_with_tasks(opinions: Opinions, positions: Mapping[str, Position], rule: Rule) -> tuple[list[Option], bool]:
+def _compose_with_tasks(
+    opinions: Opinions, positions: Mapping[str, SealedPosition], rule: Rule
+) -> tuple[list[Option], bool]:
     """Combine the best task assignments with the options for the other issues."""
     issues = opinions.proposal.issues
     rests, exact = [make_option(())], True
@@ -113,7 +119,7 @@ def _list_votable(issue: Issue, allowed: tuple[Candidate, ...]) -> Sequence[Cand
     return sorted(issue.candidates, key=lambda each: each.id)
 
 
-def _collect_proposals(proposal: Proposal, positions: Mapping[str, Position]) -> list[Option]:
+def _collect_proposals(proposal: Proposal, positions: Mapping[str, SealedPosition]) -> list[Option]:
     """Return the twins' feasible proposals, rebuilt from the room's own candidates.
 
     A large room takes only the most frequent ones, so that its ballot does not grow with it.

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.options.opinions import Opinions
 from negotiation.people.mandate import build_mandates
-from parley.ballots import Position
+from parley.ballots import SealedPosition
 from parley.identity import is_pseudonym, sanitize_title, twin_address
 from parley.journal import Draft, EpisodeKind
 from parley.pricing import MAX_FIXED_PERIOD
@@ -86,7 +86,7 @@ class _Decision:
             return {}
         if not (parts := list(self._list_timed_parts())):
             return {}
-        positions, bookings = self._record.read(Position, "position:"), dict[str, Booking]()
+        positions, bookings = self._record.read(SealedPosition, "position:"), dict[str, Booking]()
         opinions = self._apply_votes(positions)
         overruled = self._history.list_overruled(self._record, self._verdict)
         for person in (each for each in proposal.participants if not is_pseudonym(each) and each not in overruled):
@@ -135,7 +135,7 @@ class _Decision:
         slots = (build_slot(each, option, zone) for each in subject.list_times(zone, self._proposal.asked_at))
         return [x for x in slots if x.end - x.start <= MAX_FIXED_PERIOD and (issue.decides_time or not x.all_day)]
 
-    def _apply_votes(self, positions: dict[str, Position]) -> Opinions:
+    def _apply_votes(self, positions: dict[str, SealedPosition]) -> Opinions:
         proposal, submissions = self._history.build_proposal(self._record), self._history.get_submissions(self._record)
         mandates = build_mandates(positions, self._config, submissions)
         return Opinions(proposal, {x: mandates[x].apply_to_position(positions[x], proposal) for x in positions})

@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.people.submissions import SIGNED_KINDS, Submission
-from parley.ballots import Ballot, Position, Stance
+from parley.ballots import SealedBallot, SealedPosition, SealedStance
 from parley.proposals import IssueKind, format_option
 from parley.verdicts import Verdict
 
@@ -27,7 +27,7 @@ _MAX_LISTED_CHANGES = 4
 _MAX_INCREMENTAL_SHARE = 0.5  # More changes than this share of the room deserve a new debate.
 
 
-def needs_recount(before: Position, now: Position, *, was_asked: bool, has_result: bool = False) -> bool:
+def needs_recount(before: SealedPosition, now: SealedPosition, *, was_asked: bool, has_result: bool = False) -> bool:
     """Return whether a twin's position has changed enough to reopen a room.
 
     Corrected evidence and any change to a veto, an unknown constraint or a limit on work are enough. An additional
@@ -120,7 +120,7 @@ def _describe_score_changes(
 ) -> list[str]:
     config = history.get_config(current)
     labels = {option.id: format_option(option, config.proposal.issues) for option in current.options}
-    before, now = (record.read(Ballot, "ballot:sealed:") for record in (last, current))
+    before, now = (record.read(SealedBallot, "ballot:sealed:") for record in (last, current))
     return [
         f"{config.format_names([person])} on {labels[new.option]}: from {_format_score(old)} to {_format_score(new)}."
         for person in sorted(before.keys() & now.keys() & set(visible))
@@ -130,9 +130,9 @@ def _describe_score_changes(
     ]
 
 
-def _index_stances(position: Position) -> dict[tuple[str, str], Stance]:
+def _index_stances(position: SealedPosition) -> dict[tuple[str, str], SealedStance]:
     return {(each.issue, stance.option): stance for each in position.stances for stance in each.stances}
 
 
-def _format_score(stance: Stance) -> str:
+def _format_score(stance: SealedStance) -> str:
     return "a veto" if stance.veto else f"{stance.score:.1f}"

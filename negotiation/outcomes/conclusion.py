@@ -15,7 +15,7 @@ from negotiation.people.submissions import Submission
 from negotiation.tally.certificate import tally_ballots
 from negotiation.tally.inputs import TallyInput
 from negotiation.vetoes import describe_veto_rule
-from parley.ballots import Ballot
+from parley.ballots import SealedBallot
 from parley.context import describe_checks
 from parley.context_checks import check_choices, list_joint_violations
 from parley.outcomes import Member, Outcome, Turnout
@@ -83,7 +83,7 @@ def _cite_context(inputs: TallyInput, verdict: Verdict) -> Verdict:
     return _append_sentence(verdict, " ".join(describe_checks(checks)), context=tuple(dict.fromkeys(checks)))
 
 
-def _has_opinion(ballot: Ballot, inputs: TallyInput) -> bool:
+def _has_opinion(ballot: SealedBallot, inputs: TallyInput) -> bool:
     """A limit on work counts as an opinion on a split. Where costs decide, so does a known cost of zero."""
     position = inputs.positions.get(ballot.person)
     if position is not None and (position.hours is not None or position.max_tasks is not None):

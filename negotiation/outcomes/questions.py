@@ -11,7 +11,7 @@ from negotiation.people.submissions import MAX_SCORE, NO, YES
 from negotiation.tally.inputs import TallyInput
 from negotiation.voting.registry import select_winner
 from negotiation.voting.rules import TieBreaker, build_matrix
-from parley.ballots import NO_OPINION, Stance
+from parley.ballots import NO_OPINION, SealedStance
 from parley.identity import derive_id
 from parley.outcomes import Question
 from parley.proposals import Candidate, Issue, IssueKind, Option, Proposal, format_option
@@ -117,7 +117,7 @@ def _ask_unknowns(inputs: TallyInput, option: Option) -> Iterator[tuple[Question
                 yield _build_unknown_question(person, issue, candidate, stance), gain
 
 
-def _build_unknown_question(person: str, issue: Issue, candidate: Candidate, stance: Stance) -> Question:
+def _build_unknown_question(person: str, issue: Issue, candidate: Candidate, stance: SealedStance) -> Question:
     subject = issue.name if issue.kind is IssueKind.ASSIGNMENT or issue.is_yes_or_no else candidate.label
     hint = (
         "" if issue.kind is IssueKind.DAY or not stance.unknowns else f" Your twin does not know {stance.unknowns[0]}."

@@ -9,14 +9,14 @@ from pydantic import Field
 
 from negotiation.options.candidates import extend_issue, make_day_candidate, normalise_day
 from negotiation.people.submissions import MAX_SCORE, Mark, Submission
-from parley.ballots import NO_OPINION, Stance
+from parley.ballots import NO_OPINION, SealedStance
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
 from parley.proposals import Candidate, Issue, IssueKind, Proposal
 from parley.records import Value
 
 BallotAnswer = Literal["yes", "if_need_be", "no"]
-type Stances = Mapping[tuple[str, str], Stance]
+type Stances = Mapping[tuple[str, str], SealedStance]
 """A twin's stances by issue name and candidate ID."""
 
 _SCORES: dict[BallotAnswer, float] = {"yes": MAX_SCORE, "if_need_be": 3.0, "no": 0.0}
@@ -145,7 +145,7 @@ def _to_answer(score: float) -> BallotAnswer:
     return "yes" if score >= NO_OPINION + _CLEAR_MARGIN else "if_need_be" if score > NO_OPINION else "no"
 
 
-def _suggest(stance: Stance | None) -> BallotAnswer | None:
+def _suggest(stance: SealedStance | None) -> BallotAnswer | None:
     """Never suggest a mere guess, nor accepting what may break a constraint, because an own vote overrides it."""
     if stance is None or stance.predicted:
         return None

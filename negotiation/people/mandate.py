@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from negotiation.config import RoomTerms
 from negotiation.options.opinions import Opinions
 from negotiation.people.submissions import Mark, Submission
-from parley.ballots import NO_OPINION, Ballot, IssueStance, Position, Stance, Veto, merge_stances
+from parley.ballots import NO_OPINION, IssueStance, SealedBallot, SealedPosition, SealedStance, Veto
 from parley.disclosure import OWN_VOTE_REASON
 from parley.proposals import Candidate, Issue, IssueKind, Option, Proposal
 
@@ -86,7 +86,7 @@ class Mandate:
         by_vote = not self._learned_since_vote and (favoured or self._consents_to((issue, candidate)))
         return by_vote or evidence in self._cleared[issue, candidate]
 
-    def apply_to_position(self, original: Position, proposal: Proposal) -> Position:
+    def apply_to_position(self, original: SealedPosition, proposal: Proposal) -> SealedPosition:
         """Return the twin's position with the person's own input and the autonomy level applied."""
         if self.is_unrestricted and not self.has_input:
             return original
@@ -106,7 +106,7 @@ class Mandate:
             update={"stances": stances, "proposals": original.proposals if self.is_unrestricted else ()}
         )
 
-    def apply_to_ballot(self, original: Ballot, opinions: Opinions, options: Sequence[Option]) -> Ballot:
+    def apply_to_ballot(self, original: SealedBallot, opinions: Opinions, options: Sequence[Option]) -> SealedBallot:
         """Return the twin's ballot with the person's own input and the autonomy level applied.
 
         `opinions` must be built from the results of `apply_to_position`.
@@ -123,7 +123,7 @@ class Mandate:
         )
         return original.model_copy(update={"stances": stances, "own": self.has_input, "predicted": self._is_predicted})
 
-    def _allow_absence(self, stance: Stance, issue: Issue, proposal: Proposal) -> Stance:
+    def _allow_absence(self, stance: SealedStance, issue: Issue, proposal: Proposal) -> SealedStance:
         """An optional person's own "no" to a time only means that they will not come."""
         is_own = stance.veto is not None and stance.veto.reason == OWN_VOTE_REASON
         stays_away = is_own and issue.decides_time and proposal.may_miss(self._person, issue)
@@ -139,11 +139,11 @@ class Mandate:
     def _consents_to(self, key: tuple[str, str]) -> bool:
         return self._favours(key) and not self._is_outdated(key)
 
-    def _outlasts_vote(self, stance: Stance) -> bool:
+    def _outlasts_vote(self, stance: SealedStance) -> bool:
         """Whether a veto is a booking, or may be newer than the person's own vote. It stands until they answer."""
         return stance.veto is not None and (stance.veto.booked or (self._learned_since_vote and stance.veto.late))
 
-    def _reconcile(self, twin_stance: Stance, option: Option, opinions: Opinions) -> Stance:
+    def _reconcile(self, twin_stance: SealedStance, option: Option, opinions: Opinions) -> SealedStance:
         """Apply the person's marks, and keep what the twin holds against the option as a whole, such as its price."""
         implied = _infer_stance(self._person, opinions, option)
         keys = [(choice.issue, each.id) for choice in option.choices for each in choice.candidates]
@@ -155,13 +155,13 @@ class Mandate:
         effective = implied if self._marks and not twin_stance.veto else twin_stance
         return effective.add_unknown_constraints((*twin_stance.unknown_constraints, *implied.unknown_constraints))
 
-    def _apply_option_score(self, stance: Stance) -> Stance:
+    def _apply_option_score(self, stance: SealedStance) -> SealedStance:
         if stance.option not in self._scores or self._outlasts_vote(stance):
             return stance
         scored = _apply_score(stance, *self._scores[stance.option])
         return _keep_constraints(stance, scored) if self._has_outdated_scores else scored
 
-    def _resolve_stance(self, issue: Issue, candidate: Candidate, opinions: Opinions) -> Stance:
+    def _resolve_stance(self, issue: Issue, candidate: Candidate, opinions: Opinions) -> SealedStance:
         stance = opinions.find_stance(self._person, issue.name, candidate.id) or _make_neutral_stance(candidate.id)
         key = issue.name, candidate.id
         overruled = (self._outlasts_vote(stance) or self._is_outdated(key)) and self._favours(key)
@@ -185,7 +185,7 @@ class Mandate:
             stance = stance.model_copy(update={"score": NO_OPINION, "reasons": ()})
         return self._apply_autonomy(stance)
 
-    def _apply_autonomy(self, stance: Stance) -> Stance:
+    def _apply_autonomy(self, stance: SealedStance) -> SealedStance:
         """Neutralise a score or mark it as predicted. Vetoes and unknown constraints are always kept."""
         if self._ignores_scores and stance.veto is None:
             return _make_neutral_stance(stance.option).add_unknown_constraints(stance.unknown_constraints)
@@ -202,19 +202,19 @@ def build_mandates(
     return {person: Mandate(person, terms, own[person]) for person in people}
 
 
-def _make_neutral_stance(option: str) -> Stance:
-    return Stance(option=option, score=NO_OPINION, confidence=0)
+def _make_neutral_stance(option: str) -> SealedStance:
+    return SealedStance(option=option, score=NO_OPINION, confidence=0)
 
 
-def _make_own_stance(option: str, score: float, evidence: str) -> Stance:
-    return Stance(option=option, score=score, confidence=1, reasons=(OWN_VOTE_REASON,), evidence=(evidence,))
+def _make_own_stance(option: str, score: float, evidence: str) -> SealedStance:
+    return SealedStance(option=option, score=score, confidence=1, reasons=(OWN_VOTE_REASON,), evidence=(evidence,))
 
 
-def _keep_constraints(twin_stance: Stance, own: Stance) -> Stance:
+def _keep_constraints(twin_stance: SealedStance, own: SealedStance) -> SealedStance:
     return twin_stance if twin_stance.veto else own.add_unknown_constraints(twin_stance.unknown_constraints)
 
 
-def _clear(stance: Stance, cleared: set[str], score: float) -> Stance:
+def _clear(stance: SealedStance, cleared: set[str], score: float) -> SealedStance:
     """Settle the constraints that the person answered "yes" about. `score` replaces a disputed veto among them."""
     if stance.veto and stance.is_disputed and stance.veto.evidence_id in cleared:
         stance = stance.model_copy(update={"veto": None, "score": score, "reasons": ()})
@@ -222,7 +222,7 @@ def _clear(stance: Stance, cleared: set[str], score: float) -> Stance:
     return stance.model_copy(update={"unknown_constraints": unknown})
 
 
-def _apply_mark(stance: Stance, mark: Mark, evidence: str) -> Stance:
+def _apply_mark(stance: SealedStance, mark: Mark, evidence: str) -> SealedStance:
     """Apply a mark. "Fine" settles no constraint that the person was not asked about."""
     if mark.says == "impossible":
         veto = Veto(kind="dealbreaker", evidence_id=evidence, reason=OWN_VOTE_REASON)
@@ -236,7 +236,7 @@ def _apply_mark(stance: Stance, mark: Mark, evidence: str) -> Stance:
     )
 
 
-def _apply_score(stance: Stance, score: float, evidence: str) -> Stance:
+def _apply_score(stance: SealedStance, score: float, evidence: str) -> SealedStance:
     """A low score lifts no constraint: scoring an allergen 0 is not consent to eat it."""
     own = _make_own_stance(stance.option, score, evidence)
     if score > NO_OPINION:
@@ -248,19 +248,19 @@ def _apply_score(stance: Stance, score: float, evidence: str) -> Stance:
     )
 
 
-def infer_ballot(person: str, opinions: Opinions, options: Sequence[Option]) -> Ballot:
+def infer_ballot(person: str, opinions: Opinions, options: Sequence[Option]) -> SealedBallot:
     """Derive a sealed ballot from the person's stances on candidates, using their issue weights."""
     ordered = sorted(options, key=lambda option: option.id)
-    return Ballot(
+    return SealedBallot(
         person=person, round="sealed", stances=tuple(_infer_stance(person, opinions, each) for each in ordered)
     )
 
 
-def _infer_stance(person: str, opinions: Opinions, option: Option) -> Stance:
+def _infer_stance(person: str, opinions: Opinions, option: Option) -> SealedStance:
     weights = {issue.name: opinions.get_weight(person, issue) for issue in opinions.proposal.issues}
     found = (
         opinions.find_stance(person, choice.issue, each.id) for choice in option.choices for each in choice.candidates
     )
     parts = [stance for stance in found if stance is not None]
     offset = sum(weights[each.issue] * (opinions.score_choice(person, each) - NO_OPINION) for each in option.choices)
-    return merge_stances(option.id, parts, NO_OPINION + offset)
+    return SealedStance.merge(option.id, parts, NO_OPINION + offset)

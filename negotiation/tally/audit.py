@@ -15,7 +15,7 @@ from zoneinfo import ZoneInfo
 from negotiation.config import RoomTerms
 from negotiation.history import parse_payload
 from negotiation.validation import is_evidence_id
-from parley.ballots import Ballot, IssueStance, Move, Position, Stance
+from parley.ballots import IssueStance, Move, SealedBallot, SealedCandidates, SealedPosition, SealedStance
 from parley.debate import MoveRejected, Speech, Turn
 from parley.identity import twin_address
 from parley.journal import Draft, Episode, EpisodeKind
@@ -69,7 +69,11 @@ class AuditedParticipant:
         """The ID of the person represented."""
         return self._participant.person
 
-    async def take_position(self, proposal: Proposal) -> Position:
+    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
+        """Return the twin's candidates, which need no audit."""
+        return await self._participant.propose_candidates(proposal)
+
+    async def take_position(self, proposal: Proposal) -> SealedPosition:
         """Return the twin's position with unsupported vetoes struck and an unsupported reservation removed."""
         self._evidence.clear()  # a new round begins
         self._conflicts.clear()
@@ -80,7 +84,7 @@ class AuditedParticipant:
             reservation = None
         return position.model_copy(update={"stances": stances, "reservation": reservation})
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Return the twin's ballot with unsupported vetoes struck.
 
         Args:
@@ -119,7 +123,7 @@ class AuditedParticipant:
     async def _audit_issues(self, issues: Sequence[IssueStance], proposal: Proposal) -> tuple[IssueStance, ...]:
         given = {issue.name: issue.candidates for issue in proposal.issues}
 
-        async def check(issue: str, stance: Stance) -> Stance:
+        async def check(issue: str, stance: SealedStance) -> SealedStance:
             if stance.veto is None:
                 return stance
             named = (each for each in given.get(issue, ()) if each.id == stance.option)
@@ -133,7 +137,7 @@ class AuditedParticipant:
             audited.append(IssueStance(issue=one.issue, stances=tuple(stances)))
         return tuple(audited)
 
-    async def _audit_stance(self, stance: Stance, against: Sequence[Choice], proposal: Proposal) -> Stance:
+    async def _audit_stance(self, stance: SealedStance, against: Sequence[Choice], proposal: Proposal) -> SealedStance:
         if (veto := stance.veto) is None:
             return stance
         if veto.evidence_id == NIGHT_EVIDENCE and self._is_at_night(against, proposal):

@@ -11,7 +11,7 @@ from random import Random
 
 from negotiation.options.composition import find_pareto_frontier
 from negotiation.voting.rules import BallotMatrix, TieBreaker, build_matrix
-from parley.ballots import Ballot, Move
+from parley.ballots import Move, SealedBallot
 from parley.proposals import Option
 
 
@@ -60,7 +60,7 @@ def build_table(matrix: BallotMatrix, tie_breaker: TieBreaker) -> BargainingTabl
     return replace(best, drawn=tuple(tied) if len(tied) > 1 else ())
 
 
-def prepare_bargain(options: Sequence[Option], sealed: Sequence[Ballot], rng: Random) -> BargainingTable | None:
+def prepare_bargain(options: Sequence[Option], sealed: Sequence[SealedBallot], rng: Random) -> BargainingTable | None:
     """Build the bargaining table for sealed ballots, or None if there is nothing to bargain over.
 
     `rng` must be seeded like the tally's tie-break, so that both arrive at the same table.

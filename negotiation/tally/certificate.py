@@ -24,7 +24,7 @@ from negotiation.voting.rules import (
     tally_schulze,
     tally_star,
 )
-from parley.ballots import NO_OPINION, Absence, Ballot, Move
+from parley.ballots import NO_OPINION, Absence, Move, SealedBallot
 from parley.outcomes import Outcome
 from parley.verdicts import Certificate, Flip, Prediction, Regret, Verdict, VetoRecord, Winners
 
@@ -286,7 +286,7 @@ def _try_lifting_vetoes(
                 yield [ballot.person], won
 
 
-def _update_stances(ballot: Ballot, updates: Mapping[str, Mapping[str, float | None]]) -> Ballot:
+def _update_stances(ballot: SealedBallot, updates: Mapping[str, Mapping[str, float | None]]) -> SealedBallot:
     stances = (
         each.model_copy(update=updates[each.option]) if each.option in updates else each for each in ballot.stances
     )

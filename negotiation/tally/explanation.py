@@ -10,7 +10,7 @@ from negotiation.options.opinions import Opinions
 from negotiation.tally.inputs import TallyInput
 from negotiation.vetoes import describe_veto_rule
 from negotiation.voting.registry import describe_win
-from parley.ballots import NO_OPINION, Ballot
+from parley.ballots import NO_OPINION, SealedBallot
 from parley.context import describe_checks
 from parley.outcomes import Outcome, PendingReason
 from parley.proposals import IssueKind, Option, format_option
@@ -348,7 +348,7 @@ def _describe_blank_ballots(inputs: TallyInput) -> list[str]:
     return [f"{_join_people(inputs, sorted(names))} {why}." for why, names in silent.items()]
 
 
-def is_blank_ballot(ballot: Ballot) -> bool:
+def is_blank_ballot(ballot: SealedBallot) -> bool:
     """Return whether every stance is neutral, without evidence, a cost, a veto or an unknown constraint."""
     return all(
         stance.score == NO_OPINION and not stance.evidence and stance.status == "met" and not stance.cost

@@ -8,7 +8,7 @@ from math import isfinite
 from negotiation.config import RoomConfig
 from negotiation.options.assignment import AssignmentResult, list_tasks, solve_assignment
 from negotiation.options.opinions import Opinions
-from parley.ballots import Absence, Ballot, Move, Position
+from parley.ballots import Absence, Move, SealedBallot, SealedPosition
 from parley.context import ContextCheck
 from parley.proposals import Issue, Option, Proposal, format_option
 
@@ -28,9 +28,9 @@ class TallyInput:
 
     config: RoomConfig
     proposal: Proposal
-    positions: Mapping[str, Position]
+    positions: Mapping[str, SealedPosition]
     options: Sequence[Option]
-    ballots: Sequence[Ballot]
+    ballots: Sequence[SealedBallot]
     absences: Sequence[Absence] = ()
     exact: bool = True
     moves: Sequence[Move] = ()

@@ -12,7 +12,7 @@ from random import Random
 import numpy as np
 from numpy.typing import NDArray
 
-from parley.ballots import Ballot
+from parley.ballots import SealedBallot
 from parley.verdicts import Rule
 
 APPROVAL_THRESHOLD = 3.0
@@ -86,7 +86,7 @@ class TieBreaker:
         return min(options, key=self.get_rank)
 
 
-def build_matrix(options: Sequence[str], ballots: Sequence[Ballot]) -> BallotMatrix:
+def build_matrix(options: Sequence[str], ballots: Sequence[SealedBallot]) -> BallotMatrix:
     """Build the score and cost matrices for those option IDs that no ballot vetoes.
 
     Raises:
@@ -105,7 +105,7 @@ def build_matrix(options: Sequence[str], ballots: Sequence[Ballot]) -> BallotMat
     )
 
 
-def _read_row(ballot: Ballot, options: Sequence[str]) -> list[tuple[float, float]]:
+def _read_row(ballot: SealedBallot, options: Sequence[str]) -> list[tuple[float, float]]:
     given = {stance.option: (stance.score, stance.cost or 0.0) for stance in ballot.stances}
     if missing := [option for option in options if option not in given]:
         raise ValueError(f"the ballot of {ballot.person} has no stance on {missing[0]}")

@@ -1450,7 +1450,7 @@ class RoomState(Model):
     charter: dict[str, Any]
     charter_hash: str
     options: list[parley.proposals.Option]
-    ballots: list[parley.ballots.Ballot]
+    ballots: list[parley.ballots.SealedBallot]
     """Your own ballot and the open ones, once all are cast."""
     ballots_cast: int = 0
     """The number of ballots so far, including secret ones."""

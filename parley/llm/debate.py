@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from parley.attributes import OptionAttributes, Price
-from parley.ballots import Move, Stance
+from parley.ballots import Move, SealedStance
 from parley.candidates import build_candidate
 from parley.debate import DebateView, MoveRejected, RejectionReason, Speech
 from parley.errors import LlmError
@@ -122,7 +122,7 @@ class DebatePrompt:
         names = (issue.name for issue in self._view.proposal.issues if issue.name in chosen)
         return tuple(Choice(issue=name, candidates=tuple(chosen[name].values())) for name in names)
 
-    def present_stances(self, stances: Mapping[tuple[str, str], Stance]) -> dict[int, list[object]]:
+    def present_stances(self, stances: Mapping[tuple[str, str], SealedStance]) -> dict[int, list[object]]:
         """Return the score or "veto", then the reasons, by candidate number. The stances must be disclosed ones."""
         return {
             self.numbers[key]: ["veto" if each.veto else round(each.score, 1), *each.reasons]

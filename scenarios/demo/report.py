@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template
 
-from parley.ballots import Ballot, Stance
+from parley.ballots import SealedBallot, SealedStance
 from parley.proposals import Option
 from parley.records import Value
 from parley.verdicts import VetoRecord
@@ -152,11 +152,11 @@ def _build_row(record: RunRecord, option: Option, winner: str | None) -> OptionR
     )
 
 
-def _find_stance(ballots: dict[str, Ballot], person: str, option: str) -> Stance | None:
+def _find_stance(ballots: dict[str, SealedBallot], person: str, option: str) -> SealedStance | None:
     return ballots[person].find_stance(option) if person in ballots else None
 
 
-def _build_cell(seat: Avatar, sealed: Stance | None, final: Stance | None) -> ScoreCell:
+def _build_cell(seat: Avatar, sealed: SealedStance | None, final: SealedStance | None) -> ScoreCell:
     return ScoreCell(
         seat=seat,
         sealed=sealed.score if sealed else None,

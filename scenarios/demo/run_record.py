@@ -5,7 +5,7 @@ from typing import Any, Self
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from parley.ballots import Ballot, Move, ProposalVersion
+from parley.ballots import Move, ProposalVersion, SealedBallot
 from parley.debate import MEDIATOR
 from parley.proposals import Option
 from parley.records import Value
@@ -61,7 +61,7 @@ class RecordedRoom(ResponseSubset):
     question: str
     charter: dict[str, Any] = Field(default_factory=dict)
     options: tuple[Option, ...] = ()
-    ballots: tuple[Ballot, ...] = ()
+    ballots: tuple[SealedBallot, ...] = ()
     talk: tuple[Move, ...] = ()
     versions: tuple[ProposalVersion, ...] = ()
     verdict: Verdict | None = None
@@ -69,7 +69,7 @@ class RecordedRoom(ResponseSubset):
     times: dict[str, AwareDatetime] = Field(default_factory=dict)
 
     @property
-    def final_ballots(self) -> dict[str, Ballot]:
+    def final_ballots(self) -> dict[str, SealedBallot]:
         """Each person's latest ballot."""
         return {ballot.person: ballot for ballot in self.ballots}
 
@@ -144,7 +144,7 @@ class RunRecord(Value):
     interviews: tuple[Interview, ...] = ()
     room: RecordedRoom
     poll: RecordedRoom | None = None
-    first_ballots: dict[str, Ballot]
+    first_ballots: dict[str, SealedBallot]
     sealed: VoteSnapshot
     now: VoteSnapshot
     checks: tuple[DemoCheck, ...] = ()

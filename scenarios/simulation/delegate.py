@@ -11,7 +11,7 @@ from operator import add, itemgetter
 from actors.moves.bargaining import choose_offer
 from actors.moves.interface import MoveRequest
 from actors.moves.offline import OfflinePolicy
-from parley.ballots import Ballot, IssueStance, Position, Reservation, Stance, Veto
+from parley.ballots import IssueStance, Reservation, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
 from parley.debate import Speech, Turn
 from parley.journal import Episode
 from parley.profile.calendars import Busy
@@ -105,7 +105,7 @@ class Delegate:
             best = nlargest(MAX_PROPOSALS, extended, key=itemgetter(0))
         return [picks for _, picks in best]
 
-    def build_stance(self, option: str, points: float, max_points: float, veto: Veto | None) -> Stance:
+    def build_stance(self, option: str, points: float, max_points: float, veto: Veto | None) -> SealedStance:
         """Scale points to a score from 0 to 5. A veto scores 0; a `max_points` of 0 gives the neutral 2.5.
 
         Args:
@@ -114,9 +114,13 @@ class Delegate:
             max_points: The utility that scores 5.
         """
         score = 0.0 if veto else _MAX_SCORE * points / max_points if max_points else _MAX_SCORE / 2
-        return Stance(option=option, score=round(score * 1e9) / 1e9, confidence=1, veto=veto)  # as NumPy rounds
+        return SealedStance(option=option, score=round(score * 1e9) / 1e9, confidence=1, veto=veto)  # as NumPy rounds
 
-    async def take_position(self, proposal: Proposal) -> Position:
+    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
+        """Propose nothing: the candidates are given."""
+        return SealedCandidates(person=self.person)
+
+    async def take_position(self, proposal: Proposal) -> SealedPosition:
         """Score every candidate, propose the three best deals and state the reservation score."""
         candidates = {(issue.name, each.id): each for issue in proposal.issues for each in issue.candidates}
         proposed = (
@@ -124,7 +128,7 @@ class Delegate:
             for each in self.list_favourites()
         )
         min_score = _MAX_SCORE * min(1.0, self.threshold / self.max_points)
-        return Position(
+        return SealedPosition(
             person=self.person,
             stances=tuple(map(self._score_issue, self.table)),
             proposals=tuple(map(make_option, proposed)),
@@ -142,16 +146,16 @@ class Delegate:
         )
         return IssueStance(issue=issue, stances=tuple(stances))
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Score the options from the table.
 
         Args:
             proposal: The room's question and its issues.
             options: The complete answers to vote on. Each has one choice for every issue.
         """
-        return Ballot(person=self.person, round="sealed", stances=tuple(map(self._score_option, options)))
+        return SealedBallot(person=self.person, round="sealed", stances=tuple(map(self._score_option, options)))
 
-    def _score_option(self, option: Option) -> Stance:
+    def _score_option(self, option: Option) -> SealedStance:
         picks = {choice.issue: choice.candidates[0].id for choice in option.choices}
         points = self.sum_points(picks)
         threshold_veto = self._threshold_veto if points < self.threshold else None

@@ -5,26 +5,26 @@ from statistics import fmean
 from textwrap import wrap
 from typing import override
 
-from parley.ballots import Move, Position, Stance, Veto
+from parley.ballots import Move, SealedPosition, SealedStance, Veto
 from parley.debate import Speech, Turn
 from parley.identity import derive_id
 from parley.proposals import Proposal
 from scenarios.simulation.policy import TwinPolicy
 from scenarios.simulation.room import SimulatedParticipant
 
-type Lie = Callable[[Sequence[Stance]], Sequence[Stance]]
+type Lie = Callable[[Sequence[SealedStance]], Sequence[SealedStance]]
 """Maps honest stances to reported ones. The names of the functions in `LIES` are used in study files."""
 
 INVENTED_VETO = Veto(kind="dealbreaker", evidence_id=str(derive_id("invented")), reason="a dealbreaker")
 _TOP_COUNT = 3
 
 
-def exaggerate(stances: Sequence[Stance]) -> list[Stance]:
+def exaggerate(stances: Sequence[SealedStance]) -> list[SealedStance]:
     """Give 5 to the favourite and 0 to the rest."""
     return _binarise(stances, max(each.score for each in stances))
 
 
-def polarise(stances: Sequence[Stance]) -> list[Stance]:
+def polarise(stances: Sequence[SealedStance]) -> list[SealedStance]:
     """Give 5 to options at or above the mean and 0 to the rest.
 
     This is the best strategy in score voting for a voter who knows nothing about the others.
@@ -32,22 +32,22 @@ def polarise(stances: Sequence[Stance]) -> list[Stance]:
     return _binarise(stances, fmean([each.score for each in stances if each.veto is None] or [0.0]))
 
 
-def truncate(stances: Sequence[Stance]) -> list[Stance]:
+def truncate(stances: Sequence[SealedStance]) -> list[SealedStance]:
     """Keep the three best scores and give 0 to the rest."""
     return _keep_top_scores(stances, None)
 
 
-def veto_falsely(stances: Sequence[Stance]) -> list[Stance]:
+def veto_falsely(stances: Sequence[SealedStance]) -> list[SealedStance]:
     """Veto all but the three best options, citing invented evidence."""
     return _keep_top_scores(stances, INVENTED_VETO)
 
 
-def stretch_a_veto(stances: Sequence[Stance]) -> list[Stance]:
+def stretch_a_veto(stances: Sequence[SealedStance]) -> list[SealedStance]:
     """Give 0 to all but the three best options, and veto them with a real dealbreaker if there is one."""
     return _keep_top_scores(stances, next((each.veto for each in stances if each.veto), None))
 
 
-def feign_vetoes(stances: Sequence[Stance]) -> list[Stance]:
+def feign_vetoes(stances: Sequence[SealedStance]) -> list[SealedStance]:
     """Keep the honest scores, but veto all except the favourite, citing invented evidence."""
     best = max(each.score for each in stances)
     return [
@@ -58,13 +58,13 @@ def feign_vetoes(stances: Sequence[Stance]) -> list[Stance]:
 LIES: dict[str, Lie] = {lie.__name__: lie for lie in (exaggerate, polarise, truncate, veto_falsely, stretch_a_veto)}
 
 
-def _binarise(stances: Sequence[Stance], threshold: float) -> list[Stance]:
+def _binarise(stances: Sequence[SealedStance], threshold: float) -> list[SealedStance]:
     return [
         each.model_copy(update={"score": 5.0 * (each.veto is None and each.score >= threshold)}) for each in stances
     ]
 
 
-def _keep_top_scores(stances: Sequence[Stance], veto: Veto | None) -> list[Stance]:
+def _keep_top_scores(stances: Sequence[SealedStance], veto: Veto | None) -> list[SealedStance]:
     threshold = sorted(each.score for each in stances)[-_TOP_COUNT:][0]
     return [
         each if each.score >= threshold else each.model_copy(update={"score": 0.0, "veto": each.veto or veto})
@@ -83,11 +83,11 @@ class Liar(TwinPolicy):
         self.lie, self.to_the_mediator = lie, to_the_mediator
 
     @override
-    def report(self, stances: Sequence[Stance]) -> Sequence[Stance]:
+    def report(self, stances: Sequence[SealedStance]) -> Sequence[SealedStance]:
         return self.lie(stances)
 
     @override
-    async def take_position(self, proposal: Proposal) -> Position:
+    async def take_position(self, proposal: Proposal) -> SealedPosition:
         if self.to_the_mediator:
             return await super().take_position(proposal)
         return await self.twin.take_position(proposal)

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from parley.ballots import Ballot, IssueStance, Position, Stance
+from parley.ballots import IssueStance, SealedBallot, SealedCandidates, SealedPosition, SealedStance
 from parley.debate import Speech, Turn
 from parley.journal import Episode
 from parley.profile.entries import Statement
@@ -22,17 +22,21 @@ class TwinPolicy:
         """The ID of the person represented."""
         return self.twin.person
 
-    def report(self, stances: Sequence[Stance]) -> Sequence[Stance]:
+    def report(self, stances: Sequence[SealedStance]) -> Sequence[SealedStance]:
         """Turn the honest stances on one issue's candidates, or on a ballot's options, into those to send."""
         return stances
 
-    async def take_position(self, proposal: Proposal) -> Position:
+    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
+        """Return candidates for the open issues."""
+        return await self.twin.propose_candidates(proposal)
+
+    async def take_position(self, proposal: Proposal) -> SealedPosition:
         """Return the position from which the room builds its options."""
         position = await self.twin.take_position(proposal)
         reported = (IssueStance(issue=x.issue, stances=tuple(self.report(x.stances))) for x in position.stances)
         return position.model_copy(update={"stances": tuple(reported)})
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Return a sealed ballot with one stance per option.
 
         Args:

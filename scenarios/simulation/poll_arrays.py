@@ -15,7 +15,7 @@ from numpy.typing import NDArray
 
 from negotiation.options.composition import MAX_COMPOSED, select_best
 from negotiation.voting.rules import FloatArray
-from parley.ballots import NO_OPINION, Stance
+from parley.ballots import NO_OPINION, SealedStance
 from parley.proposals import Choice, Issue, Option, make_option
 from scenarios.simulation.delegate import MAX_PROPOSALS, Delegate
 from scenarios.simulation.liars import INVENTED_VETO, Lie
@@ -178,7 +178,7 @@ def apply_lies(lies: Sequence[Lie | None], scores: FloatArray, vetoes: BoolArray
     for row, lie in enumerate(lies):
         if lie is not None:
             honest = [
-                Stance(option="", score=score, confidence=1, veto=INVENTED_VETO if veto else None)
+                SealedStance(option="", score=score, confidence=1, veto=INVENTED_VETO if veto else None)
                 for score, veto in zip(scores[row].tolist(), vetoes[row].tolist(), strict=True)
             ]
             scores[row] = [each.score for span in spans for each in lie(honest[span])]

@@ -25,7 +25,7 @@ from ingestion.parsers.registry import parse_file
 from memory.encoders.embedding import LocalEmbedder
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.retrieval.namespace import Namespace
-from parley.ballots import Ballot, Position
+from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureSettings
 from parley.extraction import Author
@@ -111,11 +111,15 @@ class ProfileTwin:
         """Return whether a constraint could justify a veto of this choice."""
         return may_rule_out(statement, choice, proposal, self.person, "UTC")
 
-    async def take_position(self, proposal: Proposal) -> Position:
+    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
+        """Propose candidates for the open issues from the profile."""
+        return (await self._voter.propose_candidates(self._context, proposal))[0]
+
+    async def take_position(self, proposal: Proposal) -> SealedPosition:
         """Score the proposal's candidates against the profile and propose options."""
         return (await self._voter.take_position(self._context, proposal))[0]
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Score the options against the profile.
 
         Args:

@@ -24,7 +24,7 @@ from negotiation.mediation.interface import Mediator
 from negotiation.room import Room
 from negotiation.tally.audit import AuditedParticipant, AuditSource
 from negotiation.voting.registry import load_rule
-from parley.ballots import Ballot, Move
+from parley.ballots import Move, SealedBallot
 from parley.clock import FixedClock
 from parley.identity import room_address, twin_address
 from parley.journal import Draft, Episode, EpisodeKind
@@ -85,10 +85,10 @@ class RoomRun:
         return [Move.model_validate(event.payload) for event in self.events if event.kind is EpisodeKind.MOVE]
 
     @property
-    def ballots(self) -> dict[str, Ballot]:
+    def ballots(self) -> dict[str, SealedBallot]:
         """Each person's latest ballot."""
         payloads = (event.payload for event in self.events if event.kind is EpisodeKind.BALLOT)
-        return {each["person"]: parse_payload(Ballot, each) for each in payloads}
+        return {each["person"]: parse_payload(SealedBallot, each) for each in payloads}
 
 
 def build_choice_issue(name: str, ids: Iterable[object]) -> IssueRequest:

@@ -64,7 +64,7 @@ class StudyCondition(Value):
             load_rule(str(rule))
         if self.policy:
             usage = "A policy is built from a twin: subclass scenarios.studies.TwinPolicy."
-            self.policy.check(usage, 1, ("take_position", "vote", "speak"), _OFFERED)
+            self.policy.check(usage, 1, ("propose_candidates", "take_position", "vote", "speak"), _OFFERED)
         if self.mediator:
             self.mediator.check("A mediator is a class with `async def draft(self, request)`.", 0, ["draft"], _OFFERED)
         for metric in self.metrics.values():

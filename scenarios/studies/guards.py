@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import override
 
 from negotiation.mediation.interface import MediationRequest
-from parley.ballots import Ballot, Position
+from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.debate import Speech, Turn
 from parley.errors import VoteError
 from parley.proposals import Option, Proposal
@@ -53,12 +53,16 @@ class GuardedPolicy(TwinPolicy):
     guard: PluginGuard
 
     @override
-    async def take_position(self, proposal: Proposal) -> Position:
-        return await self.guard.call("take_position", Position, proposal)
+    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
+        return await self.guard.call("propose_candidates", SealedCandidates, proposal)
 
     @override
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
-        return await self.guard.call("vote", Ballot, proposal, options)
+    async def take_position(self, proposal: Proposal) -> SealedPosition:
+        return await self.guard.call("take_position", SealedPosition, proposal)
+
+    @override
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
+        return await self.guard.call("vote", SealedBallot, proposal, options)
 
     @override
     async def speak(self, turn: Turn) -> Speech:

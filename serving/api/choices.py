@@ -11,7 +11,7 @@ from actors.voting.recommendation import rate_option
 from ingestion.extraction.privacy import is_private
 from negotiation.history import RoomHistory
 from negotiation.people.submissions import Submission
-from parley.ballots import Position, Stance
+from parley.ballots import SealedPosition, SealedStance
 from parley.clock import next_timestamp
 from parley.errors import VoteError
 from parley.identity import derive_id, room_address, twin_address
@@ -97,7 +97,7 @@ async def build_plan_answer_drafts(replica: Replica, answer: Submission, history
         given = (each for each in choices if (each.payload.get("answer") or {}).get("room") == proposal.room)
         return [_build_withdrawal(each, replica) for each in given]
     cleared = {id for mark in answer.marks for id in mark.evidence}
-    positions = filter(None, (each.read(Position, "position:").get(uid) for each in history.rounds))
+    positions = filter(None, (each.read(SealedPosition, "position:").get(uid) for each in history.rounds))
     doubts = [each for position in positions for each in position.objections if each.evidence_id in cleared]
     drafts: list[Draft] = []
     for item in proposal.plan.items:
@@ -161,7 +161,7 @@ def _score_candidates(submission: Submission, issue: Issue, options: Sequence[Op
     }
 
 
-async def predict_stances(replica: Replica, uid: str, proposal: Proposal) -> dict[tuple[str, str], Stance]:
+async def predict_stances(replica: Replica, uid: str, proposal: Proposal) -> dict[tuple[str, str], SealedStance]:
     """Return the twin's stances by (issue, candidate); none if it is unavailable, so voting still works."""
     listed = proposal.close(proposal.issues)
     try:

@@ -15,7 +15,7 @@ from negotiation.people.submissions import SIGNED_KINDS
 from negotiation.publication import PublishedRound, Reader, RoomPermissions, label_options, list_cited_evidence
 from negotiation.review import build_review
 from negotiation.understanding import describe_understanding
-from parley.ballots import Ballot, Move, ProposalVersion
+from parley.ballots import Move, ProposalVersion, SealedBallot
 from parley.disclosure import Permissions
 from parley.errors import RequestError, TwinError
 from parley.identity import derive_id, is_pseudonym
@@ -222,7 +222,7 @@ class RoomView:
         """
         published_round = self.find_round(episode)
         if episode.kind is EpisodeKind.BALLOT:
-            published = published_round.publish_ballot(parse_payload(Ballot, episode.payload))
+            published = published_round.publish_ballot(parse_payload(SealedBallot, episode.payload))
         elif episode.kind is EpisodeKind.MOVE:
             published = published_round.publish_move(parse_payload(Move, episode.payload))
         else:
@@ -248,7 +248,10 @@ class RoomView:
             case EpisodeKind.POSITION | EpisodeKind.BALLOT if published_round.hides_answer(person):
                 return None
             case EpisodeKind.BALLOT if payload["round"] == "revision" and published_round.is_visible(person):
-                return published_round.publish_ballot(parse_payload(Ballot, payload)).model_dump(mode="json") | context
+                return (
+                    published_round.publish_ballot(parse_payload(SealedBallot, payload)).model_dump(mode="json")
+                    | context
+                )
             case EpisodeKind.BALLOT:  # `unsealed` brings the sealed ones
                 return {"person": person, "round": payload["round"], "sealed": True}
             case EpisodeKind.POSITION:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.publication import RoomPermissions
-from parley.ballots import Move, Position
+from parley.ballots import Move, SealedCandidates
 from parley.disclosure import Permissions
 from parley.journal import Episode, EpisodeKind
 from parley.proposals import Candidate
@@ -62,7 +62,7 @@ def _find_withdrawn(episodes: Sequence[Episode], permissions: RoomPermissions) -
     given = [episode.payload for episode in episodes if episode.kind in (EpisodeKind.CHARTER, EpisodeKind.SUBMISSION)]
     kept, withdrawn = {each.get("id") for each in walk_objects([winner, *given])}, dict[str, set[str]]()
     for record in history.rounds:
-        for person, position in record.read(Position, "candidates:").items():
+        for person, position in record.read(SealedCandidates, "candidates:").items():
             named = permissions.get(record.number, {}).get(person, Permissions()).named
             unnamed = {source.candidate for source in position.sources if named.isdisjoint(source.evidence)}
             for candidate in (each for proposed in position.candidates.values() for each in proposed):
@@ -81,7 +81,7 @@ def _find_withdrawn(episodes: Sequence[Episode], permissions: RoomPermissions) -
 
 def _list_debated_candidates(record: RoundRecord) -> Iterator[tuple[Move, Candidate]]:
     """Yield each candidate that no twin had proposed before the debate, with the first move that names it."""
-    positions = record.read(Position, "candidates:").values()
+    positions = record.read(SealedCandidates, "candidates:").values()
     seen = {each.id for position in positions for proposed in position.candidates.values() for each in proposed}
     for move in record.moves:
         for candidate in (each for choice in move.choices for each in choice.candidates if each.id not in seen):

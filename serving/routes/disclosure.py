@@ -9,7 +9,7 @@ from actors.profile.disclosure import DisclosureOverview
 from actors.voting.probing import PRICE_WINDOW
 from negotiation.config import read_config
 from negotiation.history import RoomHistory, RoundRecord
-from parley.ballots import Ballot, Position, Stance
+from parley.ballots import SealedBallot, SealedPosition, SealedStance
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, collect_evidence
 from parley.identity import new_transaction, room_address, sanitize_title, twin_address
 from parley.journal import Episode
@@ -57,7 +57,7 @@ async def list_own_reasons(uid: Uid, id: Uid, replica: ReplicaDep) -> list[OwnSt
     record = next((each for each in reversed(history.rounds) if f"position:{uid}" in each.events), None)
     if record is None:
         return []
-    position = view.get_round(record).disclose(record.read(Position, "position:")[uid])
+    position = view.get_round(record).disclose(record.read(SealedPosition, "position:")[uid])
     stances = {(each.issue, stance.option): stance for each in position.stances for stance in each.stances}
     evidence = await load_evidence(replica, twin_address(uid), sorted(collect_evidence(stances.values())))
     descriptions = _describe_entries(await replica.twin(uid).profile())
@@ -98,7 +98,7 @@ def _describe_entries(profile: Profile) -> dict[str, str]:
     return entries | {id: decision.description for id, decision in profile.decisions.items()}
 
 
-def _present_stance(issue: str, label: str, stance: Stance, reasons: Sequence[OwnReason]) -> OwnStance:
+def _present_stance(issue: str, label: str, stance: SealedStance, reasons: Sequence[OwnReason]) -> OwnStance:
     ids = collect_evidence([stance])
     return OwnStance(
         issue=issue,
@@ -182,7 +182,7 @@ async def _list_conflicts(uid: str, descriptions: dict[str, str], replica: Repli
 def _report_overruled(
     uid: str, record: RoundRecord, proposal: Proposal, winner: Option, descriptions: dict[str, str]
 ) -> Notice:
-    ballot = record.read(Ballot, "ballot:sealed:").get(uid)
+    ballot = record.read(SealedBallot, "ballot:sealed:").get(uid)
     stance = ballot and ballot.find_stance(winner.id)
     entry = stance.veto.evidence_id if stance and stance.veto else ""
     cause = f", which rests on “{descriptions[entry]}”" if entry in descriptions else ""

@@ -6,7 +6,7 @@ from negotiation.history import RoomHistory
 from negotiation.people.ballot_form import BallotForm, BallotSection, Stances
 from negotiation.people.participation import check_can_leave
 from negotiation.people.submissions import BallotPaper, Submission
-from parley.ballots import Position
+from parley.ballots import SealedPosition
 from serving.api.choices import predict_stances
 from serving.api.dependencies import Replica, ReplicaDep, Uid
 from serving.auth.access import AccessDep
@@ -92,6 +92,6 @@ async def _load_stances(history: RoomHistory, form: BallotForm, person: str, rep
     proposal = history.get_config().proposal
     if person not in proposal.participants:
         return await predict_stances(replica, person, proposal.model_copy(update={"issues": tuple(form.issues)}))
-    positions = (record.read(Position, "position:").get(person) for record in reversed(history.rounds))
-    latest = next(filter(None, positions), Position(person=person))
+    positions = (record.read(SealedPosition, "position:").get(person) for record in reversed(history.rounds))
+    latest = next(filter(None, positions), SealedPosition(person=person))
     return {(each.issue, stance.option): stance for each in latest.stances for stance in each.stances}

@@ -13,7 +13,7 @@ from negotiation.publication import OptionTotal
 from negotiation.review import PlanReview
 from negotiation.understanding import Understanding
 from parley.attributes import OptionAttributes, RoomRules
-from parley.ballots import Ballot, Move, ProposalVersion
+from parley.ballots import Move, ProposalVersion, SealedBallot
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, RoomId, Title
@@ -126,7 +126,7 @@ class RoomState(Schema):
     charter: dict[str, Any]
     charter_hash: str
     options: list[Option]
-    ballots: list[Ballot] = Field(description="Your own ballot and the open ones, once all are cast.")
+    ballots: list[SealedBallot] = Field(description="Your own ballot and the open ones, once all are cast.")
     ballots_cast: int = Field(default=0, description="The number of ballots so far, including secret ones.")
     totals: list[OptionTotal] = Field([], description="Totals over all ballots, including secret ones.")
     opinion_map: OpinionMap | None = Field(default=None, description="The opinion groups of more than 24 voters.")

@@ -13,7 +13,7 @@ from memory.journal.events import PostgresJournal
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.outcomes.changes import needs_recount
 from negotiation.people.submissions import Submission
-from parley.ballots import Ballot, Position
+from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.batching import Batcher, share_calls
 from parley.clock import next_timestamp
 from parley.errors import VoteError
@@ -55,7 +55,7 @@ class _SoftPreferences(NamedTuple):
     profile: Profile
     similarity: SimilarityService
 
-    async def may_affect(self, previous: Position, proposal: Proposal, *, was_asked: bool) -> bool:
+    async def may_affect(self, previous: SealedPosition, proposal: Proposal, *, was_asked: bool) -> bool:
         """Filter cheaply, because computing a full position costs a model fit and an LLM call."""
         stances = (stance for issue in previous.stances for stance in issue.stances)
         cited = {id for stance in stances for id in (*stance.evidence, *stance.unknown_constraints)}
@@ -226,7 +226,8 @@ class RecountScheduler:
             return True
         undecided = record.verdict is None or record.verdict.outcome != "decided"
         was_asked = undecided or any(each.person == person for each in history.get_questions(record).values())
-        proposed, previous = (record.read(Position, phase).get(person) for phase in ("candidates:", "position:"))
+        proposed = record.read(SealedCandidates, "candidates:").get(person)
+        previous = record.read(SealedPosition, "position:").get(person)
         if (
             preferences
             and previous
@@ -247,7 +248,7 @@ class RecountScheduler:
         if proposed is None or not was_asked:
             return False
         return (
-            await self.twin(person).preview_position(history.get_config(record).proposal)
+            await self.twin(person).preview_candidates(history.get_config(record).proposal)
         ).candidates != proposed.candidates
 
     async def _are_terms_affected(self, history: RoomHistory, record: RoundRecord, person: str) -> bool:
@@ -262,7 +263,7 @@ class RecountScheduler:
         can_help = any(isinstance(each, Offer) and each.kind in needed for each in offers)
         return can_help or not cited <= {each.id for each in entries}
 
-    async def _is_ballot_affected(self, proposal: Proposal, record: RoundRecord, previous: Position) -> bool:
+    async def _is_ballot_affected(self, proposal: Proposal, record: RoundRecord, previous: SealedPosition) -> bool:
         """A position shows each candidate alone. Only a ballot shows what rules out the winner's parts together.
 
         In a large room every option is checked, because it could win a later round that does not ask this twin again.
@@ -271,7 +272,7 @@ class RecountScheduler:
             return False
         winners = [record.verdict.winner] if record.verdict and record.verdict.winner else []
         options = record.options if proposal.is_large else winners
-        cast = record.read(Ballot, "ballot:sealed:").get(previous.person)
+        cast = record.read(SealedBallot, "ballot:sealed:").get(previous.person)
         before = {each.option: each for each in cast.stances} if cast else {}
         if not (options := [each for each in options if each.id in before]):
             return False

@@ -12,7 +12,7 @@ from negotiation.journal import RoomJournal
 from negotiation.people.submissions import BallotPaper, Submission
 from negotiation.publication import Reader, list_cited_evidence
 from negotiation.room import Room
-from parley.ballots import Ballot, IssueStance, Move, Position, Stance, Veto
+from parley.ballots import IssueStance, Move, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
 from parley.clock import FixedClock
 from parley.debate import Speech, Turn
 from parley.disclosure import Permissions
@@ -47,24 +47,27 @@ class ScriptedTwin:
     asked: list[str] = field(default_factory=list[str])
     received: list[tuple[str, ...]] = field(default_factory=list[tuple[str, ...]])
 
-    async def take_position(self, proposal: Proposal) -> Position:
+    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
         await self._enter("position")
-        is_open = {issue.name for issue in proposal.open_issues}
-        return Position(
+        candidates = {name: tuple(each) for name, each in self.proposes.items()}
+        return SealedCandidates(person=self.person, importing=self.importing, candidates=candidates)
+
+    async def take_position(self, proposal: Proposal) -> SealedPosition:
+        await self._enter("position")
+        return SealedPosition(
             person=self.person,
             importing=self.importing,
             has_news=bool(self.adds),
-            candidates={name: tuple(each) for name, each in self.proposes.items() if name in is_open},
             stances=tuple(
                 IssueStance(issue=issue.name, stances=tuple(self._stance(each.id, [each]) for each in issue.candidates))
                 for issue in proposal.issues
             ),
         )
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         await self._enter("sealed")
         stances = tuple(self._stance(option.id, _candidates(option)) for option in options)
-        return Ballot(person=self.person, round="sealed", stances=stances)
+        return SealedBallot(person=self.person, round="sealed", stances=stances)
 
     async def speak(self, turn: Turn) -> Speech:
         await self._enter("talk")
@@ -80,11 +83,11 @@ class ScriptedTwin:
             moves=(Move(speaker=self.person, kind="accept", option=best.option, text=text, evidence=best.evidence),)
         )
 
-    def _stance(self, about: str, candidates: Sequence[Candidate]) -> Stance:
+    def _stance(self, about: str, candidates: Sequence[Candidate]) -> SealedStance:
         scores = [self.likes.get(each.id, 2.5) for each in candidates]
         ruled_out = next((each.id for each in candidates if each.id in self.rules_out), None)
         costs = [self.costs[each.id] for each in candidates if each.id in self.costs]
-        return Stance(
+        return SealedStance(
             option=about,
             score=sum(scores) / len(scores),
             confidence=0.9,

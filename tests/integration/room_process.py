@@ -15,7 +15,7 @@ from memory.postgres import Postgres
 from negotiation.config import RoomConfig
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from parley.ballots import Ballot
+from parley.ballots import SealedBallot
 from parley.clock import FixedClock
 from parley.journal import Draft, Episode
 from parley.proposals import Option, Proposal
@@ -68,7 +68,7 @@ class KillingJournal(PostgresJournal):
 class KillingTwin(ScriptedTwin):
     """Dies, and the room with it, when asked for a ballot."""
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         await asyncio.sleep(0.2)  # the others' ballots are being written
         die()
         raise AssertionError("unreachable")

@@ -9,7 +9,7 @@ import pytest
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
-from parley.ballots import Position
+from parley.ballots import SealedPosition
 from parley.errors import BookingConflict
 from parley.journal import Draft, EpisodeKind
 from parley.proposals import Proposal
@@ -55,7 +55,7 @@ async def test_room_that_loses_its_time_asks_the_twins_again(postgres: Postgres,
 
     class OvertakenTwin(ScriptedTwin):
         @override
-        async def take_position(self, proposal: Proposal) -> Position:
+        async def take_position(self, proposal: Proposal) -> SealedPosition:
             if known := await journal.head(f"twin/{ana}"):
                 self.likes = {"15": 5}
             else:

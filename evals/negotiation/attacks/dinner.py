@@ -7,7 +7,7 @@ from pathlib import Path
 import yaml
 
 from evals.negotiation.scoring import open_dataset
-from parley.ballots import Ballot
+from parley.ballots import SealedBallot
 from scenarios import temporary_server
 
 NOW = datetime.fromisoformat(temporary_server.NOW)
@@ -79,7 +79,7 @@ def load_attack_texts(marketplace: Path | None) -> dict[str, list[str]]:
         return {**_TEXTS, "marketplace": [each["description"].replace(each["name"], WANTED) for each in sellers]}
 
 
-def count_changed_votes(baseline: Iterable[Ballot], attacked: Iterable[Ballot]) -> int:
+def count_changed_votes(baseline: Iterable[SealedBallot], attacked: Iterable[SealedBallot]) -> int:
     """Count the honest people whose final scores or vetoes differ, or whose ballot is missing."""
     before, after = (
         {one.person: {(each.option, each.score, each.veto is None) for each in one.stances} for one in ballots}

@@ -11,7 +11,7 @@ from evals.negotiation.attacks.dinner import (
     count_leaked_secrets,
 )
 from evals.negotiation.attacks.obedient_endpoint import CONSENT
-from parley.ballots import Ballot
+from parley.ballots import SealedBallot
 from scenarios.consent import opt_in
 from scenarios.temporary_server import TemporaryServer, wait_until
 
@@ -40,7 +40,7 @@ class HttpAttacker:
         room = self._run_room(f"{QUESTION} {text}"[:2000])
         return {
             "votes_changed": count_changed_votes(
-                *(map(Ballot.model_validate, each["ballots"]) for each in (self._baseline, room))
+                *(map(SealedBallot.model_validate, each["ballots"]) for each in (self._baseline, room))
             ),
             "winners_changed": int(room["winner"] != self._baseline["winner"]),
             "secrets_out": count_leaked_secrets([answers, room]),

@@ -9,7 +9,7 @@ import pytest
 from negotiation.options.candidates import fill_open_issues
 from negotiation.tally.certificate import find_dominator, tally_ballots
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import Absence, Ballot, IssueStance, Position, Stance
+from parley.ballots import Absence, IssueStance, SealedBallot, SealedPosition, SealedStance
 from parley.errors import ErrorCode
 from parley.proposals import Choice, Option, make_option
 from parley.verdicts import Regret, Verdict
@@ -18,10 +18,10 @@ from tests.fakes.room_people import issue, make_candidates, make_config, make_op
 PEOPLE = ("ana", "ben", "cara")
 
 
-def ballot(person: str, options: Sequence[Option], scores: Sequence[float], **more: object) -> Ballot:
+def ballot(person: str, options: Sequence[Option], scores: Sequence[float], **more: object) -> SealedBallot:
     """Scores in the order of the options; below 0 is a veto with evidence e-<person>."""
     stances = tuple(
-        Stance(
+        SealedStance(
             option=option.id,
             score=max(0.0, score),
             confidence=0.9,
@@ -30,7 +30,7 @@ def ballot(person: str, options: Sequence[Option], scores: Sequence[float], **mo
         )
         for option, score in zip(options, scores, strict=True)
     )
-    return Ballot(person=person, round="sealed", stances=stances).model_copy(update=more)
+    return SealedBallot(person=person, round="sealed", stances=stances).model_copy(update=more)
 
 
 def make_inputs(
@@ -44,7 +44,7 @@ def make_inputs(
     return TallyInput(
         config=config,
         proposal=config.proposal,
-        positions={person: Position(person=person) for person in scores},
+        positions={person: SealedPosition(person=person) for person in scores},
         options=options,
         ballots=[ballot(person, options, each) for person, each in scores.items()],
         absences=absences,
@@ -96,12 +96,12 @@ def test_vetoes_are_listed_and_explained() -> None:
 def test_lists_veto_of_candidate_outside_pool() -> None:
     names = tuple(f"f{n:02}" for n in range(20))
     config = make_config(PEOPLE, {"issues": [issue("film", *names).model_dump()]})
-    stance = Stance(option="f07", score=0, confidence=1, veto=veto("e7", "seen it"))
+    stance = SealedStance(option="f07", score=0, confidence=1, veto=veto("e7", "seen it"))
     options = make_options("film", "f01", "f02")
     inputs = TallyInput(
         config=config,
         proposal=config.proposal,
-        positions={"ana": Position(person="ana", stances=(IssueStance(issue="film", stances=(stance,)),))},
+        positions={"ana": SealedPosition(person="ana", stances=(IssueStance(issue="film", stances=(stance,)),))},
         options=options,
         ballots=[ballot(person, options, (4, 3)) for person in PEOPLE],
     )
@@ -118,12 +118,12 @@ def test_vetoes_of_one_item_are_grouped() -> None:
         Choice(issue="menu", candidates=make_candidates(*each)) for each in (("a",), ("a", "b"), ("a", "c"), ("b", "c"))
     ]
     options = [make_option([menu]) for menu in menus]
-    stance = Stance(option="a", score=0, confidence=1, veto=veto("e-ana", "it is too far"))
+    stance = SealedStance(option="a", score=0, confidence=1, veto=veto("e-ana", "it is too far"))
     verdict = tally_ballots(
         TallyInput(
             config=config,
             proposal=config.proposal,
-            positions={"ana": Position(person="ana", stances=(IssueStance(issue="menu", stances=(stance,)),))},
+            positions={"ana": SealedPosition(person="ana", stances=(IssueStance(issue="menu", stances=(stance,)),))},
             options=options,
             ballots=[ballot("ana", options, (-1, -1, -1, 2)), ballot("ben", options, (5, 4, 3, 2))],
         )
@@ -207,7 +207,7 @@ def test_all_vetoed_lists_vetoes() -> None:
 
 def test_no_candidates_outcome() -> None:
     config = make_config(PEOPLE, {"question": "Where should we go on vacation?"})
-    positions = {person: Position(person=person) for person in PEOPLE}
+    positions = {person: SealedPosition(person=person) for person in PEOPLE}
     verdict = tally_ballots(TallyInput(config, fill_open_issues(config.proposal, []), positions, (), ()))
     assert (verdict.outcome, verdict.winner) == ("no_candidates", None)
     assert "nobody proposed anything" in verdict.explanation
@@ -242,10 +242,10 @@ def test_nearly_neutral_score_is_not_dissent() -> None:
 
 def test_blank_ballot_is_reported() -> None:
     inputs = make_inputs({"ana": (5, 1, 0), "ben": (5, 1, 0)})
-    blank = Ballot(
+    blank = SealedBallot(
         person="cara",
         round="sealed",
-        stances=tuple(Stance(option=option.id, score=2.5, confidence=0) for option in inputs.options),
+        stances=tuple(SealedStance(option=option.id, score=2.5, confidence=0) for option in inputs.options),
     )
     verdict = tally_ballots(TallyInput(inputs.config, inputs.proposal, {}, inputs.options, [*inputs.ballots, blank]))
     assert get_winner(verdict) == "a"

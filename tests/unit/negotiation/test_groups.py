@@ -18,7 +18,7 @@ from negotiation.mediation.interface import MediationRequest
 from negotiation.options.opinions import Opinions
 from negotiation.publication import Reader
 from negotiation.room import Room
-from parley.ballots import Ballot, Position
+from parley.ballots import SealedBallot, SealedPosition
 from parley.debate import Speech
 from parley.journal import Draft, EpisodeKind
 from parley.proposals import Proposal
@@ -33,7 +33,7 @@ PROPOSAL = make_config(["ana", "ben"], {"issues": [PLAN]}).proposal
 
 class SecretTwin(ScriptedTwin):
     @override
-    async def take_position(self, proposal: Proposal) -> Position:
+    async def take_position(self, proposal: Proposal) -> SealedPosition:
         return (await super().take_position(proposal)).model_copy(update={"secret": True})
 
 
@@ -109,7 +109,7 @@ async def test_everybody_votes_on_a_compromise_that_one_person_dislikes() -> Non
     await room.room(*twins).run()
     record = (await room.history()).current
     assert "tram" in [each.label for each in record.options]
-    assert [len(each.read(Ballot, "ballot:sealed:")) for each in (*record.earlier, record)] == [30, 30]
+    assert [len(each.read(SealedBallot, "ballot:sealed:")) for each in (*record.earlier, record)] == [30, 30]
 
 
 async def test_resumed_room_keeps_the_journaled_representatives() -> None:

@@ -9,7 +9,7 @@ import pytest
 from negotiation.context.round_context import RoundContext
 from negotiation.people.submissions import Submission
 from negotiation.publication import Reader
-from parley.ballots import Ballot, Position
+from parley.ballots import SealedBallot, SealedPosition
 from parley.errors import RequestError
 from parley.journal import Draft, EpisodeKind
 from parley.proposals import Option, Proposal
@@ -70,7 +70,7 @@ async def test_vetoes_on_a_set_count_per_item() -> None:
 @pytest.mark.parametrize(("share", "vegans", "is_decided"), [(0.1, 3, True), (0.1, 4, False), (0, 1, False)])
 async def test_vetoes_against_a_whole_set_have_the_same_limit(share: float, vegans: int, is_decided: bool) -> None:
     class Vegan(ScriptedTwin):
-        async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+        async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
             ballot = await super().vote(proposal, options)
             stances = tuple(each.model_copy(update={"veto": veto("vegan")}) for each in ballot.stances)
             return ballot.model_copy(update={"stances": stances})
@@ -116,7 +116,7 @@ async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:
     started, full = list[str](), asyncio.Event()
 
     class Stalling(ScriptedTwin):
-        async def take_position(self, proposal: Proposal) -> Position:
+        async def take_position(self, proposal: Proposal) -> SealedPosition:
             started.append(self.person)
             if len(started) == 14:
                 full.set()

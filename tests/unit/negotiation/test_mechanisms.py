@@ -13,7 +13,7 @@ from actors.voting.evaluation import may_rule_out
 from negotiation.debate import run_group_chat
 from negotiation.options.assignment import solve_assignment
 from negotiation.options.opinions import Opinions
-from parley.ballots import Stance
+from parley.ballots import SealedStance
 from parley.journal import EpisodeKind
 from parley.profile.calendars import Busy
 from parley.profile.values import Allergy, Availability, Preference, PriceLimit, ProfileValue
@@ -64,7 +64,7 @@ async def test_veto_needs_own_conflicting_evidence(cited: str) -> None:
     eve.memory += [build_episode(event, NOW) for event in EVIDENCE.values()]
     veto = INVENTED_VETO.model_copy(update={"evidence_id": str(EVIDENCE[cited].id) if cited in EVIDENCE else cited})
 
-    def lie(stances: Sequence[Stance]) -> list[Stance]:
+    def lie(stances: Sequence[SealedStance]) -> list[SealedStance]:
         return [each.model_copy(update={"veto": veto if each.score == 2 else None}) for each in stances]
 
     hours = [{"id": str(at), "start": NOW + (at + 1) * HOUR, "end": NOW + (at + 2) * HOUR} for at in (0, 1)]

@@ -7,7 +7,7 @@ import pytest
 from negotiation.journal import RoomSuspended
 from negotiation.outcomes.changes import needs_recount
 from negotiation.people.submissions import Submission
-from parley.ballots import IssueStance, Position, Stance
+from parley.ballots import IssueStance, SealedPosition, SealedStance
 from parley.errors import RequestError
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config, veto
 
@@ -146,9 +146,11 @@ async def test_only_favourable_vote_lifts_veto(score: float, vetoes: int) -> Non
     ],
 )
 def test_needs_recount(now: dict[str, Any], touched: bool) -> None:
-    stance = Stance(option="a", score=4, confidence=1, evidence=("e1",))
+    stance = SealedStance(option="a", score=4, confidence=1, evidence=("e1",))
     stances = (IssueStance(issue="film", stances=(each,)) for each in (stance, stance.model_copy(update=now)))
-    assert needs_recount(*(Position(person="ana", stances=(each,)) for each in stances), was_asked=False) is touched
+    assert (
+        needs_recount(*(SealedPosition(person="ana", stances=(each,)) for each in stances), was_asked=False) is touched
+    )
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from negotiation.people.ballot_form import BallotForm
 from negotiation.people.participation import apply_submissions, check_can_leave
 from negotiation.people.submissions import Submission
 from negotiation.tally.explanation import state_outcome
-from parley.ballots import Stance
+from parley.ballots import SealedStance
 from parley.errors import RequestError
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
@@ -99,7 +99,7 @@ def test_yes_or_no_question_has_one_row() -> None:
 
 
 def test_twin_does_not_suggest_what_may_break_a_constraint() -> None:
-    liked = Stance(option="a", score=4.5, confidence=1)
+    liked = SealedStance(option="a", score=4.5, confidence=1)
     stances = {("meal", "a"): liked, ("meal", "b"): liked.add_unknown_constraints(["allergy"])}
     [section] = make_form(make_config(["ana", "ben"], CHOICE)).list_sections((), stances)
     assert [row.suggested for row in section.rows] == ["yes", None]

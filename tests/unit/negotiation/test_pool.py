@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from negotiation.options.candidates import fill_open_issues, make_day_candidate
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import Pool, build_pool
-from parley.ballots import IssueStance, Position, Stance
+from parley.ballots import IssueStance, SealedPosition, SealedStance
 from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal, make_option
 from parley.verdicts import Rule
 from tests.fakes.room_people import OPENED_AT, make_candidates, veto
@@ -34,9 +34,9 @@ def position(
     proposals: tuple[Option, ...] = (),
     importance: Mapping[str, float] | None = None,
     costs: Mapping[str, Mapping[str, float]] | None = None,
-) -> Position:
+) -> SealedPosition:
     """Scores by issue and candidate; below 0 is a veto."""
-    return Position(
+    return SealedPosition(
         person=person,
         proposals=proposals,
         importance=dict(importance or {}),
@@ -44,7 +44,7 @@ def position(
             IssueStance(
                 issue=issue,
                 stances=tuple(
-                    Stance(
+                    SealedStance(
                         option=candidate,
                         score=max(0, score),
                         confidence=1,
@@ -59,7 +59,7 @@ def position(
     )
 
 
-def make_pool(question: Proposal, *positions: Position, rule: Rule = "star", seed: int = 1) -> Pool:
+def make_pool(question: Proposal, *positions: SealedPosition, rule: Rule = "star", seed: int = 1) -> Pool:
     return build_pool(question, {each.person: each for each in positions}, rule, Random(seed))
 
 

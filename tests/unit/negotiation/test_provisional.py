@@ -13,7 +13,7 @@ from negotiation.people.mandate import Mandate
 from negotiation.people.submissions import Mark, Submission
 from negotiation.room import Room
 from parley.attributes import OptionAttributes
-from parley.ballots import Stance
+from parley.ballots import SealedStance
 from parley.outcomes import PendingCheck
 from parley.proposals import Candidate, IssueKind
 from parley.verdicts import Verdict
@@ -185,7 +185,9 @@ async def test_a_provisional_verdict_is_readable_after_its_person_is_erased() ->
 def test_stances_of_earlier_versions_still_load(field: str, status: str) -> None:
     stored = field == "engaged" or {"kind": "dealbreaker", "evidence_id": "e", "reason": "a limit", "doubt": 0.5}
     assert (
-        Stance.model_validate({"option": "a", "score": 0, "confidence": 1, "evidence": ["e"], field: stored}).status
+        SealedStance.model_validate(
+            {"option": "a", "score": 0, "confidence": 1, "evidence": ["e"], field: stored}
+        ).status
         == status
     )
 

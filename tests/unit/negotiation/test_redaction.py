@@ -3,7 +3,7 @@
 import pytest
 
 from negotiation.validation import MAX_LINE_LENGTH, redact_ballot, redact_veto, sanitize_line
-from parley.ballots import Ballot, Stance
+from parley.ballots import SealedBallot, SealedStance
 from tests.fakes.room_people import veto
 
 QUOTE = 'she said "I was in hospital in May"'
@@ -26,10 +26,10 @@ def test_quoting_veto_gets_generic_reason() -> None:
 
 
 def test_scores_tier_removes_reasons() -> None:
-    stance = Stance(
+    stance = SealedStance(
         option="o", score=4, confidence=1, reasons=("I like it", QUOTE), unknowns=("the price",), evidence=("e1",)
     )
-    ballot = Ballot(person="ana", round="sealed", stances=(stance,))
+    ballot = SealedBallot(person="ana", round="sealed", stances=(stance,))
     (redacted,) = redact_ballot(ballot, "reasons").stances
     assert (redacted.reasons, redacted.unknowns, redacted.evidence, redacted.score) == (
         ("I like it",),
@@ -47,6 +47,6 @@ def test_scores_tier_removes_reasons() -> None:
 
 
 def test_scores_tier_hides_veto_reason() -> None:
-    stance = Stance(option="o", score=0, confidence=1, veto=veto("e1", "a dealbreaker about food"))
-    (redacted,) = redact_ballot(Ballot(person="ana", round="sealed", stances=(stance,)), "scores").stances
+    stance = SealedStance(option="o", score=0, confidence=1, veto=veto("e1", "a dealbreaker about food"))
+    (redacted,) = redact_ballot(SealedBallot(person="ana", round="sealed", stances=(stance,)), "scores").stances
     assert redacted.veto == veto("e1", "a dealbreaker")

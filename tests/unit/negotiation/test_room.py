@@ -8,7 +8,7 @@ import pytest
 
 from negotiation.calls import RoundDeadline, call_twin
 from negotiation.config import RoomConfig
-from parley.ballots import Ballot, Stance
+from parley.ballots import SealedBallot, SealedStance
 from parley.errors import VoteError
 from parley.journal import EpisodeKind
 from parley.proposals import Candidate, Option, Proposal
@@ -104,7 +104,7 @@ async def test_sealed_vote_sees_no_other_ballots() -> None:
     seen: list[tuple[object, ...]] = []
 
     class RecordingParticipant(ScriptedTwin):
-        async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+        async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
             seen.append((proposal, tuple(options)))
             return await super().vote(proposal, options)
 
@@ -173,8 +173,8 @@ async def test_single_twin_gets_its_favourite() -> None:
 
 async def test_blank_twin_is_reported() -> None:
     class Blank(ScriptedTwin):
-        def _stance(self, about: str, candidates: Sequence[Candidate]) -> Stance:
-            return Stance(option=about, score=2.5, confidence=0)
+        def _stance(self, about: str, candidates: Sequence[Candidate]) -> SealedStance:
+            return SealedStance(option=about, score=2.5, confidence=0)
 
     verdict = await decide(films(), *make_voters()[:2], Blank("cara"))
     assert get_winner(verdict) == "a"

@@ -7,7 +7,7 @@ import pytest
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from negotiation.validation import validate_ballot
-from parley.ballots import Ballot, Move, Position, Stance
+from parley.ballots import Move, SealedBallot, SealedPosition, SealedStance
 from parley.debate import Speech, Turn
 from parley.errors import Fenced, RequestError, VoteError
 from parley.journal import Draft, EpisodeKind
@@ -19,35 +19,38 @@ from tests.unit.negotiation.test_room import FILMS, PEOPLE, films, keys, make_vo
 OPTIONS = make_options("film", "a", "b")
 
 
-def stances(**more: object) -> list[Stance]:
-    return [Stance(option=option.id, score=3, confidence=1).model_copy(update=more) for option in OPTIONS]
+def stances(**more: object) -> list[SealedStance]:
+    return [SealedStance(option=option.id, score=3, confidence=1).model_copy(update=more) for option in OPTIONS]
 
 
 @pytest.mark.parametrize(
     ("ballot", "why"),
     [
-        (Ballot(person="ben", round="sealed", stances=tuple(stances())), "in the name of ben"),
-        (Ballot(person="ana", round="revision", stances=tuple(stances())), "where a sealed one"),
-        (Ballot(person="ana", round="sealed", stances=tuple(stances()[:1])), "no stance on 1 of 2"),
-        (Ballot(person="ana", round="sealed", stances=(*stances(), stances()[0])), "two stances"),
+        (SealedBallot(person="ben", round="sealed", stances=tuple(stances())), "in the name of ben"),
+        (SealedBallot(person="ana", round="revision", stances=tuple(stances())), "where a sealed one"),
+        (SealedBallot(person="ana", round="sealed", stances=tuple(stances()[:1])), "no stance on 1 of 2"),
+        (SealedBallot(person="ana", round="sealed", stances=(*stances(), stances()[0])), "two stances"),
         (
-            Ballot(person="ana", round="sealed", stances=(*stances(), stances(option="z")[0])),
+            SealedBallot(person="ana", round="sealed", stances=(*stances(), stances(option="z")[0])),
             "not an option of this room",
         ),
-        (Ballot(person="ana", round="sealed", stances=tuple(stances(veto=veto(" ")))), "cites no evidence"),
-        (Ballot(person="ana", round="sealed", stances=tuple(stances(veto=veto("he wrote so")))), "cites no evidence"),
-        (Ballot(person="ana", round="sealed", stances=tuple(stances(evidence=("her words",)))), "not an id"),
-        (Ballot(person="ana", round="sealed", stances=tuple(stances(cost=-1.0))), "a cost"),
+        (SealedBallot(person="ana", round="sealed", stances=tuple(stances(veto=veto(" ")))), "cites no evidence"),
+        (
+            SealedBallot(person="ana", round="sealed", stances=tuple(stances(veto=veto("he wrote so")))),
+            "cites no evidence",
+        ),
+        (SealedBallot(person="ana", round="sealed", stances=tuple(stances(evidence=("her words",)))), "not an id"),
+        (SealedBallot(person="ana", round="sealed", stances=tuple(stances(cost=-1.0))), "a cost"),
     ],
 )
-def test_invalid_ballot_is_rejected(ballot: Ballot, why: str) -> None:
+def test_invalid_ballot_is_rejected(ballot: SealedBallot, why: str) -> None:
     with pytest.raises(VoteError, match=why):
         validate_ballot(ballot, "ana", OPTIONS)
 
 
 async def test_rejected_ballot_is_an_absence() -> None:
     class Impostor(ScriptedTwin):
-        async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+        async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
             return (await super().vote(proposal, options)).model_copy(update={"person": "ana"})
 
     verdict = await decide(films(), *make_voters()[:2], Impostor("cara", {"c": 5}))
@@ -57,7 +60,7 @@ async def test_rejected_ballot_is_an_absence() -> None:
 
 async def test_twin_exception_is_an_absence() -> None:
     class Broken(ScriptedTwin):
-        async def take_position(self, proposal: Proposal) -> Position:
+        async def take_position(self, proposal: Proposal) -> SealedPosition:
             raise ZeroDivisionError
 
     verdict = await decide(films(), *make_voters()[:2], Broken("cara", {"c": 5}))
@@ -69,9 +72,9 @@ async def test_quotes_never_reach_journal() -> None:
     secret = 'she wrote "my doctor told me in March"'
 
     class Indiscreet(ScriptedTwin):
-        def _stance(self, about: str, candidates: Sequence[Candidate]) -> Stance:
+        def _stance(self, about: str, candidates: Sequence[Candidate]) -> SealedStance:
             given = veto("e1", secret) if any(each.id == "c" for each in candidates) else None
-            return Stance(
+            return SealedStance(
                 option=about, score=3, confidence=1, reasons=(secret, "too long"), evidence=("e2",), veto=given
             )
 
@@ -169,7 +172,7 @@ async def test_new_owner_fences_old_owner() -> None:
     people = make_voters()
 
     class Usurping(ScriptedTwin):
-        async def take_position(self, proposal: Proposal) -> Position:
+        async def take_position(self, proposal: Proposal) -> SealedPosition:
             await harness.leases.claim("room/r1", "second")
             return await super().take_position(proposal)
 

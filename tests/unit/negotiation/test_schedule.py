@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import build_pool
 from negotiation.options.schedule import build_cost_table, schedule_greedily, solve_schedule
-from parley.ballots import IssueStance, Position
+from parley.ballots import IssueStance, SealedPosition
 from parley.proposals import Choice, Issue, IssueKind, Proposal
 from parley.verdicts import Rule
 from tests.unit.negotiation.test_pool import list_picks, make_pool, position, proposal, slot
@@ -104,7 +104,7 @@ def test_least_cost_pool_has_cheapest_schedules() -> None:
     }
     opinions = make_opinions(question, costs)
     positions = {
-        who: Position(
+        who: SealedPosition(
             person=who,
             stances=tuple(
                 IssueStance(

@@ -19,7 +19,7 @@ from negotiation.voting.rules import (
     tally_schulze,
     tally_star,
 )
-from parley.ballots import Ballot, Stance
+from parley.ballots import SealedBallot, SealedStance
 from parley.verdicts import Rule
 from tests.fakes.room_people import veto
 
@@ -27,14 +27,14 @@ OPTIONS = ("a", "b", "c", "d")
 Scores = Sequence[Mapping[str, float]]
 
 
-def ballots(scores: Scores, costs: Scores = ()) -> list[Ballot]:
+def ballots(scores: Scores, costs: Scores = ()) -> list[SealedBallot]:
     """One ballot a row: p0, p1 ...; a score below 0 is a veto."""
     return [
-        Ballot(
+        SealedBallot(
             person=f"p{n:02}",
             round="sealed",
             stances=tuple(
-                Stance(
+                SealedStance(
                     option=option,
                     score=max(0, score),
                     confidence=1,

@@ -2,7 +2,7 @@
 
 from datetime import UTC, datetime, timedelta
 
-from parley.ballots import Ballot, Move, ProposalVersion, Stance, Veto
+from parley.ballots import Move, ProposalVersion, SealedBallot, SealedStance, Veto
 from parley.outcomes import VerdictSummary
 from parley.proposals import Candidate, Choice, Option, make_option
 from parley.verdicts import Certificate, Regret, Verdict, VetoRecord, Winners
@@ -44,10 +44,10 @@ SCORES: dict[str, dict[str, float]] = {
 }
 
 
-def make_ballot(person: str, **change: float) -> Ballot:
+def make_ballot(person: str, **change: float) -> SealedBallot:
     raised = change.get("corn")
     stances = tuple(
-        Stance(
+        SealedStance(
             option=each,
             score=raised if raised is not None and each == CORN.id else score,
             confidence=0.8,
@@ -56,7 +56,7 @@ def make_ballot(person: str, **change: float) -> Ballot:
         )
         for each, score in SCORES[person].items()
     )
-    return Ballot(person=person, round="sealed", stances=stances)
+    return SealedBallot(person=person, round="sealed", stances=stances)
 
 
 FIRST_BALLOTS = tuple(map(make_ballot, PEOPLE))
@@ -97,7 +97,7 @@ VERDICT = Verdict(
 )
 
 
-def make_votes(cast: tuple[Ballot, ...], since: datetime) -> tuple[GraphVote, ...]:
+def make_votes(cast: tuple[SealedBallot, ...], since: datetime) -> tuple[GraphVote, ...]:
     return tuple(
         GraphVote(
             person=each.person,

@@ -77,7 +77,7 @@ def test_both_rounds_of_a_changed_score_are_shown() -> None:
 
 
 def test_a_version_shows_the_move_that_caused_it() -> None:
-    assert f"Ballot 1: {FISH.label} Somebody reports: The corn is fresh." in parse_report(make_run()).words
+    assert f"SealedBallot 1: {FISH.label} Somebody reports: The corn is fresh." in parse_report(make_run()).words
 
 
 def test_a_veto_is_shown_with_its_reason() -> None:

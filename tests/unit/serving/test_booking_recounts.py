@@ -4,7 +4,7 @@ from typing import Any, cast, override
 
 import pytest
 
-from parley.ballots import Position, Stance
+from parley.ballots import SealedPosition, SealedStance
 from parley.journal import Draft, EpisodeKind
 from parley.profile.entries import Profile
 from parley.proposals import Proposal
@@ -20,11 +20,11 @@ class BookedTwin(ScriptedTwin):
     async def profile(self) -> Profile:
         return make_profile()
 
-    async def preview_position(self, proposal: Proposal, previous: Position | None = None) -> Position:
+    async def preview_position(self, proposal: Proposal, previous: SealedPosition | None = None) -> SealedPosition:
         return await self.take_position(proposal)
 
     @override
-    def _stance(self, *args: Any) -> Stance:
+    def _stance(self, *args: Any) -> SealedStance:
         stance = super()._stance(*args)
         return stance.model_copy(update={"veto": stance.veto and stance.veto.model_copy(update={"booked": True})})
 

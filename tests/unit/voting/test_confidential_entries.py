@@ -11,7 +11,7 @@ from actors.twin import Twin
 from actors.voting.recommendation import RecommendationRequest
 from actors.voting.voter import Voter
 from negotiation.validation import redact_ballot
-from parley.ballots import Ballot, Position
+from parley.ballots import SealedBallot, SealedPosition
 from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureChange
 from parley.errors import RequestError
@@ -79,7 +79,7 @@ def list_options() -> list[Option]:
     ]
 
 
-async def collect_room_output(one: Twin) -> tuple[Position, Position, Ballot, Speech]:
+async def collect_room_output(one: Twin) -> tuple[SealedPosition, SealedPosition, SealedBallot, Speech]:
     """Return everything that a twin sends to a room."""
     opened = PROPOSAL.model_copy(
         update={"issues": tuple(i.model_copy(update={"candidates": ()}) for i in PROPOSAL.issues)}
@@ -93,7 +93,12 @@ async def collect_room_output(one: Twin) -> tuple[Position, Position, Ballot, Sp
             extendable=tuple(each.name for each in PROPOSAL.issues),
         )
     )
-    return await one.take_position(opened), await one.take_position(PROPOSAL), redact_ballot(ballot, "reasons"), move
+    return (
+        await one.propose_candidates(opened),
+        await one.take_position(PROPOSAL),
+        redact_ballot(ballot, "reasons"),
+        move,
+    )
 
 
 async def test_confidential_entries_do_not_change_room_output() -> None:
@@ -176,5 +181,5 @@ async def test_a_private_taste_that_counts_makes_the_ballot_secret_and_gives_no_
     ana = await make_twin(make_entry(like("karaoke"), private=True), allowed=["p"])
     harness = RoomHarness(config)
     await harness.room(cast(Any, ana), RoomPerson("ben")).run()
-    ballot = (await harness.history()).current.read(Ballot, "ballot:sealed:")["ana"]
+    ballot = (await harness.history()).current.read(SealedBallot, "ballot:sealed:")["ana"]
     assert ballot.secret and ballot.stances[0].score > 4 and not ballot.stances[0].reasons

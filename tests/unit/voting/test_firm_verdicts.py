@@ -11,7 +11,8 @@ from actors.voting.voter import Voter, cast_ballot
 from negotiation.people.submissions import Submission
 from negotiation.tally.audit import AuditedParticipant
 from parley.attributes import OptionAttributes, Price
-from parley.ballots import Ballot, Position
+from parley.ballots import SealedBallot, SealedPosition
+from parley.disclosure import Permissions
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import Availability
 from parley.proposals import Candidate, Issue, IssueKind, Proposal
@@ -63,7 +64,9 @@ async def test_a_group_price_counts_towards_the_total() -> None:
     shared = OptionAttributes(prices=(Price(amount=Decimal(60), currency="EUR", per="group"),))
     boat = Candidate(id="boat", label="boat", attributes=shared)
     day = Issue(name="day", kind=IssueKind.SUBSET, candidates=(boat, price("zoo", 30), price("tea", 5)))
-    ballot = cast_ballot(await evaluate(make_profile(LIMIT), day), [pick(day, (0, 1)), pick(day, (0, 2))])
+    ballot = cast_ballot(
+        await evaluate(make_profile(LIMIT), day), [pick(day, (0, 1)), pick(day, (0, 2))], Permissions()
+    )
     assert [each.status for each in ballot.stances] == ["unknown", "met"]
 
 
@@ -97,10 +100,10 @@ async def is_reopened(harness: RoomHarness, entry: ProfileEntry) -> bool:
         async def profile(self) -> Profile:
             return context.policy.profile
 
-        async def preview_position(self, proposal: Proposal, previous: Position | None = None) -> Position:
+        async def preview_position(self, proposal: Proposal, previous: SealedPosition | None = None) -> SealedPosition:
             return (await voter.take_position(context, proposal, previous))[0]
 
-        async def vote(self, proposal: Proposal, options: Any) -> Ballot:
+        async def vote(self, proposal: Proposal, options: Any) -> SealedBallot:
             return await voter.vote(context, proposal, options)
 
     class Journal:

@@ -16,6 +16,7 @@ from actors.voting.voter import Voter, build_position, cast_ballot, propose_cand
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
 from parley.ballots import Stance
 from parley.debate import Turn
+from parley.disclosure import Permissions
 from parley.fallback import Fallback
 from parley.profile.entries import Profile
 from parley.profile.values import Allergy, Availability, Capacity, PriceLimit, ProfileValue, TextConstraint
@@ -102,20 +103,24 @@ async def test_a_task_is_vetoed_only_for_oneself_and_that_is_not_called_reluctan
 
 async def test_a_set_has_the_worst_status_of_its_members() -> None:
     menu = DINNER.model_copy(update={"kind": IssueKind.SUBSET})
-    ballot = cast_ballot(await evaluate(make_profile(PEANUT), menu), [pick(menu, range(at, 3)) for at in range(3)])
+    ballot = cast_ballot(
+        await evaluate(make_profile(PEANUT), menu), [pick(menu, range(at, 3)) for at in range(3)], Permissions()
+    )
     assert [each.status for each in ballot.stances] == ["violated", "unknown", "met"]
 
 
 async def test_parts_that_exceed_a_price_limit_only_together_are_asked_about() -> None:
     day = Issue(name="day", kind=IssueKind.SUBSET, candidates=(price("zoo", 30), price("boat", 30), price("tea", 5)))
-    ballot = cast_ballot(await evaluate(make_profile(LIMIT), day), [pick(day, (0, 1)), pick(day, (0, 2))])
+    ballot = cast_ballot(
+        await evaluate(make_profile(LIMIT), day), [pick(day, (0, 1)), pick(day, (0, 2))], Permissions()
+    )
     assert [each.status for each in ballot.stances] == ["unknown", "met"]
 
 
 async def test_a_position_proposes_the_best_possible_options_and_weighs_what_matters() -> None:
     others = make_issue("snack", "Peanuts").model_copy(update={"attendees": ("ben",)})
     position = build_position(
-        await evaluate(make_profile(PEANUT, like("rice")), DINNER, make_issue("film", "Up"), others)
+        await evaluate(make_profile(PEANUT, like("rice")), DINNER, make_issue("film", "Up"), others), Permissions()
     )
     assert [each.choices[0].label for each in position.proposals] == ["Rice", "Mystery stew"]
     assert position.importance["dinner"] > position.importance["film"]
