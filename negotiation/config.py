@@ -1,13 +1,10 @@
-"""Room requests, their validation, and the configuration that is frozen and hashed before any vote."""
+"""Validate a request for a room, and build its configuration."""
 
-import hashlib
-import json
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from math import ceil
-from random import Random
-from typing import Any, Literal
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from pydantic import Field, ValidationError
@@ -19,36 +16,14 @@ from negotiation.parsing.offline.parser import parse_question
 from negotiation.voting.registry import get_rule
 from parley.attributes import RoomRules
 from parley.errors import RequestError
-from parley.fallback import Fallback
-from parley.identity import MAX_MEMBERS, UID_PATTERN, PersonId, derive_id, is_pseudonym, room_address
-from parley.journal import Draft, EpisodeKind
+from parley.identity import UID_PATTERN, derive_id
 from parley.proposals import MAX_SMALL_ROOM, DisclosureTier, Issue, IssueKind, Proposal
 from parley.records import Value
-from parley.verdicts import Rule, VetoPolicy
+from parley.rooms.config import CONCURRENT_TWINS, DEBATE_TOKENS, MAX_PARTICIPANTS, WEEK_S, RoomConfig, RoomTerms
+from parley.verdicts import Rule
 
 __all__ = ["IssueRequest", "OptionRequest"]  # parts of a request
-
-ReadBy = Literal["planner", "rules", "model"]
-"""Who turned the question into issues. `rules` is the offline parser."""
-
-_NOT_HASHED = (
-    "title",
-    "read_by",
-    "opened_by",
-    "opener",
-    "typed_options",
-    "unused",
-    "fallbacks",
-    "rejected",
-    "negotiates",
-    "open_to_members",
-    "has_fixed_quorum",
-    "debate_tokens",
-    "concurrent_twins",
-    "paired_draws",
-)
 _ISSUE_KIND_BY_MODE = {"schedule": IssueKind.DAY, "assign": IssueKind.ASSIGNMENT}
-MAX_PARTICIPANTS = MAX_MEMBERS
 MAX_QUESTION_LENGTH = 2000
 MAX_NAME_LENGTH = 60
 _NAME = re.compile(r"(?:\w{1,2}\.|[\w'\u2019-]+)(?:,? (?:\w{1,2}\.|[\w'\u2019-]+)){0,4}")
@@ -62,87 +37,7 @@ _PLACEHOLDERS = {
     "disclosure": "scores",
     "speeches": 0,
 }
-
-Mode = Literal["poll", "deliberate", "schedule", "assign", "bargain"]
-Autonomy = Literal["advise", "ask_first", "decide"]
-
-DEBATE_TOKENS = 100_000
-VETO_SHARE = 0.1
-CONCURRENT_TWINS = 32
 _CALLS_PER_TWIN = 4  # that may need an LLM: candidates, and positions on the first versions
-_MAX_NAMES = 3
-WEEK_S = 7 * 24 * 3600
-
-
-class RoomTerms(Value):
-    """The procedure of a room. By default, twins debate and decide without waiting for people."""
-
-    mode: Mode = Field(
-        default="deliberate",
-        description="poll: sealed ballots only. deliberate: also a debate and new ballots. schedule: times, by least "
-        "cost, no debate. assign: who does which task. bargain: two people, alternating offers",
-    )
-    electorate: tuple[PersonId, ...] = Field(
-        default=(), description="Whose scores count; empty means all. Other participants can still speak and veto"
-    )
-    optional: tuple[PersonId, ...] = Field(
-        default=(),
-        description="Who need not attend. A time at which they are busy scores 0, but is not ruled out",
-        exclude_if=lambda people: not people,
-    )
-    autonomy: Autonomy | Mapping[PersonId, Autonomy] = Field(
-        default="decide",
-        description="For all twins, or by person. Unless it is `decide`, the room waits for the person; without "
-        "a reply, the scores of ask_first are a prediction and those of advise do not count. Vetoes always hold",
-    )
-    on_unknown: Literal["predict", "wait"] = Field(
-        default="predict", description="If an answer could change the result: predict it and recount later, or wait"
-    )
-    confirm: bool = Field(default=False, description="Wait until the planner has confirmed the parsed question")
-    wait_s: float = Field(default=3600, gt=0, le=WEEK_S, description="Timeout of each wait for people, in seconds")
-    late_vetoes: Literal["count", "strike"] = Field(
-        default="count", description="How to treat vetoes on evidence newer than the room. Always reported"
-    )
-    vetoes: VetoPolicy | None = Field(
-        default=None,
-        description="any: one veto rules an option out. share: it takes more than `veto_share` of the participants. "
-        f"fewest: only the options with the fewest vetoes can win. Default: `any` for up to {MAX_SMALL_ROOM} people "
-        "and for tasks; otherwise `fewest` for times and `share` for the rest",
-        exclude_if=lambda policy: policy is None,
-    )
-    veto_share: float | None = Field(
-        default=None,
-        ge=0,
-        le=0.5,
-        description=f"The share of participants that may be overruled. Implies `share`. Default: {VETO_SHARE}",
-        exclude_if=lambda share: share is None,
-    )
-    may_split: bool = Field(default=False, description="Allow subgroups if no option suits everybody")
-    expected: int | None = Field(
-        default=None,
-        ge=2,
-        le=MAX_PARTICIPANTS,
-        description="The size of the group, with those who have yet to join. Nothing is decided until more than half "
-        "of them have answered, in person or through their twin",
-        exclude_if=lambda expected: expected is None,
-    )
-
-    @property
-    def has_debate(self) -> bool:
-        """Whether the mode includes a debate."""
-        return self.mode not in ("poll", "schedule")
-
-    def is_elector(self, person: str) -> bool:
-        """Return whether this participant's scores count. Vetoes count for all participants."""
-        return not self.electorate or person in self.electorate
-
-    def find_majority(self, participants: Iterable[str]) -> int:
-        """Return the default quorum: more than half of the voters who are required."""
-        return sum(self.is_elector(each) and each not in self.optional for each in participants) // 2 + 1
-
-    def get_autonomy(self, person: str) -> Autonomy:
-        """Return how far the person's twin may decide without them; `decide` unless set."""
-        return self.autonomy if isinstance(self.autonomy, str) else self.autonomy.get(person, "decide")
 
 
 class RoomRequest(RoomTerms):
@@ -175,139 +70,6 @@ class RoomEnvironment(Value):
     debate_tokens: int = DEBATE_TOKENS
     concurrent_twins: int = CONCURRENT_TWINS
     model: str | None = None  # the LLM's name; None in offline mode
-
-
-class RoomConfig(RoomTerms):
-    """The frozen configuration of a room.
-
-    Attributes:
-        answer_s: Seconds that a twin has for one answer.
-        deadline_s: Seconds that the whole room has once it runs.
-        title: A short name for the occasion, for calendars. Empty if the question gives none.
-        speeches: The most turns of one speaker on one version of the proposal.
-        debate_tokens: The LLM tokens that the debate of one round may use.
-        concurrent_twins: How many twins are asked at once if they use an LLM.
-        negotiates: False for rooms that were stored before a debate could change the proposal. They stay polls.
-        names: Display names by person ID, also of those who have left the room.
-        open_to_members: It was opened for all members of its project, so later members may take a seat.
-        has_fixed_quorum: The opener gave the quorum, so it does not grow with the room.
-        paired_draws: Random draws do not depend on the rule, so that simulations can compare rules.
-        typed_options: False for rooms that were stored before options had attributes.
-        unused: Parts of the question that the room does not apply. They make the verdict provisional.
-        fallbacks: Set if an LLM is configured but the question was parsed offline.
-        rejected: The number of LLM results that code refused or corrected, by reason.
-    """
-
-    proposal: Proposal
-    rule: Rule
-    quorum: int = Field(ge=1)
-    answer_s: float = Field(gt=0)
-    deadline_s: float = Field(gt=0)
-    seed: int
-    disclosure: DisclosureTier
-    speeches: int = Field(ge=0)
-    model: str | None = None
-    names: Mapping[str, str] = Field(default_factory=dict)  # display names by person ID
-    read_by: ReadBy = "planner"
-    title: str = Field(default="", exclude_if=lambda title: not title)
-    typed_options: bool = False
-    negotiates: bool = False
-    open_to_members: bool = False
-    has_fixed_quorum: bool = False
-    paired_draws: bool = Field(default=False, exclude_if=lambda paired: not paired)
-    debate_tokens: int = Field(default=DEBATE_TOKENS, ge=1)
-    concurrent_twins: int = Field(default=CONCURRENT_TWINS, ge=1, exclude_if=lambda count: count == CONCURRENT_TWINS)
-    unused: tuple[str, ...] = ()
-    fallbacks: tuple[Fallback, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict)
-    opened_by: str | None = None  # the person who was signed in
-    opener: str | None = Field(default=None, exclude_if=lambda opener: opener is None)  # else a hash of the program
-    redacted_from: str | None = Field(default=None, exclude_if=lambda hash: hash is None)  # the original hash
-
-    @property
-    def has_erased_people(self) -> bool:
-        """Whether a participant has been erased and replaced by a pseudonym."""
-        return any(map(is_pseudonym, self.proposal.participants))
-
-    @property
-    def is_large(self) -> bool:
-        """Whether it has more than `MAX_SMALL_ROOM` participants."""
-        return self.proposal.is_large
-
-    @property
-    def veto_policy(self) -> VetoPolicy:
-        """What a veto means. Unless the opener chose, it follows from the number of participants and the issues."""
-        if self.vetoes or self.veto_share is not None:
-            return self.vetoes or "share"
-        issues = self.proposal.issues
-        if not self.is_large or any(issue.kind is IssueKind.ASSIGNMENT for issue in issues):
-            return "any"
-        return "fewest" if all(issue.decides_time and not issue.is_yes_or_no for issue in issues) else "share"
-
-    @property
-    def veto_limit(self) -> int:
-        """The most vetoes against one option that may be overruled."""
-        shares = {"any": 0, "share": VETO_SHARE if self.veto_share is None else self.veto_share, "fewest": 0.5}
-        return int(round(shares[self.veto_policy] * len(self.proposal.participants), 9))
-
-    @property
-    def electors(self) -> tuple[str, ...]:
-        """The IDs of the participants whose scores count."""
-        return tuple(filter(self.is_elector, self.proposal.participants))
-
-    def admits(self, member: str) -> bool:
-        """Return whether a member of the project may take a seat unasked. One who was removed may not."""
-        return self.open_to_members and member not in self.names
-
-    def format_names(self, people: Iterable[str]) -> str:
-        """Join the display names of one or more person IDs, without duplicates: "Ana, Ben and Cleo".
-
-        In a large room, more than three people are only counted: "212 people".
-        """
-        *others, last = (self.names.get(person, person) for person in sorted(set(people)))
-        if self.is_large and len(others) >= _MAX_NAMES:
-            return f"{len(others) + 1} people"
-        return f"{', '.join(others)} and {last}" if others else last
-
-    def apply_review(self, issues: tuple[Issue, ...]) -> "RoomConfig":
-        """Return a copy with the planner's corrected `issues` (none to confirm) and no `unused` parts."""
-        proposal = self.proposal.model_copy(update={"issues": issues or self.proposal.issues})
-        read_by = "planner" if issues else self.read_by
-        return self.model_copy(update={"proposal": proposal, "read_by": read_by, "unused": ()})
-
-    @property
-    def hash(self) -> str:
-        """The hex SHA-256 of the configuration's canonical JSON.
-
-        The room ID and opening time are excluded, so equal requests get equal tie-breaks in any room.
-        """
-        if self.redacted_from:
-            return self.redacted_from
-        terms = self.model_dump(
-            mode="json",
-            exclude={
-                **dict.fromkeys(_NOT_HASHED, True),
-                "proposal": {"id", "room", "asked_at", "names", "project_context"},
-            },
-        )
-        terms["proposal"]["context"] = sorted(terms["proposal"]["context"])
-        defaults = RoomTerms().model_dump(mode="json").items()  # Omitted, so that older rooms keep their hash.
-        return _sha256(dict(term for term in terms.items() if term not in defaults))
-
-    def make_rng(self, purpose: str) -> Random:
-        """Return a random generator seeded by the hash and `purpose`, so that anybody can repeat its draws."""
-        config = self.model_copy(update={"rule": "star"}) if self.paired_draws else self
-        return Random(f"{config.hash}/{purpose}")
-
-    def to_event(self) -> Draft:
-        """Build the room's first event. Its key is fixed, so both the API and the room may append it."""
-        return Draft(
-            stream=room_address(self.proposal.room),
-            kind=EpisodeKind.CHARTER,
-            key="charter",
-            occurred_at=self.proposal.asked_at,
-            payload={**self.model_dump(mode="json"), "hash": self.hash},
-        )
 
 
 def build_room_config(
@@ -494,11 +256,6 @@ def read_config(payload: Mapping[str, Any]) -> RoomConfig:
     return parse_config(
         {**_PLACEHOLDERS, **terms, "proposal": {"issues": (), **proposal}, "redacted_from": payload["hash"]}
     )
-
-
-def _sha256(value: object) -> str:
-    canonical = json.dumps(value, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
-    return hashlib.sha256(canonical.encode()).hexdigest()
 
 
 def _resolve_quorum(request: RoomRequest) -> int:

@@ -9,7 +9,6 @@ from itertools import groupby
 from typing import override
 
 from negotiation.calls import RoundDeadline, call_twin, record_absence
-from negotiation.config import RoomConfig
 from negotiation.debate import DebateRunner
 from negotiation.history import RoundRecord, TurnRecord
 from negotiation.journal import RoomJournal
@@ -31,6 +30,7 @@ from parley.journal import EpisodeKind
 from parley.moves import describe_move
 from parley.ports import Participant
 from parley.proposals import Proposal, format_option, make_option
+from parley.rooms.config import RoomConfig
 
 log = logging.getLogger(__name__)
 

@@ -14,8 +14,7 @@ from typing import Any, Literal
 
 from pydantic import AwareDatetime, BaseModel
 
-from negotiation.config import RoomConfig, read_config
-from negotiation.groups.grouping import Grouping
+from negotiation.config import read_config
 from negotiation.options.amendments import add_candidates, add_terms, list_amendable
 from negotiation.options.candidates import fill_open_issues
 from negotiation.parsing.offline.completion import complete_proposal
@@ -31,6 +30,8 @@ from parley.journal import Episode, EpisodeKind
 from parley.outcomes import Question
 from parley.proposals import Option, Proposal
 from parley.records import Value
+from parley.rooms.config import RoomConfig
+from parley.rooms.groups import Grouping
 from parley.verdicts import Verdict
 
 BALLOT_KEYS = ("position:", "pool", "ballot:", "unsealed", "groups", "absence:positions:", "absence:ballots:")

@@ -16,6 +16,7 @@ from parley.outcomes import Question
 from parley.ports import Clock, Journal, Leases
 from parley.records import Fence, Value
 from parley.resilience.backoff import Backoff
+from parley.rooms.config import RoomConfig
 
 log = logging.getLogger(__name__)
 
@@ -31,6 +32,17 @@ class RoundSuperseded(Exception):
 
 class RoomSuspended(Exception):
     """The room released its lease to wait for people. A submission or its alarm resumes it."""
+
+
+def build_opening(config: RoomConfig) -> Draft:
+    """Build a room's first event. Its key is fixed, so both the API and the room may append it."""
+    return Draft(
+        stream=room_address(config.proposal.room),
+        kind=EpisodeKind.CHARTER,
+        key="charter",
+        occurred_at=config.proposal.asked_at,
+        payload={**config.model_dump(mode="json"), "hash": config.hash},
+    )
 
 
 class RoomJournal:

@@ -13,11 +13,11 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import Self, override
 
-from negotiation.config import RoomConfig, read_config
+from negotiation.config import read_config
 from negotiation.context.round_context import ProjectRecords, RoundContext
 from negotiation.debate import DebateRunner, run_group_chat
 from negotiation.history import parse_payload
-from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded
+from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded, build_opening
 from negotiation.mediation.interface import Mediator
 from negotiation.mediation.offline import OfflineMediator
 from negotiation.outcomes.acceptance import keep_accepted
@@ -33,6 +33,7 @@ from parley.journal import Draft, EpisodeKind
 from parley.ports import Participant
 from parley.processes import ServerFailed
 from parley.records import Value
+from parley.rooms.config import RoomConfig
 from parley.verdicts import Verdict
 
 log = logging.getLogger(__name__)
@@ -180,7 +181,7 @@ class Room:
         await self._commit_verdict(verdict)
 
     async def _open(self) -> None:
-        await self._journal.write_config(self._config.to_event())
+        await self._journal.write_config(build_opening(self._config))
         if read_config(self._journal.history.rounds[0].events["charter"].payload) != self._config:
             raise RequestError(
                 f"room {self._config.proposal.room} was opened with a different configuration",

@@ -20,14 +20,14 @@ from negotiation.calls import RoundDeadline, call_twin, record_absence
 from negotiation.context.round_context import RoundContext
 from negotiation.debate import DebateRunner
 from negotiation.deliberation import Bargaining, Deliberation
-from negotiation.groups.grouping import Grouping, form_clusters
+from negotiation.groups.grouping import form_clusters
 from negotiation.groups.representatives import Nominee, select_representatives
 from negotiation.history import RoundRecord, parse_payload
 from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.mediation.interface import Mediator
 from negotiation.mediation.standing import Standing
 from negotiation.options.opinions import Opinions
-from negotiation.options.pool import Pool, build_pool
+from negotiation.options.pool import build_pool
 from negotiation.outcomes.changes import can_recount_incrementally
 from negotiation.outcomes.conclusion import build_verdict
 from negotiation.outcomes.questions import build_approval_question
@@ -52,6 +52,8 @@ from parley.errors import VoteError
 from parley.journal import EpisodeKind
 from parley.ports import Participant
 from parley.proposals import MAX_SMALL_ROOM, IssueKind, Option, Proposal, format_option, make_option
+from parley.rooms.groups import Grouping
+from parley.rooms.pool import Pool
 from parley.verdicts import Verdict
 
 _PHASE_SHARE = 0.8  # of a large room's remaining time, so that slow positions leave time for the ballots

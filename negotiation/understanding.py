@@ -6,7 +6,6 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.config import ReadBy, RoomConfig
 from negotiation.options.candidates import list_over_budget
 from parley.attributes import RoomRules
 from parley.context import ContextCheck, describe_checks
@@ -15,6 +14,7 @@ from parley.fallback import Fallback
 from parley.profile.description import describe_recurrence, describe_zone
 from parley.proposals import Candidate, Issue, IssueKind, Proposal
 from parley.records import Value
+from parley.rooms.config import ReadBy, RoomConfig
 from parley.text.locale import WEEKDAYS
 from parley.text.words import split_words
 

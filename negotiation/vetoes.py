@@ -6,10 +6,10 @@ The journal keeps every veto as it was cast, so that an overruled person can be 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
-from negotiation.config import RoomConfig
 from negotiation.options.opinions import Opinions
 from parley.ballots import IssueStance, SealedBallot, SealedPosition, SealedStance
 from parley.proposals import IssueKind, Option, Proposal
+from parley.rooms.config import RoomConfig
 from parley.verdicts import VetoRule
 
 _MIN_COST = 1.0

@@ -9,6 +9,7 @@ from actors.chat.workspace import OwnBallotReport, PageLink, ToolResult
 from memory.journal.registry import Project
 from negotiation.config import RoomRequest
 from negotiation.history import RoomHistory
+from negotiation.journal import build_opening
 from negotiation.people.mandate import Mandate
 from negotiation.people.submissions import Submission
 from negotiation.publication import Reader
@@ -119,7 +120,7 @@ class ChatWorkspace:
                     expected=len(project.members),
                 )
                 config = (await configure_room(room, request, self._replica)).model_copy(update={"opened_by": person})
-                await self._journal.append([config.to_event()], new_transaction())
+                await self._journal.append([build_opening(config)], new_transaction())
             await asyncio.to_thread(start_room, self._replica.settings, room)
 
     async def _parse_vote(self, person: str, action: CastVote) -> Submission:

@@ -1,7 +1,6 @@
 """Form a large room's opinion groups from its sealed positions. They are journaled, and never published as they are."""
 
 from collections.abc import Collection, Sequence
-from statistics import fmean
 
 import numpy as np
 
@@ -10,50 +9,12 @@ from negotiation.options.opinions import Opinions
 from parley.ballots import NO_OPINION, SealedStance
 from parley.debate import DISLIKED_BELOW
 from parley.proposals import IssueKind
-from parley.records import Value
+from parley.rooms.groups import Cluster, GroupTally, Placement
 
 MIN_VOTES = 7
 """The number of votes from which Polis places a person."""
 
 _NEUTRAL_WITHIN = (NO_OPINION - DISLIKED_BELOW) / NO_OPINION
-
-
-class Placement(Value):
-    """A person's point on the first two principal components."""
-
-    person: str
-    x: float
-    y: float
-
-
-class GroupTally(Value):
-    """One group's votes on one candidate. `votes` includes neutral ones, and `secret` of them were secret."""
-
-    issue: str
-    candidate: str
-    agree: int
-    disagree: int
-    votes: int
-    secret: int
-
-
-class Cluster(Value):
-    """People who vote alike. The `tallies` of all clusters list the same candidates in the same order."""
-
-    members: tuple[Placement, ...]
-    tallies: tuple[GroupTally, ...]
-
-    @property
-    def centre(self) -> tuple[float, float]:
-        """The mean of the members' points."""
-        return fmean(each.x for each in self.members), fmean(each.y for each in self.members)
-
-
-class Grouping(Value):
-    """The payload of a `groups` event: the groups on one version of the proposal, and whose twins debate it."""
-
-    clusters: tuple[Cluster, ...]
-    representatives: tuple[str, ...]
 
 
 def form_clusters(opinions: Opinions, secret: Collection[str]) -> tuple[Cluster, ...]:

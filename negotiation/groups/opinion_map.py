@@ -5,9 +5,9 @@ from math import hypot, prod
 from statistics import pstdev
 from string import ascii_uppercase
 
-from negotiation.groups.grouping import Cluster, GroupTally
 from parley.proposals import Proposal
 from parley.records import Value
+from parley.rooms.groups import Cluster, GroupTally
 
 MIN_SECRET_BALLOTS = 10
 """In a room with secret ballots, every published figure rests on at least this many that are not the reader's."""

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from math import dist
 from typing import NamedTuple
 
-from negotiation.groups.grouping import Cluster
+from parley.rooms.groups import Cluster
 
 _PER_GROUP = 2
 _MIN_REPRESENTATIVES = 4

@@ -3,12 +3,12 @@
 from collections.abc import Mapping, Sequence
 from statistics import fmean
 
-from negotiation.config import RoomConfig
 from negotiation.voting.registry import select_winner
 from negotiation.voting.rules import APPROVAL_THRESHOLD, TieBreaker, build_matrix
 from parley.ballots import NO_OPINION, SealedBallot
 from parley.debate import DISLIKED_BELOW
 from parley.proposals import Option
+from parley.rooms.config import RoomConfig
 
 _LUKEWARM_BELOW = 3.25  # halfway between no opinion and "I like it"
 

@@ -14,18 +14,11 @@ from negotiation.options.schedule import build_cost_table, solve_schedule
 from negotiation.options.subsets import select_members
 from parley.ballots import SealedPosition
 from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal, make_option
-from parley.records import Value
+from parley.rooms.pool import Pool
 from parley.verdicts import Rule
 
 _MAX_ASSIGNMENTS = 8
 _MAX_LARGE_ROOM_PROPOSALS = 8
-
-
-class Pool(Value):
-    """Options in display order. `exact` is False if the search for the best ones hit its limit."""
-
-    options: tuple[Option, ...]
-    exact: bool = True
 
 
 def build_pool(

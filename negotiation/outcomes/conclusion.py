@@ -3,7 +3,6 @@
 from collections.abc import Collection, Mapping
 from math import ceil
 
-from negotiation.config import RoomConfig
 from negotiation.options.opinions import Opinions
 from negotiation.options.subsets import select_members
 from negotiation.outcomes.infeasible import find_remedy, find_subgroups
@@ -20,6 +19,7 @@ from parley.context import describe_checks
 from parley.context_checks import check_choices, list_joint_violations
 from parley.outcomes import Member, Outcome, Turnout
 from parley.proposals import IssueKind
+from parley.rooms.config import RoomConfig
 from parley.verdicts import Certificate, Verdict, VetoRule, Winners
 
 _MIN_CONFIDENCE = 0.1  # At or below this, a score rests on a remote similarity and is not an opinion.

@@ -3,12 +3,12 @@
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 
-from negotiation.config import RoomTerms
 from negotiation.options.opinions import Opinions
 from negotiation.people.submissions import Mark, Submission
 from parley.ballots import NO_OPINION, IssueStance, SealedBallot, SealedPosition, SealedStance, Veto
 from parley.disclosure import OWN_VOTE_REASON
 from parley.proposals import Candidate, Issue, IssueKind, Option, Proposal
+from parley.rooms.config import RoomTerms
 
 ACCEPTED_SCORE = 3.5
 """The minimum score of a candidate that the person accepted: the same as free time in a calendar."""

@@ -4,11 +4,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import reduce
 from itertools import groupby
 
-from negotiation.config import MAX_PARTICIPANTS, RoomConfig
 from negotiation.people.submissions import Submission
 from parley.errors import RequestError
 from parley.journal import Episode, EpisodeKind
 from parley.proposals import MAX_SMALL_ROOM, Candidate, Issue, IssueKind
+from parley.rooms.config import MAX_PARTICIPANTS, RoomConfig
 
 _CONFIG_KINDS = ("understanding", "join", "leave", "expect", "optional", "required")
 

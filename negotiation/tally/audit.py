@@ -12,7 +12,6 @@ from typing import NamedTuple, Protocol
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from negotiation.config import RoomTerms
 from negotiation.history import parse_payload
 from negotiation.validation import is_evidence_id
 from parley.ballots import IssueStance, Move, SealedBallot, SealedCandidates, SealedPosition, SealedStance
@@ -28,6 +27,7 @@ from parley.profile.decisions import Decision
 from parley.profile.entries import Statement
 from parley.profile.values import Knowledge, Offer
 from parley.proposals import Candidate, Choice, Option, Proposal
+from parley.rooms.config import RoomTerms
 from parley.terms import Claim, Commitment
 
 type EventLookup = Callable[[str], Awaitable[Draft | None]]

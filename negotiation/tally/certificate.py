@@ -5,7 +5,6 @@ from dataclasses import replace
 
 import numpy as np
 
-from negotiation.config import RoomConfig
 from negotiation.options.opinions import Opinions
 from negotiation.tally.bargain import build_table
 from negotiation.tally.explanation import explain_verdict
@@ -26,6 +25,7 @@ from negotiation.voting.rules import (
 )
 from parley.ballots import NO_OPINION, Absence, Move, SealedBallot
 from parley.outcomes import Outcome
+from parley.rooms.config import RoomConfig
 from parley.verdicts import Certificate, Flip, Prediction, Regret, Verdict, VetoRecord, Winners
 
 type WinnerFunction = Callable[[BallotMatrix], str]

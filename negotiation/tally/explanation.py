@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Mapping
 
-from negotiation.config import RoomConfig
 from negotiation.options.assignment import list_tasks, sum_hours
 from negotiation.options.candidates import list_over_budget
 from negotiation.options.opinions import Opinions
@@ -14,6 +13,7 @@ from parley.ballots import NO_OPINION, SealedBallot
 from parley.context import describe_checks
 from parley.outcomes import Outcome, PendingReason
 from parley.proposals import IssueKind, Option, format_option
+from parley.rooms.config import RoomConfig
 from parley.verdicts import Verdict, VetoRecord
 
 _DISSENT_BELOW = 2.25  # an open question alone lowers a neutral 2.5 to 2.3, which is no dissent

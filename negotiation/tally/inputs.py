@@ -5,12 +5,12 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from math import isfinite
 
-from negotiation.config import RoomConfig
 from negotiation.options.assignment import AssignmentResult, list_tasks, solve_assignment
 from negotiation.options.opinions import Opinions
 from parley.ballots import Absence, Move, SealedBallot, SealedPosition
 from parley.context import ContextCheck
 from parley.proposals import Issue, Option, Proposal, format_option
+from parley.rooms.config import RoomConfig
 
 
 @dataclass(frozen=True)

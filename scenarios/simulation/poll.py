@@ -15,7 +15,6 @@ from typing import Any, NamedTuple
 import numpy as np
 from pydantic_core import from_json, to_json
 
-from negotiation.config import RoomConfig
 from negotiation.options.composition import MAX_COMBINATIONS, MAX_COMPOSED
 from negotiation.outcomes.conclusion import count_needed_opinions
 from negotiation.voting.registry import select_winner
@@ -23,6 +22,7 @@ from negotiation.voting.rules import BallotMatrix, FloatArray, RuleResult, TieBr
 from parley.ballots import NO_OPINION
 from parley.outcomes import Outcome
 from parley.proposals import Issue, IssueKind, Option
+from parley.rooms.config import RoomConfig
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.liars import LIES, Liar, Lie
 from scenarios.simulation.poll_arrays import BoolArray, DealSpace, UtilityArrays, apply_lies, build_pools, score_pools

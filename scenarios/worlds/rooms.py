@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 from actors.matching.offline.matcher import OfflineMatcher
 from memory.encoders.embedding import LocalEmbedder
-from negotiation.config import IssueRequest, Mode, OptionRequest
+from negotiation.config import IssueRequest, OptionRequest
 from parley.disclosure import DisclosureSettings
 from parley.journal import Draft
 from parley.ports import ChatModel
@@ -28,6 +28,7 @@ from parley.profile.values import (
     TextConstraint,
 )
 from parley.proposals import IssueKind
+from parley.rooms.config import Mode
 from parley.schedule import Interval, span_days
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import NOW, RoomRun, SimulatedParticipant, build_profile_draft, simulate_room

@@ -3,14 +3,7 @@
 from statistics import mode
 
 from memory.journal.listings import Listings
-from negotiation.config import (
-    RoomConfig,
-    RoomEnvironment,
-    RoomRequest,
-    build_room_config,
-    make_parse_request,
-    read_config,
-)
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request, read_config
 from negotiation.context.reader import build_context, fit_prompt
 from negotiation.parsing.interface import ParsedQuestion
 from negotiation.parsing.offline.parser import split_proposal
@@ -19,6 +12,7 @@ from negotiation.plans.reading import parse_plan
 from parley.errors import RequestError
 from parley.identity import room_address
 from parley.proposals import Proposal
+from parley.rooms.config import RoomConfig
 from serving.api.dependencies import Replica
 
 _MAX_CONTEXT_NOTES = 50

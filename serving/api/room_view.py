@@ -8,7 +8,6 @@ from functools import cached_property
 from typing import Any, Self
 
 from actors.directory import TwinHandle
-from negotiation.config import RoomConfig
 from negotiation.history import RoomHistory, RoundRecord, Waiting, parse_payload
 from negotiation.people.participation import list_all_participants
 from negotiation.people.submissions import SIGNED_KINDS
@@ -21,6 +20,7 @@ from parley.errors import RequestError, TwinError
 from parley.identity import derive_id, is_pseudonym
 from parley.journal import Episode, EpisodeKind
 from parley.proposals import format_option
+from parley.rooms.config import RoomConfig
 from parley.verdicts import Verdict
 from serving.api.withdrawal import withdraw_proposals
 from serving.auth.tokens import Caller

@@ -4,10 +4,10 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 
 from memory.notifications.outbox import NotificationDraft, RoomNotifications
-from negotiation.config import RoomConfig
 from negotiation.history import RoomHistory, Waiting, parse_payload
 from parley.journal import Episode, EpisodeKind
 from parley.outcomes import Outcome
+from parley.rooms.config import RoomConfig
 from parley.verdicts import Verdict
 
 _STILL_OPEN: frozenset[Outcome] = frozenset({"no_opinion", "no_candidates", "no_quorum"})

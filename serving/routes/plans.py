@@ -8,10 +8,11 @@ from fastapi import APIRouter, Query
 
 from actors.voting.brief import MemberBrief
 from memory.journal.registry import Person
-from negotiation.config import RoomConfig, RoomRequest
+from negotiation.config import RoomRequest
 from negotiation.plans.interface import PlanRequest
 from negotiation.review import PlanReview
 from parley.errors import RequestError, RetrievalError
+from parley.rooms.config import RoomConfig
 from serving.api.dependencies import Replica, ReplicaDep, Uid
 from serving.api.room_setup import configure_plan, load_plan_proposal
 from serving.auth.access import AccessDep

@@ -8,7 +8,7 @@ from fastapi import APIRouter, Query
 
 from graph import ontology
 from graph.ontology import Relation
-from negotiation.config import RoomConfig, read_config
+from negotiation.config import read_config
 from negotiation.history import RoomHistory, parse_payload
 from parley.ballots import Move
 from parley.errors import RequestError
@@ -16,6 +16,7 @@ from parley.identity import project_group
 from parley.journal import Episode, EpisodeKind
 from parley.proposals import Option, format_option
 from parley.records import Fact
+from parley.rooms.config import RoomConfig
 from serving.api.dependencies import Replica, ReplicaDep, Uid
 from serving.api.room_view import RoomView, identify_reader
 from serving.auth.access import AccessDep

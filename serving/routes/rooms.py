@@ -9,13 +9,9 @@ from typing import Annotated
 from fastapi import APIRouter, Header, Query
 from pydantic import BaseModel
 
-from negotiation.config import (
-    IssueRequest,
-    RoomConfig,
-    RoomRequest,
-    read_config,
-)
+from negotiation.config import IssueRequest, RoomRequest, read_config
 from negotiation.history import RoomHistory
+from negotiation.journal import build_opening
 from negotiation.publication import Reader
 from negotiation.tally.audit import EventLookup, find_own_event
 from negotiation.understanding import Understanding, describe_understanding
@@ -25,6 +21,7 @@ from parley.identity import PersonId, derive_id, new_transaction, room_address
 from parley.journal import Draft, Episode, EpisodeKind
 from parley.log import bind_scope
 from parley.records import Evidence
+from parley.rooms.config import RoomConfig
 from parley.verdicts import Certificate
 from serving.api.dependencies import Replica, ReplicaDep, Uid
 from serving.api.room_setup import configure_room, require_group
@@ -99,7 +96,7 @@ async def create_room(
             caller = access.caller
             opener = {"opened_by": caller.person} if caller.person else {"opener": identify_caller(caller)}
             config = (await configure(room)).model_copy(update=opener)
-            stored = await replica.adapters.journal.append([config.to_event()], transaction)
+            stored = await replica.adapters.journal.append([build_opening(config)], transaction)
         await asyncio.to_thread(start_room, replica.settings, room)
     return read_config(stored[0].payload)
 

@@ -5,7 +5,6 @@ from typing import Annotated, Any, Literal, Self
 
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
-from negotiation.config import MAX_PARTICIPANTS, RoomTerms
 from negotiation.groups.opinion_map import OpinionMap
 from negotiation.history import Waiting
 from negotiation.people.ballot_form import BallotAnswer
@@ -20,6 +19,7 @@ from parley.identity import PersonId, ProjectId, RoomId, Title
 from parley.outcomes import Outcome, Turnout
 from parley.proposals import DisclosureTier, Issue, IssueKind, Option
 from parley.records import Evidence
+from parley.rooms.config import MAX_PARTICIPANTS, RoomTerms
 from parley.verdicts import Certificate, Rule, Verdict
 from serving.schemas.base import FreeText, Schema, Timestamp
 

@@ -17,7 +17,7 @@ from actors.stores_host import Stores
 from actors.tracing import span
 from actors.voting.evaluation import may_rule_out
 from memory.journal.registry import Person
-from negotiation.config import RoomConfig, parse_config, read_config
+from negotiation.config import parse_config, read_config
 from negotiation.journal import RoomJournal
 from negotiation.mediation.fallback import build_mediator
 from negotiation.room import FailingRoom, Room, is_transient
@@ -31,6 +31,7 @@ from parley.log import bind_scope
 from parley.processes import ServerFailed
 from parley.profile.entries import Statement
 from parley.proposals import MAX_SMALL_ROOM, Choice, Proposal
+from parley.rooms.config import RoomConfig
 from parley.settings import Settings
 from serving.composition import Adapters, build_directory, build_stores, open_adapters, open_twin_factory
 from serving.erasure.eraser import Eraser

@@ -5,10 +5,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 
-from negotiation.config import IssueRequest, OptionRequest, RoomConfig, RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import IssueRequest, OptionRequest, RoomEnvironment, RoomRequest, build_room_config
 from negotiation.context.round_context import ProjectRecords
 from negotiation.history import RoomHistory
-from negotiation.journal import RoomJournal
+from negotiation.journal import RoomJournal, build_opening
 from negotiation.people.submissions import BallotPaper, Submission
 from negotiation.publication import Reader, list_cited_evidence
 from negotiation.room import Room
@@ -19,6 +19,7 @@ from parley.disclosure import Permissions
 from parley.errors import VoteError
 from parley.journal import Episode
 from parley.proposals import Candidate, Choice, Option, Proposal, make_option
+from parley.rooms.config import RoomConfig
 from parley.verdicts import Verdict
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from serving.api.room_view import RoomView
@@ -163,7 +164,7 @@ class RoomHarness:
         return RoomHistory(await self.events())
 
     async def submit(self, submission: Submission) -> None:
-        await self.journal.append([self.config.to_event()], "t")
+        await self.journal.append([build_opening(self.config)], "t")
         history = await self.history()
         await self.journal.append([build_submission_draft(submission, str(history.version), history, self.clock)], "t")
 

@@ -12,7 +12,6 @@ from dataclasses import dataclass
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
-from negotiation.config import RoomConfig
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from parley.ballots import SealedBallot
@@ -20,6 +19,7 @@ from parley.clock import FixedClock
 from parley.journal import Draft, Episode
 from parley.proposals import Option, Proposal
 from parley.records import Fence
+from parley.rooms.config import RoomConfig
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, make_candidates, make_config
 
 PEOPLE = ("ana", "ben", "cara")

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from negotiation.journal import build_opening
 from negotiation.room_actor import RoomHost
 from serving.api.room_view import RoomView
 from serving.workers.hosts import HostedRoomFactory
@@ -29,7 +30,7 @@ async def test_failing_setup_is_retried_then_aborted(
     harness: TwinHarness, monkeypatch: pytest.MonkeyPatch, room: str, stored: dict[str, str], cause: str
 ) -> None:
     adapters, address = harness.adapters, f"room/{room}"
-    opening = make_config(("ana", "ben"), {"issues": [issue("film", "a", "b")]}, room=room).to_event()
+    opening = build_opening(make_config(("ana", "ben"), {"issues": [issue("film", "a", "b")]}, room=room))
     await adapters.journal.append([opening.model_copy(update={"payload": opening.payload | stored})], "t")
 
     async def opened(_: HostedRoomFactory) -> object:

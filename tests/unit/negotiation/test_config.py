@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from negotiation.config import read_config
+from negotiation.journal import build_opening
 from negotiation.options.candidates import fill_open_issues
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.submissions import Submission
@@ -48,9 +49,9 @@ def test_hash_ignores_participant_order() -> None:
 
 def test_config_round_trip() -> None:
     config = make_config(PEOPLE, {"question": "When should we meet?"}, timezone="Europe/Berlin")
-    again = read_config(config.to_event().payload)
+    again = read_config(build_opening(config).payload)
     assert again == config
-    assert again.hash == config.hash == config.to_event().payload["hash"]
+    assert again.hash == config.hash == build_opening(config).payload["hash"]
 
 
 def test_default_seed_is_derived_from_terms() -> None:

@@ -9,7 +9,7 @@ import numpy as np
 import pytest
 
 from negotiation.groups.clustering import cluster_points, project_votes
-from negotiation.groups.grouping import Cluster, form_clusters
+from negotiation.groups.grouping import form_clusters
 from negotiation.groups.opinion_map import build_opinion_map
 from negotiation.groups.representatives import Nominee, select_representatives
 from negotiation.history import RoomHistory
@@ -22,6 +22,7 @@ from parley.ballots import SealedBallot, SealedPosition
 from parley.debate import Speech
 from parley.journal import Draft, EpisodeKind
 from parley.proposals import Proposal
+from parley.rooms.groups import Cluster
 from serving.api.room_view import RoomView
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config

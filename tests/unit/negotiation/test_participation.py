@@ -2,13 +2,13 @@
 
 import pytest
 
-from negotiation.config import RoomConfig
 from negotiation.people.ballot_form import BallotForm
 from negotiation.people.participation import apply_submissions, check_can_leave
 from negotiation.people.submissions import Submission
 from negotiation.tally.explanation import state_outcome
 from parley.ballots import SealedStance
 from parley.errors import RequestError
+from parley.rooms.config import RoomConfig
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 

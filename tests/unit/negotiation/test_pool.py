@@ -10,9 +10,10 @@ from hypothesis import strategies as st
 
 from negotiation.options.candidates import fill_open_issues, make_day_candidate
 from negotiation.options.opinions import Opinions
-from negotiation.options.pool import Pool, build_pool
+from negotiation.options.pool import build_pool
 from parley.ballots import IssueStance, SealedPosition, SealedStance
 from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal, make_option
+from parley.rooms.pool import Pool
 from parley.verdicts import Rule
 from tests.fakes.room_people import OPENED_AT, make_candidates, veto
 

@@ -6,7 +6,6 @@ from itertools import count
 
 import pytest
 
-from negotiation.config import RoomTerms
 from negotiation.journal import RoomJournal
 from negotiation.outcomes.changes import needs_recount
 from negotiation.people.mandate import Mandate
@@ -16,6 +15,7 @@ from parley.attributes import OptionAttributes
 from parley.ballots import SealedStance
 from parley.outcomes import PendingCheck
 from parley.proposals import Candidate, IssueKind
+from parley.rooms.config import RoomTerms
 from parley.verdicts import Verdict
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config

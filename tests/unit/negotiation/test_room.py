@@ -7,21 +7,13 @@ from datetime import timedelta
 import pytest
 
 from negotiation.calls import RoundDeadline, call_twin
-from negotiation.config import RoomConfig
 from parley.ballots import SealedBallot, SealedStance
 from parley.errors import VoteError
 from parley.journal import EpisodeKind
 from parley.proposals import Candidate, Option, Proposal
+from parley.rooms.config import RoomConfig
 from parley.verdicts import Verdict
-from tests.fakes.room_people import (
-    OPENED_AT,
-    RoomHarness,
-    ScriptedTwin,
-    decide,
-    issue,
-    make_candidates,
-    make_config,
-)
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, decide, issue, make_candidates, make_config
 
 PEOPLE = ("ana", "ben", "cara")
 FILMS = [issue("film", "a", "b", "c").model_dump()]

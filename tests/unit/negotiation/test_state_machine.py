@@ -10,10 +10,10 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from graph.projection import build_project_facts
-from negotiation.config import Autonomy, Mode
 from negotiation.history import RoomHistory
 from parley.journal import Draft, Episode, EpisodeKind
 from parley.records import Fence
+from parley.rooms.config import Autonomy, Mode
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, view_openly
 
 NAMES = ("ana", "ben", "cara")

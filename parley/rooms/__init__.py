@@ -1,0 +1,1 @@
+"""The data that the events of a room carry."""
