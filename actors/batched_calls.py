@@ -2,8 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Coroutine, Sequence
-from functools import partial
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Protocol
 from uuid import UUID, uuid4
 
 from actors.ray_calls import ActorFailed, ActorUnavailable
@@ -24,11 +23,19 @@ class PendingCall(NamedTuple):
 type BatchItem = PendingCall | tuple[object, ...]
 
 
-class BatchClient:
-    """Calls an actor whose method `run_batch` is served by a `BatchServer`."""
+class BatchHost(Protocol):
+    """An actor that has a `BatchServer`."""
 
-    def __init__(self, actor: Actor) -> None:
-        self._send = Batcher[BatchItem, Any](partial(actor.call, "run_batch"))
+    async def run_batch(self, items: Sequence[BatchItem]) -> list[object]:
+        """Pass the items to `BatchServer.run`."""
+        ...
+
+
+class BatchClient:
+    """Sends calls that are made at the same time to an actor in one message."""
+
+    def __init__(self, actor: Actor[BatchHost]) -> None:
+        self._send = Batcher[BatchItem, Any](lambda items: actor.call(BatchHost.run_batch, items))
 
     async def call(self, *args: object) -> Any:
         """Return the result of one call. Raises like `Actor.call`."""

@@ -11,6 +11,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from actors.interpreter import tune_interpreter
+from actors.remote import Invocation, Method
 from parley.errors import RequestError, TwinError
 from parley.liveness import LivenessMonitor, PeerUnresponsive, SingleFlight
 
@@ -39,7 +40,7 @@ class ActorFailed(Exception):
     """The actor raised an unexpected exception, which indicates a bug."""
 
 
-class RayActor:
+class RayActor[T]:
     """An `actors.runtime.Actor` on Ray. It is detached, so it outlives the process that started it.
 
     See `actors.runtime.get_actor` for the arguments.
@@ -48,7 +49,7 @@ class RayActor:
     def __init__(
         self,
         name: str,
-        actor_class: type,
+        actor_class: type[T],
         arguments: tuple[object, ...],
         options: Mapping[str, Any],
         turn: int | None = None,
@@ -61,28 +62,29 @@ class RayActor:
         self._connect_once = SingleFlight(self._connect)
         self._monitor = LivenessMonitor(self._ping)
 
-    async def call(self, method: str, *args: object) -> Any:
+    async def call[**P, R](self, method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
         """Call a method and await its result. See `Actor.call` for the errors."""
         from ray.exceptions import GetTimeoutError, RayActorError, RayError, RayTaskError, TaskCancelledError
 
         try:
-            return await self._monitor.run(_invoke(self._handle or await self._connect_once(), method, args))
+            handle = self._handle or await self._connect_once()
+            return await self._monitor.run(_invoke(handle, Invocation.of(method, *args, **kwargs)))
         except PeerUnresponsive as error:
-            raise ActorUnresponsive(f"{method}: {error}") from error
+            raise ActorUnresponsive(f"{method.__name__}: {error}") from error
         except RayTaskError as error:
             if isinstance(error.cause, TwinError | RequestError):
                 raise error.cause from None
             # Only the type: the message may quote personal data. The actor has logged the details.
-            raise ActorFailed(f"{method} failed: {type(error.cause).__name__}") from error
+            raise ActorFailed(f"{method.__name__} failed: {type(error.cause).__name__}") from error
         except (RayActorError, TaskCancelledError, GetTimeoutError) as error:
             self._handle = None
-            raise ActorUnavailable(f"{method}: {type(error).__name__}") from error
+            raise ActorUnavailable(f"{method.__name__}: {type(error).__name__}") from error
         except RayError as error:
-            raise ActorFailed(f"{method}: {type(error).__name__}") from error
+            raise ActorFailed(f"{method.__name__}: {type(error).__name__}") from error
 
-    def send(self, method: str, *args: object) -> None:
+    def send[**P](self, method: Method[T, P, object], /, *args: P.args, **kwargs: P.kwargs) -> None:
         """Call a method without waiting for the result. Blocks while the actor is looked up."""
-        getattr(self._handle or self._connect(), method).remote(*args)
+        getattr(self._handle or self._connect(), method.__name__).remote(*args, **kwargs)
 
     def _connect(self) -> Any:
         """Look the actor up, creating it if necessary. Blocks."""
@@ -129,8 +131,8 @@ def _place_round_robin(turn: int) -> dict[str, Any]:
     return {"scheduling_strategy": NodeAffinitySchedulingStrategy(node, soft=True), "memory": 1}
 
 
-async def _invoke(handle: Any, method: str, args: tuple[object, ...]) -> Any:
-    return await getattr(handle, method).remote(*args)
+async def _invoke(handle: Any, invocation: Invocation) -> Any:
+    return await getattr(handle, invocation.method).remote(*invocation.args, **invocation.kwargs)
 
 
 @contextmanager

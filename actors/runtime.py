@@ -3,21 +3,21 @@
 import asyncio
 import threading
 from concurrent.futures import Future
-from contextlib import suppress
 from functools import cache
 from typing import Any, Protocol
 
 import uvloop
 
-from actors.ray_calls import ActorFailed, ActorUnavailable, RayActor
+from actors.ray_calls import ActorFailed, RayActor
+from actors.remote import Invocation, Method
 from parley.errors import RequestError, TwinError
 from parley.settings import Settings
 
 
-class Actor(Protocol):
-    """A handle to a named object with async methods, which is started on first use."""
+class Actor[T](Protocol):
+    """A handle to a named instance of `T`, which is started on first use."""
 
-    async def call(self, method: str, *args: object) -> Any:
+    async def call[**P, R](self, method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
         """Call a method and await its result. The call continues if the caller is cancelled.
 
         Raises:
@@ -27,18 +27,18 @@ class Actor(Protocol):
         """
         ...
 
-    def send(self, method: str, *args: object) -> None:
+    def send[**P](self, method: Method[T, P, object], /, *args: P.args, **kwargs: P.kwargs) -> None:
         """Call without waiting for the result. Blocks while the actor is looked up."""
         ...
 
 
-_actors: dict[tuple[Settings, str], Actor] = {}
+_actors: dict[tuple[Settings, str], Actor[Any]] = {}
 _actors_lock = threading.Lock()
 
 
-def get_actor(
-    settings: Settings, name: str, actor_class: type, *arguments: object, turn: int | None = None, **options: Any
-) -> Actor:
+def get_actor[T](
+    settings: Settings, name: str, actor_class: type[T], *arguments: object, turn: int | None = None, **options: Any
+) -> Actor[T]:
     """Return a handle to the server's one actor called `name`, without blocking.
 
     Args:
@@ -59,20 +59,14 @@ def get_actor(
         return _actors[settings, name]
 
 
-async def notify(actor: Actor, method: str, *args: object) -> None:
-    """Call an actor's method as a hint, ignoring an unavailable actor."""
-    with suppress(ActorUnavailable):
-        await actor.call(method, *args)
-
-
-class LocalActor:
+class LocalActor[T]:
     """An in-process `Actor`. All share one event loop thread, so any thread may call them."""
 
-    def __init__(self, instance: object) -> None:
+    def __init__(self, instance: T) -> None:
         self._instance, self._loop = instance, _get_event_loop()
         self._pending: set[Future[Any]] = set()  # asyncio itself keeps no task alive
 
-    async def call(self, method: str, *args: object) -> Any:
+    async def call[**P, R](self, method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
         """Run a method on the actors' event loop and await its result. The call continues if the caller is cancelled.
 
         Raises:
@@ -80,18 +74,18 @@ class LocalActor:
             ActorFailed: The actor raised any other exception.
         """
         try:
-            return await asyncio.shield(asyncio.wrap_future(self._submit(method, args)))
+            return await asyncio.shield(asyncio.wrap_future(self._submit(Invocation.of(method, *args, **kwargs))))
         except (TwinError, RequestError):
             raise
         except Exception as error:
-            raise ActorFailed(f"{method} failed: {type(error).__name__}") from error
+            raise ActorFailed(f"{method.__name__} failed: {type(error).__name__}") from error
 
-    def send(self, method: str, *args: object) -> None:
+    def send[**P](self, method: Method[T, P, object], /, *args: P.args, **kwargs: P.kwargs) -> None:
         """Schedule a method on the actors' event loop without waiting for it."""
-        self._submit(method, args)
+        self._submit(Invocation.of(method, *args, **kwargs))
 
-    def _submit(self, method: str, args: tuple[object, ...]) -> Future[Any]:
-        future = asyncio.run_coroutine_threadsafe(getattr(self._instance, method)(*args), self._loop)
+    def _submit(self, invocation: Invocation) -> Future[Any]:
+        future = asyncio.run_coroutine_threadsafe(invocation.run(self._instance), self._loop)
         self._pending.add(future)
         future.add_done_callback(self._pending.discard)
         return future

@@ -15,6 +15,7 @@ from zoneinfo import ZoneInfo
 
 from actors.batched_calls import BatchItem, BatchServer
 from actors.ray_calls import log_unexpected_errors
+from actors.remote import Invocation
 from actors.tracing import span, start_tracing
 from actors.twin import Twin
 from parley.errors import Fenced, TwinError
@@ -77,8 +78,8 @@ class TwinActor:
         await self._factory()
         await asyncio.to_thread(_warm_up)
 
-    async def ask(self, person: str, method: str, args: tuple[object, ...], traceparent: str = "") -> Any:
-        """Call `Twin.<method>(*args)` for a person, as a child of the W3C trace context `traceparent`.
+    async def ask(self, person: str, invocation: Invocation, traceparent: str = "") -> Any:
+        """Call a method of a person's twin, as a child of the W3C trace context `traceparent`.
 
         Raises:
             Fenced: The twin has moved to another host, so the caller must look it up again.
@@ -88,8 +89,8 @@ class TwinActor:
                 self._retire_twins()
         slot = self._enter(person)
         try:
-            with bind_scope(twin=person), log_unexpected_errors("twin"), span(f"twin.{method}", traceparent):
-                return await getattr(await slot.twin(), method)(*args)
+            with bind_scope(twin=person), log_unexpected_errors("twin"), span(f"twin.{invocation.method}", traceparent):
+                return await invocation.run(await slot.twin())
         except Fenced:
             self._evict(person, slot)
             raise

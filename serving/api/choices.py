@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import get_args
 
 from actors.prediction.crowd import format_issue_question
+from actors.twin import Twin
 from actors.voting.answers import record_answer
 from actors.voting.recommendation import rate_option
 from ingestion.extraction.privacy import is_private
@@ -165,7 +166,7 @@ async def predict_stances(replica: Replica, uid: str, proposal: Proposal) -> dic
     """Return the twin's stances by (issue, candidate); none if it is unavailable, so voting still works."""
     listed = proposal.close(proposal.issues)
     try:
-        position = await asyncio.wait_for(replica.twin(uid).preview_position(listed), _PREDICTION_TIMEOUT_S)
+        position = await asyncio.wait_for(replica.twin(uid).call(Twin.preview_position, listed), _PREDICTION_TIMEOUT_S)
     except (VoteError, TimeoutError):
         return {}
     return {(each.issue, stance.option): stance for each in position.stances for stance in each.stances}

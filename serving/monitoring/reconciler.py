@@ -5,6 +5,7 @@ from typing import Any
 
 from actors.reconciliation import ProjectionAuditor, ProjectionDifference
 from actors.stores_host import Stores
+from actors.twin import Twin
 from ingestion.pipeline import DONE, JobOutcome
 from memory.journal.registry import Person
 from memory.monitoring.metrics import MetricsStore, ProjectionCounts, ReconciliationReport
@@ -61,7 +62,7 @@ async def _repair(person: str, adapters: Adapters) -> bool:
         return False
     try:
         twin = build_directory(adapters).twin(person)
-        consistent = await twin.repair_projections()
+        consistent = await twin.call(Twin.repair_projections)
         await twin.sleep()  # Its keyword index was built from the stale projection.
         return consistent
     finally:

@@ -10,6 +10,7 @@ from uuid import UUID
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from actors.directory import TwinHandle
+from actors.twin import Twin
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.files.originals import OriginalStore
 from negotiation.publication import Reader
@@ -29,7 +30,7 @@ async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle]
         get_twin: Returns the twin of a person ID.
         file: Receives the export as a ZIP archive.
     """
-    person, profile = await adapters.registry.get_person(uid), await get_twin(uid).profile()
+    person, profile = await adapters.registry.get_person(uid), await get_twin(uid).call(Twin.profile)
     tables = await adapters.postgres.run(
         partial(export_rows, person.uid)
     )  # Before the journal, which then covers them.

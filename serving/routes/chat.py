@@ -12,6 +12,7 @@ from fastapi.responses import Response
 from actors.chat.answer import Answer
 from actors.chat.conversation import make_answer_channel
 from actors.chat.retraction import build_edit_drafts
+from actors.twin import Twin
 from ingestion.events.normalise import ChatTurnInput
 from parley.clock import next_timestamp
 from parley.errors import RequestError, TwinError
@@ -65,7 +66,7 @@ async def store_message(uid: str, body: ChatIn, replica: Replica, replaces: Sequ
 
 async def fetch_answer(uid: str, session_id: str, message_id: str, replica: Replica) -> ChatOut:
     """Wait for the twin's complete answer to a stored message."""
-    return _present_answer(message_id, await replica.twin(uid).reply(session_id, message_id))
+    return _present_answer(message_id, await replica.twin(uid).call(Twin.reply, session_id, message_id))
 
 
 async def _append_turn(
@@ -123,7 +124,7 @@ async def _check_message_id(uid: str, body: ChatIn, message_id: str, sender: str
 async def stream_answer(uid: str, session_id: str, message_id: str, replica: Replica) -> AsyncGenerator[StreamEvent]:
     """Yield best-effort `token` events for a stored message, then one `done` or `error` event."""
     async with replica.adapters.streams.subscribe(make_answer_channel(uid, session_id, message_id)) as tokens:
-        reply = asyncio.create_task(replica.twin(uid).reply(session_id, message_id))
+        reply = asyncio.create_task(replica.twin(uid).call(Twin.reply, session_id, message_id))
         async with aclosing(_read_until_done(reply, tokens)) as received:
             async for token in received:
                 yield StreamEvent("token", {"text": token})

@@ -6,6 +6,7 @@ from typing import Annotated
 from fastapi import APIRouter, Query
 
 from actors.profile.disclosure import DisclosureOverview
+from actors.twin import Twin
 from actors.voting.probing import PRICE_WINDOW
 from negotiation.config import read_config
 from negotiation.history import RoomHistory, RoundRecord
@@ -31,7 +32,7 @@ _MAX_CHECKED_ROOMS = 10
 async def get_disclosure(uid: Uid, id: Uid, replica: ReplicaDep) -> DisclosureOverview:
     """Get a person's disclosure settings for a project, and the resulting level of each entry."""
     await replica.adapters.registry.get_person(uid)
-    return await replica.twin(uid).get_disclosure(id)
+    return await replica.twin(uid).call(Twin.get_disclosure, id)
 
 
 @router.patch("/projects/{id}/disclosure")
@@ -44,8 +45,8 @@ async def change_disclosure(uid: Uid, id: Uid, body: DisclosureIn, replica: Repl
     await replica.adapters.registry.get_person(uid)
     if body.open_ballot or "named" in (*body.categories.values(), *body.entries.values()):
         await require_member(replica, uid, id)  # A former member may only restrict.
-    return await replica.twin(uid).change_disclosure(
-        DisclosureChange(project=id, **body.model_dump()), new_transaction()
+    return await replica.twin(uid).call(
+        Twin.change_disclosure, DisclosureChange(project=id, **body.model_dump()), new_transaction()
     )
 
 
@@ -60,7 +61,7 @@ async def list_own_reasons(uid: Uid, id: Uid, replica: ReplicaDep) -> list[OwnSt
     position = view.get_round(record).disclose(record.read(SealedPosition, "position:")[uid])
     stances = {(each.issue, stance.option): stance for each in position.stances for stance in each.stances}
     evidence = await load_evidence(replica, twin_address(uid), sorted(collect_evidence(stances.values())))
-    descriptions = _describe_entries(await replica.twin(uid).profile())
+    descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     reasons = [OwnReason(description=descriptions.get(each.id, ""), evidence=each) for each in evidence]
     return [
         _present_stance(issue.name, candidate.label, stances[issue.name, candidate.id], reasons)
@@ -81,7 +82,7 @@ async def list_disclosures(
     by_room: dict[str, list[Episode]] = {}
     for event in await replica.feedback.list_disclosures(uid):
         by_room.setdefault(event.payload["room"], []).append(event)
-    descriptions = _describe_entries(await replica.twin(uid).profile())
+    descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     return [await _summarise_room(events, descriptions, replica) for events in [*by_room.values()][:limit]]
 
 
@@ -89,7 +90,7 @@ async def list_disclosures(
 async def list_notices(uid: Uid, replica: ReplicaDep) -> list[Notice]:
     """List private warnings: decisions that may break a constraint, and rooms that probe one."""
     await replica.adapters.registry.get_person(uid)
-    descriptions = _describe_entries(await replica.twin(uid).profile())
+    descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     return [*await _list_conflicts(uid, descriptions, replica), *await _list_probes(uid, descriptions, replica)]
 
 
@@ -167,7 +168,7 @@ async def _list_conflicts(uid: str, descriptions: dict[str, str], replica: Repli
         proposal = history.build_proposal(record)
         if history.status != "cancelled" and uid in history.list_overruled(record):
             notices.append(_report_overruled(uid, record, proposal, winner, descriptions))
-        for entry in await replica.twin(uid).find_conflicts(proposal, winner):
+        for entry in await replica.twin(uid).call(Twin.find_conflicts, proposal, winner):
             text = (
                 f"The room chose “{format_option(winner, proposal.issues)}”, which may conflict with "
                 f"“{descriptions.get(entry.id, '')}”. That did not count there, and nobody else was told. "

@@ -5,6 +5,7 @@ from typing import Annotated
 from fastapi import APIRouter, Path, Query
 
 from actors.profile.memories import cite_memory, make_style_memory_id
+from actors.twin import Twin
 from parley.records import Evidence
 from serving.api.dependencies import ReplicaDep, Uid
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
@@ -36,7 +37,7 @@ async def list_memories(
     """List or search a twin's memories, with the IDs needed to erase them."""
     await replica.adapters.registry.get_person(uid)
     if about:
-        memories = await replica.twin(uid).search_memories(about, limit)
+        memories = await replica.twin(uid).call(Twin.search_memories, about, limit)
     else:
         memories = sorted(
             await replica.stores.recall.list_memories(uid), key=lambda each: (each.metadata["created_at"], each.id)

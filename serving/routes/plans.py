@@ -6,6 +6,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Query
 
+from actors.twin import Twin
 from actors.voting.brief import MemberBrief
 from memory.journal.registry import Person
 from negotiation.config import RoomRequest
@@ -38,7 +39,7 @@ async def get_brief(id: Uid, body: BriefIn, replica: ReplicaDep) -> Brief:
     async def ask(person: Person) -> MemberBrief:
         try:
             async with slots:
-                return await replica.twin(person.uid).brief(id, body.topic)
+                return await replica.twin(person.uid).call(Twin.brief, id, body.topic)
         except RetrievalError:
             return MemberBrief(person=person.uid, name=person.name, available=False)
 

@@ -11,6 +11,7 @@ from actors.prediction.faithfulness import describe_tendencies
 from actors.profile.forms import Form
 from actors.profile.golden import GoldenFactResult, build_golden_set
 from actors.profile.voice import estimate_manner, measure_manner
+from actors.twin import Twin
 from ingestion.extraction.privacy import find_sensitive_topic
 from memory.monitoring.metrics import MetricsStore
 from parley.errors import RequestError
@@ -54,7 +55,7 @@ async def get_profile(
 ) -> ProfileOut:
     """Get a twin's profile entries with their evidence, its writing style and its accuracy."""
     person = await replica.adapters.registry.get_person(uid)
-    stored = await replica.twin(uid).profile()
+    stored = await replica.twin(uid).call(Twin.profile)
     entries, stream = [*list_entries(stored), *find_routines(stored, replica.adapters.clock.now())], twin_address(uid)
     counts = await replica.adapters.journal.count_by_kind(stream)
     stats = ProfileStats(
@@ -66,7 +67,7 @@ async def get_profile(
         position=await replica.adapters.leases.get_position(stream),
         head=await replica.adapters.journal.head(stream),
     )
-    style = await replica.twin(uid).voice()
+    style = await replica.twin(uid).call(Twin.voice)
     return ProfileOut(
         person=uid,
         name=person.name,
@@ -109,7 +110,7 @@ async def _save(
         replaces=replaces,
         makes_public=entries[0].private is False,
     )
-    return [present_entry(entry, person.timezone) for entry in await replica.twin(uid).save_form(form)]
+    return [present_entry(entry, person.timezone) for entry in await replica.twin(uid).call(Twin.save_form, form)]
 
 
 def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
@@ -134,7 +135,7 @@ def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
 async def correct_entry(uid: Uid, entry: Uid, body: CorrectionIn, replica: ReplicaDep) -> CorrectionOut:
     """Correct an entry and its repetitions. Answers change at once, and affected rooms are recounted."""
     await replica.adapters.registry.get_person(uid)
-    profile = await replica.twin(uid).correct(entry, body.change, new_transaction())
+    profile = await replica.twin(uid).call(Twin.correct, entry, body.change, new_transaction())
     return CorrectionOut(
         id=entry, change=body.change, entry=next((each for each in list_entries(profile) if each.id == entry), None)
     )
@@ -165,7 +166,9 @@ async def rate_answer(uid: Uid, body: RatingIn, replica: ReplicaDep) -> RatingOu
     )
     await adapters.journal.append([draft], transaction)
     twin = replica.twin(uid)
-    return RatingOut(id=str(draft.id), manner=estimate_manner(await twin.voice(), (await twin.profile()).tuning))
+    return RatingOut(
+        id=str(draft.id), manner=estimate_manner(await twin.call(Twin.voice), (await twin.call(Twin.profile)).tuning)
+    )
 
 
 @router.post("/selftest")
@@ -176,8 +179,8 @@ async def run_selftest(uid: Uid, body: SelftestIn, replica: ReplicaDep) -> list[
     """
     await replica.adapters.registry.get_person(uid)
     twin = replica.twin(uid)
-    facts = build_golden_set(await twin.profile())[-MAX_SELFTEST_FACTS:] if body.facts is None else body.facts
-    results = [(await twin.examine(fact)).graded for fact in facts]
+    facts = build_golden_set(await twin.call(Twin.profile))[-MAX_SELFTEST_FACTS:] if body.facts is None else body.facts
+    results = [(await twin.call(Twin.examine, fact)).graded for fact in facts]
     if results:
         await MetricsStore(replica.adapters.postgres).record_evaluation(
             "golden_recall", uid, fmean(result.recalled for result in results)

@@ -4,6 +4,7 @@ from fastapi import APIRouter
 
 from actors.prediction.crowd import Proposition
 from actors.prediction.questions import MAX_QUESTIONS, Question
+from actors.twin import Twin
 from actors.voting.recommendation import RecommendationRecord, build_proposal
 from ingestion.events.normalise import ChatTurnInput
 from negotiation.history import RoundRecord
@@ -65,11 +66,11 @@ async def answer_twin(uid: Uid, question: Uid, body: TwinAnswerIn, replica: Repl
         )
     await replica.adapters.journal.append(drafts, new_transaction())
     twin, event_id = replica.twin(uid), str(drafts[0].id)
-    recorded = await twin.report_recorded(event_id)
+    recorded = await twin.call(Twin.report_recorded, event_id)
     entry_ids = {event_id, *(entry.id for entry in recorded.entries)}
     return TwinAnswerOut(
         questions=(await list_twin_questions(uid, replica)).questions,
-        recorded=[entry for entry in list_entries(await twin.profile()) if entry.id in entry_ids],
+        recorded=[entry for entry in list_entries(await twin.call(Twin.profile)) if entry.id in entry_ids],
         rejected=recorded.rejected,
         fallbacks=[recorded.fallback] if recorded.fallback else [],
     )
@@ -99,7 +100,10 @@ async def _build_turn(replica: Replica, uid: str, question: Question, text: str)
 async def _is_answered(replica: Replica, uid: str, question: Question) -> bool:
     """Whether an open question was skipped, or got an answer from which something was recorded."""
     for turn in await replica.adapters.journal.read_turns(uid, _build_subject(question.id)):
-        if not turn.payload.get("extract") or (await replica.twin(uid).report_recorded(str(turn.id))).entries:
+        if (
+            not turn.payload.get("extract")
+            or (await replica.twin(uid).call(Twin.report_recorded, str(turn.id))).entries
+        ):
             return True
     return False
 
@@ -109,7 +113,7 @@ def _build_subject(question: str) -> str:
 
 
 async def _find_answered_question(uid: str, question: str, replica: Replica) -> Question:
-    for each in (await replica.twin(uid).profile()).decisions.values():
+    for each in (await replica.twin(uid).call(Twin.profile)).decisions.values():
         if each.subject == _build_subject(question):
             return Question(id=question, text=each.question, about=Proposition(each.question, each.best.label))
     for turn in await replica.adapters.journal.read_turns(uid, _build_subject(question)):
@@ -131,8 +135,8 @@ async def _list_open_questions(uid: str, replica: Replica) -> list[Question]:
     unchosen = [build_proposal(each.request, uid, person.timezone) for each in records if each.subject not in decided]
     return [
         question
-        for question in await replica.twin(uid).questions(
-            [*await _list_unsettled_proposals(uid, decided, replica), *unchosen]
+        for question in await replica.twin(uid).call(
+            Twin.questions, [*await _list_unsettled_proposals(uid, decided, replica), *unchosen]
         )
         if question.about or not await _is_answered(replica, uid, question)
     ]

@@ -5,6 +5,7 @@ from uuid import uuid4
 
 from fastapi import APIRouter
 
+from actors.twin import Twin
 from actors.voting.answers import record_answer
 from actors.voting.recommendation import (
     ISSUE_NAME,
@@ -65,14 +66,14 @@ async def rank_options(body: RecommendationIn, replica: Replica, *, is_preview: 
     with bind_scope(twin=person.uid):
         request = await _parse_options(request, person.timezone, replica)
         request = await _add_project_context(request, person, replica)
-    return await _present(await replica.twin(person.uid).recommend(request), person.uid, replica)
+    return await _present(await replica.twin(person.uid).call(Twin.recommend, request), person.uid, replica)
 
 
 @router.get("/{id}", responses={404: {}})
 async def get_recommendation(id: Uid, replica: ReplicaDep) -> StoredRecommendationsOut:
     """Get an earlier ranking and the option that the person chose."""
     uid, record = await _load_record(id, replica)
-    decisions = (await replica.twin(uid).profile()).decisions.values()
+    decisions = (await replica.twin(uid).call(Twin.profile)).decisions.values()
     return StoredRecommendationsOut(
         **dict(await _present(record, uid, replica)),
         context=record.request.context,
@@ -216,7 +217,9 @@ async def _interpret_words(
     mentioned = tuple(item.label for item in record.advice if collect_stems(item.label) & collect_stems(text))
     if not mentioned:
         return None, {}
-    scores = await replica.twin(uid).score_reply(record.request.model_copy(update={"options": mentioned}), text)
+    scores = await replica.twin(uid).call(
+        Twin.score_reply, record.request.model_copy(update={"options": mentioned}), text
+    )
     wanted = [label for label, score in scores.items() if score > NO_OPINION]
     if len(wanted) == 1:
         return wanted[0], {}

@@ -7,6 +7,7 @@ from typing import get_args
 
 from fastapi import APIRouter
 
+from actors.twin import Twin
 from negotiation.config import parse_correction, sanitize_name
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.mediation.standing import Standing
@@ -205,7 +206,7 @@ async def _ask_to_propose(person: str, history: RoomHistory, replica: Replica) -
     record = next((each for each in reversed(history.rounds) if "pool" in each.events), None)
     if record is None or not (proposal := _open_deadlocked_issues(history, record)).open_issues or history.is_cancelled:
         return []
-    ideas = await replica.twin(person).suggest_privately(proposal, history.build_proposal(record))
+    ideas = await replica.twin(person).call(Twin.suggest_privately, proposal, history.build_proposal(record))
     listed = {derive_candidate_id(x.label) for each in history.get_config().proposal.issues for x in each.candidates}
     return [
         Question(

@@ -12,9 +12,11 @@ from zlib import crc32
 
 from actors.directory import Directory, TwinHandle, get_twin_hosts
 from actors.ray_calls import ActorUnavailable, log_unexpected_errors
-from actors.runtime import Actor, get_actor, notify
+from actors.runtime import Actor, get_actor
 from actors.stores_host import Stores
 from actors.tracing import span
+from actors.twin import Twin
+from actors.twin_actor import TwinActor
 from actors.voting.evaluation import may_rule_out
 from memory.journal.registry import Person
 from negotiation.config import parse_config, read_config
@@ -231,7 +233,7 @@ class _AuditRecords:
 
 async def _preload_twins(participants: Iterable[TwinHandle], deadline_s: float) -> None:
     """Load the twins in advance, so that start-up does not count against their response time."""
-    waking = asyncio.gather(*(participant.wake() for participant in participants), return_exceptions=True)
+    waking = asyncio.gather(*(participant.call(Twin.ready) for participant in participants), return_exceptions=True)
     with suppress(TimeoutError):
         await asyncio.wait_for(waking, min(deadline_s / 2, _MAX_TWIN_LOAD_S))
 
@@ -240,28 +242,28 @@ _ALWAYS_RESTART = {"max_restarts": -1, "max_task_retries": -1}
 """Ray restarts a killed actor and repeats the calls that were lost."""
 
 
-def _get_room_host(settings: Settings, number: int) -> Actor:
+def _get_room_host(settings: Settings, number: int) -> Actor[RoomHost]:
     turn = number % settings.ray.room_hosts
     return get_actor(settings, f"rooms/{turn}", RoomHost, HostedRoomFactory(settings), turn=turn, **_ALWAYS_RESTART)
 
 
-def _get_projector_host(settings: Settings) -> Actor:
+def _get_projector_host(settings: Settings) -> Actor[ProjectorHost]:
     return get_actor(settings, PROJECTOR, ProjectorHost, settings, **_ALWAYS_RESTART)
 
 
 def start_room(settings: Settings, room: str) -> None:
     """Start or resume a room on its host. Has no effect if it is running or decided. May block."""
-    _get_room_host(settings, crc32(room.encode())).send("run_room", room)
+    _get_room_host(settings, crc32(room.encode())).send(RoomHost.run_room, room)
 
 
 def start_hosts(settings: Settings) -> None:
     """Start any actor hosts that are not running. Blocks, but does not wait until they are ready."""
     Stores(settings, build_stores).warm_up()
     for host in get_twin_hosts(settings, open_twin_factory).values():
-        host.send("prepare")
-    _get_projector_host(settings).send("run")
+        host.send(TwinActor.prepare)
+    _get_projector_host(settings).send(ProjectorHost.run)
     for number in range(settings.ray.room_hosts):
-        _get_room_host(settings, number).send("count_rooms")
+        _get_room_host(settings, number).send(RoomHost.count_rooms)
 
 
 async def erase(settings: Settings, target: ErasureTarget) -> ErasureReceipt:
@@ -272,11 +274,12 @@ async def erase(settings: Settings, target: ErasureTarget) -> ErasureReceipt:
         SyncError: The erasure is incomplete. Retry, as for `RetrievalError`.
     """
     try:
-        return await _get_projector_host(settings).call("erase", target)
+        return await _get_projector_host(settings).call(ProjectorHost.erase, target)
     except ActorUnavailable as error:
         raise SyncError(f"The erasure is not finished: {error}", retryable=True) from error
 
 
 async def wake_projector(settings: Settings) -> None:
     """Notify the projector's host of new work. Best effort, since it also polls."""
-    await notify(_get_projector_host(settings), ProjectorHost.notify.__name__)
+    with suppress(ActorUnavailable):
+        await _get_projector_host(settings).call(ProjectorHost.notify)

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from actors.directory import TwinHandle
 from actors.matching.similarity import SimilarityService
+from actors.twin import Twin
 from memory.journal.events import PostgresJournal
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.outcomes.changes import needs_recount
@@ -208,7 +209,7 @@ class RecountScheduler:
 
     async def _load_soft_preferences(self, person: str, relevant: Sequence[Episode]) -> _SoftPreferences | None:
         """Return the new entries if all of the events are soft preferences, otherwise None."""
-        profile, ids = await self.twin(person).profile(), {str(each.id) for each in relevant}
+        profile, ids = await self.twin(person).call(Twin.profile), {str(each.id) for each in relevant}
         new = (entry for entry in profile.entries if entry.id in ids)
         soft = [
             entry
@@ -236,8 +237,8 @@ class RecountScheduler:
         ):
             return False
         if previous is not None:
-            now = await self.twin(person).preview_position(
-                history.build_proposal(record), None if was_asked else previous
+            now = await self.twin(person).call(
+                Twin.preview_position, history.build_proposal(record), None if was_asked else previous
             )
             config = history.get_config(record)
             has_news = config.negotiates and config.has_debate and now.has_news and not previous.has_news
@@ -248,7 +249,7 @@ class RecountScheduler:
         if proposed is None or not was_asked:
             return False
         return (
-            await self.twin(person).preview_candidates(history.get_config(record).proposal)
+            await self.twin(person).call(Twin.preview_candidates, history.get_config(record).proposal)
         ).candidates != proposed.candidates
 
     async def _are_terms_affected(self, history: RoomHistory, record: RoundRecord, person: str) -> bool:
@@ -258,7 +259,7 @@ class RecountScheduler:
         needed = {x.need.kind for x in record.moves if x.need and x.speaker != person and x.need.key not in met}
         if not (cited or needed):
             return False
-        entries, began = (await self.twin(person).profile()).current, history.get_config().proposal.asked_at
+        entries, began = (await self.twin(person).call(Twin.profile)).current, history.get_config().proposal.asked_at
         offers = (each.value for each in entries if each.stated_at > began and each.id not in cited)
         can_help = any(isinstance(each, Offer) and each.kind in needed for each in offers)
         return can_help or not cited <= {each.id for each in entries}

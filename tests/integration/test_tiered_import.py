@@ -28,6 +28,7 @@ from serving.ingestion_composition import build_ingestion_stores
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter
 from tests.fakes.extraction import ScriptedExtraction, claim
+from tests.fakes.twin_handle import make_handle
 from tests.integration.test_eraser import make_eraser
 from tests.integration.test_items import events, message, telegram
 from tests.integration.test_llm_import import receive
@@ -248,7 +249,7 @@ async def test_an_exported_twin_continues_its_backlog(owner: Uploader) -> None:
     await owner.upload(HISTORY, model)
     await owner.step(model)
     twins: dict[str, Any] = {owner.uid: owner.twin}
-    await write_export(adapters, twins.__getitem__, owner.uid, archive := BytesIO())
+    await write_export(adapters, lambda uid: make_handle(twins[uid]), owner.uid, archive := BytesIO())
     for _ in range(2):
         await ExportImporter(archive, moved, adapters).run()
     [upload] = await adapters.postgres.run(lambda each: JournalRewrite(each).fetch_ids("uploads_of", person=moved))

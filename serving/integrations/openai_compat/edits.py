@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from actors.twin import Twin
 from parley.identity import derive_id, twin_address
 from parley.journal import EpisodeKind
 from serving.api.dependencies import Replica
@@ -39,7 +40,8 @@ async def find_replaced_events(
         turn.transaction_id: str(turn.id)
         for message_id, turn in sent.items()
         if history in message_id and not message_id.startswith(current)
-        if (await replica.twin(uid).reply(session_id, message_id)).kind != "command"  # also waits for its extraction
+        if (await replica.twin(uid).call(Twin.reply, session_id, message_id)).kind
+        != "command"  # also waits for its extraction
     }
     entries = await journal.read_kinds(twin_address(uid), [EpisodeKind.PREFERENCE]) if replaced else []
     return [*replaced.values(), *(str(entry.id) for entry in entries if entry.transaction_id in replaced)]

@@ -3,6 +3,7 @@
 import os
 from typing import Any
 
+from actors.remote import Invocation
 from actors.stores_host import StoresHost
 from memory.encoders.priority import run_in_thread
 from parley.settings import Settings
@@ -24,4 +25,9 @@ async def test_writes_run_at_a_lower_priority_than_reads() -> None:
     host, usual = StoresHost(Settings(), build), os.nice(0)
     calls = (("recall", "write"), ("recall", "search"), ("graph", "put_facts"), ("graph", "search"))
     lowered = min(usual + 6, 19)
-    assert [await host.invoke(*call, (), {}) for call in calls] == [lowered, usual, lowered, usual]
+    assert [await host.invoke(store, Invocation(method, (), {})) for store, method in calls] == [
+        lowered,
+        usual,
+        lowered,
+        usual,
+    ]

@@ -7,9 +7,10 @@ from typing import Any
 import pytest
 
 from actors.directory import Directory
+from actors.remote import Invocation
 from actors.runtime import LocalActor
 from actors.twin_actor import TwinActor
-from parley.errors import Fenced, RequestError, VoteError
+from parley.errors import Fenced, RequestError
 from parley.settings import Settings
 
 
@@ -60,15 +61,15 @@ class Factory:
 
 async def test_concurrent_calls_wake_a_twin_once() -> None:
     host = (factory := Factory()).host()
-    await asyncio.gather(*(host.ask("ana", "where", ()) for _ in range(5)))
+    await asyncio.gather(*(host.ask("ana", Invocation.of(FakeTwin.where)) for _ in range(5)))
     assert factory.woken == ["ana"]
 
 
 async def test_full_host_evicts_the_least_recently_used_idle_twin() -> None:
     host, done = (factory := Factory()).host(twins_per_host=3), asyncio.Event()
-    working = asyncio.create_task(host.ask("ana", "where", (done,)))
+    working = asyncio.create_task(host.ask("ana", Invocation.of(FakeTwin.where, after=done)))
     for person in ("ben", "cleo", "ben", "dev"):
-        await host.ask(person, "where", ())
+        await host.ask(person, Invocation.of(FakeTwin.where))
     assert (await factory.released.get(), await host.count_awake()) == ("cleo", 3)
     done.set()
     await working
@@ -76,18 +77,18 @@ async def test_full_host_evicts_the_least_recently_used_idle_twin() -> None:
 
 async def test_idle_twin_is_evicted_and_wakes_again() -> None:
     host = (factory := Factory()).host(twin_idle_s=0.001)
-    await host.ask("ana", "where", ())
+    await host.ask("ana", Invocation.of(FakeTwin.where))
     assert await factory.released.get() == "ana"
-    await host.ask("ana", "where", ())
+    await host.ask("ana", Invocation.of(FakeTwin.where))
     assert factory.woken == ["ana", "ana"]
 
 
 @pytest.mark.parametrize(("person", "error"), [("ana", Fenced), ("nobody", RequestError)])
 async def test_fenced_or_unknown_twin_takes_no_slot(person: str, error: type[Exception]) -> None:
     host = Factory().host()
-    await host.ask("ben", "where", ())
+    await host.ask("ben", Invocation.of(FakeTwin.where))
     with pytest.raises(error):
-        await host.ask(person, "fenced", ())
+        await host.ask(person, Invocation.of(FakeTwin.fenced))
     assert await host.count_awake() == 1
 
 
@@ -99,20 +100,20 @@ async def test_directory_finds_a_moved_twin() -> None:
 
     hosts = {name: LocalActor(Factory(name, places).host()) for name in "ab"}
     one, other = Directory(hosts, place), Directory(hosts, place)
-    assert await one.ask("ana", VoteError, "where") == "a"
+    assert await one.call("ana", FakeTwin.where) == "a"
     await other.sleep("ana")
     places["ana"] = "b"
-    assert (await one.ask("ana", VoteError, "where"), await one.count_awake()) == ("b", 1)
+    assert (await one.call("ana", FakeTwin.where), await one.count_awake()) == ("b", 1)
 
 
 async def test_a_new_llm_reloads_each_twin_once_it_is_idle() -> None:
     host, done = (factory := Factory()).host(), asyncio.Event()
-    working = asyncio.create_task(host.ask("ana", "where", (done,)))
+    working = asyncio.create_task(host.ask("ana", Invocation.of(FakeTwin.where, after=done)))
     while "ana" not in factory.woken:
-        await host.ask("ben", "where", ())
+        await host.ask("ben", Invocation.of(FakeTwin.where))
         await asyncio.sleep(0)
     factory.has_changed = True
-    await host.ask("ben", "where", ())
+    await host.ask("ben", Invocation.of(FakeTwin.where))
     assert (await factory.released.get(), factory.woken.count("ben"), await host.count_awake()) == ("ben", 2, 2)
     done.set()
     await working

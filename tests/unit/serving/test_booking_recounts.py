@@ -11,6 +11,7 @@ from parley.proposals import Proposal
 from scenarios.simulation.room import build_episode
 from serving.workers.recounts import RecountScheduler
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
+from tests.fakes.twin_handle import make_handle
 from tests.profiles import make_profile
 
 
@@ -49,7 +50,9 @@ async def project(harness: RoomHarness, kind: EpisodeKind, **payload: Any) -> bo
             return ["room/r1"]
 
     event = Draft(stream="twin/ana", kind=kind, key="1", occurred_at=OPENED_AT, payload=payload)
-    scheduler = RecountScheduler(cast(Any, Journal()), harness.clock, lambda _: cast(Any, make_twin()), cast(Any, None))
+    scheduler = RecountScheduler(
+        cast(Any, Journal()), harness.clock, lambda _: make_handle(make_twin()), cast(Any, None)
+    )
     await scheduler.handle_events([build_episode(event, OPENED_AT)])
     return (await harness.history()).has_new_submissions
 

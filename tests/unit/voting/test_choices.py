@@ -9,6 +9,7 @@ from actors.voting.recommendation import Advice, RecommendationRecord, Recommend
 from parley.ballots import Stance
 from parley.errors import RequestError
 from serving.routes.recommendations import _interpret_words
+from tests.fakes.twin_handle import make_handle
 from tests.profiles import NOW
 
 SHOWN = RecommendationRecord(
@@ -21,7 +22,7 @@ async def interpret(text: str, scores: dict[str, float]) -> tuple[str | None, di
     async def score_reply(request: RecommendationRequest, _: str) -> dict[str, float]:
         return {label: scores[label] for label in request.options or ()}
 
-    replica = SimpleNamespace(twin=lambda _: SimpleNamespace(score_reply=score_reply))
+    replica = SimpleNamespace(twin=lambda _: make_handle(SimpleNamespace(score_reply=score_reply)))
     return await _interpret_words(text, SHOWN, "ana", cast(Any, replica))
 
 

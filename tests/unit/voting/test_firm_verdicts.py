@@ -21,6 +21,7 @@ from parley.verdicts import Verdict
 from scenarios.simulation.room import build_episode, build_profile_draft
 from serving.workers.recounts import RecountScheduler
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config
+from tests.fakes.twin_handle import make_handle
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.voting.fixtures import PEANUT, evaluate, like, make_context, make_evaluator, pick
 from tests.unit.voting.test_stances import ALLERGY, LIMIT, STEW, list_stances, make_twin, price
@@ -113,7 +114,7 @@ async def is_reopened(harness: RoomHarness, entry: ProfileEntry) -> bool:
             return ["room/r1"]
 
     await RecountScheduler(
-        cast(Any, Journal()), harness.clock, lambda _: cast(Any, Twin()), cast(Any, None)
+        cast(Any, Journal()), harness.clock, lambda _: make_handle(Twin()), cast(Any, None)
     ).handle_events([event])
     return (await harness.history()).has_new_submissions
 

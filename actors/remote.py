@@ -1,0 +1,51 @@
+"""Type-checked calls to an object in another process.
+
+The caller passes the method itself, as in `twin.call(Twin.vote, proposal, options)`, so the type checker knows the
+arguments and the result. Only the method's name is sent.
+"""
+
+from collections.abc import Callable, Coroutine, Mapping
+from dataclasses import dataclass
+from typing import Any, Concatenate, Protocol
+
+type Method[T, **P, R] = Callable[Concatenate[T, P], Coroutine[Any, Any, R]]
+"""An unbound async method of class `T`, with parameters `P` and result `R`."""
+
+
+class Remote[T](Protocol):
+    """A handle to an instance of `T`, which may live in another process."""
+
+    async def call[**P, R](self, method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
+        """Call a method of the instance and await its result."""
+        ...
+
+
+@dataclass(frozen=True)
+class Invocation:
+    """A method call in a form that can be sent to another process."""
+
+    method: str
+    args: tuple[object, ...]
+    kwargs: Mapping[str, object]
+
+    @staticmethod
+    def of[T, **P, R](method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> "Invocation":
+        """Describe a call without making it."""
+        return Invocation(method.__name__, args, kwargs)
+
+    async def run(self, target: object) -> Any:
+        """Make the call on `target`."""
+        return await getattr(target, self.method)(*self.args, **self.kwargs)
+
+
+@dataclass(frozen=True)
+class Forwarded[T, **P, R]:
+    """A method of a handle that calls the remote `method`, and has its signature. It lets a handle implement a port."""
+
+    method: Method[T, P, R]
+
+    def __get__(self, handle: Remote[T], owner: type) -> Callable[P, Coroutine[Any, Any, R]]:
+        async def call(*args: P.args, **kwargs: P.kwargs) -> R:
+            return await handle.call(self.method, *args, **kwargs)
+
+        return call

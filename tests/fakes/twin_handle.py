@@ -1,0 +1,15 @@
+"""A real `TwinHandle` for a twin, or a stand-in, that lives in the test's own process."""
+
+from types import SimpleNamespace
+from typing import Any
+
+from actors.directory import TwinHandle
+from actors.remote import Invocation
+
+
+def make_handle(twin: object) -> TwinHandle:
+    async def call(_person: str, method: Any, *args: object, **kwargs: object) -> object:
+        return await Invocation.of(method, *args, **kwargs).run(twin)
+
+    directory: Any = SimpleNamespace(call=call)
+    return TwinHandle(getattr(twin, "person", ""), directory)
