@@ -43,8 +43,9 @@ from parley.extraction import ProfileUpdate
 from parley.identity import derive_id, make_chat_key, new_transaction, person_group, twin_address
 from parley.journal import Draft, Episode, EpisodeKind
 from parley.log import bind_scope
+from parley.options import Candidate, Option
 from parley.profile.entries import Change, Profile, ProfileEntry
-from parley.proposals import Candidate, Option, Proposal
+from parley.proposals import Proposal
 from parley.records import Fence, Memory, Value
 from parley.style import StyleTally, describe_style
 from parley.text.quotation import sanitise_name

@@ -23,7 +23,8 @@ from negotiation.room import Room
 from parley.ballots import IssueStance, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
 from parley.clock import FixedClock
 from parley.debate import Speech, Turn
-from parley.proposals import Candidate, Choice, Option, Proposal
+from parley.options import Candidate, Choice, Option
+from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
 from scenarios.reporting import Figures, Progress
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases

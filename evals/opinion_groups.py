@@ -13,7 +13,7 @@ import numpy as np
 from evals.bench import Bench
 from negotiation.groups.clustering import cluster_points, project_votes
 from negotiation.groups.grouping import MIN_VOTES
-from parley.ballots import NO_OPINION
+from parley.options import NO_OPINION
 from scenarios.demo.polis import read_export
 from scenarios.reporting import Figures, Progress, print_table
 

@@ -15,11 +15,12 @@ from graph.rows import AS_OF, PRECEDENCE
 from parley.ballots import BallotRound, SealedBallot
 from parley.identity import derive_id, person_group, project_group, twin_address
 from parley.journal import Episode, EpisodeKind
+from parley.options import Option
 from parley.profile.calendars import Busy
 from parley.profile.entries import Correction, Statement
 from parley.profile.summary import EntryKind, ValueSummary, summarise_value
 from parley.profile.values import Preference, TextConstraint
-from parley.proposals import Option, Proposal
+from parley.proposals import Proposal
 from parley.records import Attribute, Entity, Fact, Value
 from parley.text.quotation import escape_label
 from parley.verdicts import Verdict

@@ -10,20 +10,23 @@ from zoneinfo import ZoneInfo
 from pydantic import Field, ValidationError
 
 from negotiation.parsing.budget import apply_budget
-from negotiation.parsing.given import check_issues, find_duplicate
+from negotiation.parsing.given import check_issues
 from negotiation.parsing.interface import IssueRequest, OptionRequest, ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.offline.parser import parse_question
 from negotiation.voting.registry import get_rule
 from parley.attributes import RoomRules
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derive_id
-from parley.proposals import MAX_SMALL_ROOM, DisclosureTier, Issue, IssueKind, Proposal
+from parley.proposals import MAX_SMALL_ROOM, DisclosureTier, Proposal
+from parley.questions import Issue
+from parley.questions.yes_no import recognise_yes_no
 from parley.records import Value
 from parley.rooms.config import CONCURRENT_TWINS, DEBATE_TOKENS, MAX_PARTICIPANTS, WEEK_S, RoomConfig, RoomTerms
+from parley.text.words import find_duplicate
 from parley.verdicts import Rule
 
 __all__ = ["IssueRequest", "OptionRequest"]  # parts of a request
-_ISSUE_KIND_BY_MODE = {"schedule": IssueKind.DAY, "assign": IssueKind.ASSIGNMENT}
+_ISSUE_KIND_BY_MODE = {"schedule": "day", "assign": "assignment"}
 MAX_QUESTION_LENGTH = 2000
 MAX_NAME_LENGTH = 60
 _NAME = re.compile(r"(?:\w{1,2}\.|[\w'\u2019-]+)(?:,? (?:\w{1,2}\.|[\w'\u2019-]+)){0,4}")
@@ -96,7 +99,7 @@ def build_room_config(
         **request.model_dump(include=set(RoomTerms.model_fields)),
         rule=request.rule or ("least_cost" if request.mode == "schedule" else "star"),
         quorum=_resolve_quorum(request),
-        answer_s=environment.answer_s * (plan.time_factor if (plan := parsed.issues[0].plan) else 1),
+        answer_s=environment.answer_s * max(issue.time_factor for issue in parsed.issues),
         deadline_s=_resolve_deadline(request, environment),
         seed=0 if request.seed is None else request.seed,
         disclosure=request.disclosure,
@@ -123,13 +126,13 @@ def build_room_config(
 def _make_proposal(
     request: RoomRequest, environment: RoomEnvironment, parse_request: ParseRequest, parsed: ParsedQuestion
 ) -> Proposal:
-    has_tasks = any(issue.kind is IssueKind.ASSIGNMENT for issue in parsed.issues)
+    has_tasks = any(issue.subject_kind == "task" for issue in parsed.issues)
     return Proposal(
         id=derive_id("proposal", environment.room).hex,
         room=environment.room,
         project=request.project,
         question=" ".join(parse_request.question.split()),
-        issues=parsed.issues,
+        issues=tuple(recognise_yes_no(issue, request.question) for issue in parsed.issues),
         participants=tuple(parse_request.participants),
         asked_at=environment.asked_at,
         timezone=parsed.timezone,
@@ -192,10 +195,10 @@ def _apply_mode(issues: Sequence[IssueRequest], terms: RoomTerms) -> tuple[Issue
 
 
 def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest, terms: RoomTerms) -> None:
-    _check_tasks([issue for issue in issues if issue.kind is IssueKind.ASSIGNMENT], terms)
+    _check_tasks([issue for issue in issues if issue.subject_kind == "task"], terms)
     check_issues(issues, tuple(parse_request.participants))
     kind = _ISSUE_KIND_BY_MODE.get(terms.mode)
-    if kind is not None and all(issue.kind is not kind for issue in issues):
+    if kind is not None and all(issue.kind != kind for issue in issues):
         raise RequestError(
             f"there is nothing to {terms.mode} in this question",
             what_to_do=f"give an issue of the kind '{kind}', or leave the mode out",

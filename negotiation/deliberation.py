@@ -28,8 +28,9 @@ from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected
 from parley.errors import VoteError
 from parley.journal import EpisodeKind
 from parley.moves import describe_move
+from parley.options import make_option
 from parley.ports import Participant
-from parley.proposals import Proposal, format_option, make_option
+from parley.proposals import Proposal, format_option
 from parley.rooms.config import RoomConfig
 
 log = logging.getLogger(__name__)

@@ -27,8 +27,9 @@ from parley.context_checks import apply_context, fill_shortlists
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.journal import Episode, EpisodeKind
+from parley.options import Option
 from parley.outcomes import Question
-from parley.proposals import Option, Proposal
+from parley.proposals import Proposal
 from parley.records import Value
 from parley.rooms.config import RoomConfig
 from parley.rooms.groups import Grouping

@@ -18,7 +18,6 @@ from negotiation.tally.explanation import explain_published
 from negotiation.tally.inputs import TallyInput
 from negotiation.tally.summary import summarise_verdict
 from parley.ballots import (
-    NO_OPINION,
     IssueStance,
     Move,
     ProposalVersion,
@@ -32,6 +31,7 @@ from parley.debate import MEDIATOR
 from parley.disclosure import Permissions, collect_evidence, collect_named, disclose, list_stances
 from parley.journal import Episode
 from parley.moves import HELP_PHRASES, describe_move, redact_fact
+from parley.options import NO_OPINION
 from parley.outcomes import PendingCheck, Question
 from parley.proposals import MAX_SMALL_ROOM, Proposal, format_option
 from parley.records import Value

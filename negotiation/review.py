@@ -8,9 +8,10 @@ from pydantic import Field
 
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.publication import PublishedRound
-from parley.ballots import NO_OPINION, Objection, ObjectionKind, SealedBallot, SealedPosition, SealedStance
+from parley.ballots import Objection, ObjectionKind, SealedBallot, SealedPosition, SealedStance
 from parley.context import describe_checks
-from parley.proposals import Plan
+from parley.options import NO_OPINION
+from parley.questions.plan import Plan
 from parley.records import Value
 from parley.verdicts import Verdict
 

@@ -50,8 +50,9 @@ from parley.context_checks import fill_shortlists
 from parley.debate import Speech, Turn
 from parley.errors import VoteError
 from parley.journal import EpisodeKind
+from parley.options import Option, make_option
 from parley.ports import Participant
-from parley.proposals import MAX_SMALL_ROOM, IssueKind, Option, Proposal, format_option, make_option
+from parley.proposals import MAX_SMALL_ROOM, Proposal, format_option
 from parley.rooms.groups import Grouping
 from parley.rooms.pool import Pool
 from parley.verdicts import Verdict
@@ -238,7 +239,7 @@ class VotingRound:
         if not proposal.open_issues or self._record.is_incremental:
             return
         deadline, first = self._limit_phase(_PHASE_SHARE / 2), proposal.participants[:MAX_SMALL_ROOM]
-        in_turn = self._config.model and any(each.kind is IssueKind.SUBSET for each in proposal.open_issues)
+        in_turn = self._config.model and any(each.picks_several for each in proposal.open_issues)
 
         async def ask(participant: Participant, person: str) -> SealedCandidates:
             events = (self._record.events.get(f"candidates:{each}") for each in first if in_turn)
@@ -309,7 +310,7 @@ class VotingRound:
     async def _collect_ballots(self, proposal: Proposal, pool: Pool, positions: Mapping[str, SealedPosition]) -> None:
         """Collect ballots concurrently. None is revealed until everybody has voted or is absent."""
         names, opinions = list_labels(proposal, pool.options), Opinions(proposal, positions)
-        sets = {issue.name for issue in proposal.issues if issue.kind is IssueKind.SUBSET}
+        sets = {issue.name for issue in proposal.issues if issue.picks_several}
 
         async def ask(participant: Participant, person: str) -> SealedBallot:
             try:

@@ -1,18 +1,19 @@
 """Show how a room understood its question, so that the planner can see a mistake before anybody votes."""
 
 from collections.abc import Iterator
-from datetime import datetime, time, timedelta
+from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.options.candidates import list_over_budget
 from parley.attributes import RoomRules
 from parley.context import ContextCheck, describe_checks
 from parley.context_checks import check_choices, fill_shortlists, list_violations
 from parley.fallback import Fallback
-from parley.profile.description import describe_recurrence, describe_zone
-from parley.proposals import Candidate, Issue, IssueKind, Proposal
+from parley.options import Candidate
+from parley.profile.description import describe_zone
+from parley.proposals import Proposal
+from parley.questions import Issue
 from parley.records import Value
 from parley.rooms.config import ReadBy, RoomConfig
 from parley.text.locale import WEEKDAYS
@@ -39,12 +40,12 @@ class Understanding(Value):
 def describe_understanding(config: RoomConfig) -> Understanding:
     """Describe the issues, rules and unused parts of a room's question."""
     proposal = fill_shortlists(config.proposal)
-    lines = [f"{issue.name}: {_describe_issue(issue, ZoneInfo(proposal.timezone))}" for issue in proposal.issues]
+    lines = [f"{issue.name}: {issue.describe(ZoneInfo(proposal.timezone))}" for issue in proposal.issues]
     lines += [
         f"{proposal.get_name(person)} has at most {hours:g} h" for person, hours in sorted(proposal.hours.items())
     ]
-    for issue in (each for each in proposal.issues if each.budget is not None):
-        out = ", ".join(each.label for each in list_over_budget(issue))
+    for issue in (each for each in proposal.lists if each.budget is not None):
+        out = ", ".join(each.label for each in issue.candidates if not issue.is_affordable(each))
         lines.append(f"{issue.name} may cost {issue.budget:.10g}" + (f", which rules out {out}" if out else ""))
     lines += [f"{proposal.get_name(person)} is optional" for person in proposal.optional]
     lines += _describe_rules(proposal.rules)
@@ -68,8 +69,7 @@ def _describe_rules(rules: RoomRules) -> Iterator[str]:
 
 
 def _find_warnings(issue: Issue, proposal: Proposal) -> Iterator[str]:
-    if issue.not_after and issue.not_after <= proposal.asked_at:
-        yield f"the days for {issue.name} are past"
+    yield from issue.list_warnings(proposal.asked_at)
     for each in issue.candidates:
         if each.start and (weekday := _find_wrong_weekday(each, each.start, ZoneInfo(proposal.timezone))):
             yield f"the date of {each.label} is a {weekday}"
@@ -83,33 +83,3 @@ def _find_wrong_weekday(candidate: Candidate, start: datetime, zone: ZoneInfo) -
     named = next((WEEKDAYS[word] for word in leading if word in WEEKDAYS), None)
     local = start.astimezone(zone)
     return None if named in (None, start.weekday(), local.weekday()) else f"{local:%A}"
-
-
-def _describe_issue(issue: Issue, zone: ZoneInfo) -> str:
-    if issue.plan:
-        items = "; ".join(_describe_candidate(each, zone) for each in issue.plan.items) or "no known items"
-        return f"a plan of {items}" + (", and text that was not read" if issue.plan.unread else "")
-    many = str(issue.seats or "some") if issue.kind is IssueKind.SUBSET else "one"
-    details = [f"takes {issue.hours:g} h"] if issue.hours else []
-    if issue.subject and issue.subject.start and issue.subject.end:
-        details.append(_describe_interval(issue.subject.start, issue.subject.end, zone))
-    effort = f" ({', '.join(details)})" if details else ""
-    if issue.candidates:
-        return f"{many} of {'; '.join(_describe_candidate(each, zone) for each in issue.candidates)}{effort}"
-    if issue.not_before and issue.not_after:
-        return f"a day that the twins propose, {_describe_interval(issue.not_before, issue.not_after, zone)}"
-    return f"{many} of what the twins propose"
-
-
-def _describe_candidate(candidate: Candidate, zone: ZoneInfo) -> str:
-    when = [_describe_interval(candidate.start, candidate.end, zone)] if candidate.start and candidate.end else []
-    when += [describe_recurrence(candidate.series)] if candidate.series else []
-    details = ", ".join([*candidate.facts, *when])
-    return f"{candidate.label} ({details})" if details else candidate.label
-
-
-def _describe_interval(start: datetime, end: datetime, zone: ZoneInfo) -> str:
-    start, end = start.astimezone(zone), end.astimezone(zone)
-    if start.time() == end.time() == time():
-        return " to ".join(dict.fromkeys(f"{day:%Y-%m-%d}" for day in (start, end - timedelta(days=1))))
-    return f"{start:%Y-%m-%d %H:%M} to {end:{'%H:%M' if end.date() == start.date() else '%Y-%m-%d %H:%M'}}"

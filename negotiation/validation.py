@@ -10,7 +10,9 @@ from collections.abc import Collection, Iterable, Sequence
 from parley.ballots import IssueStance, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
 from parley.disclosure import UNNAMED_REASON
 from parley.errors import VoteError
-from parley.proposals import Candidate, DisclosureTier, Issue, Option, Proposal
+from parley.options import Candidate, Option
+from parley.proposals import DisclosureTier, Proposal
+from parley.questions import Issue
 
 MAX_LINE_LENGTH = 120
 _QUOTED = re.compile(r"[\"“”„«»]([^\"“”„«»]*)[\"“”„«»]")

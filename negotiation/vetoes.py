@@ -8,7 +8,8 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from negotiation.options.opinions import Opinions
 from parley.ballots import IssueStance, SealedBallot, SealedPosition, SealedStance
-from parley.proposals import IssueKind, Option, Proposal
+from parley.options import Option
+from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
 from parley.verdicts import VetoRule
 
@@ -51,7 +52,7 @@ def list_overruled_options(
         for stance in (each for each in ballot.stances if each.veto):
             vetoers[stance.option].add(ballot.person)
     issues = opinions.proposal.issues
-    if all(issue.kind is not IssueKind.SUBSET for issue in issues):
+    if all(not issue.picks_several for issue in issues):
         return _select_overruled(config, {option.id: len(vetoers[option.id]) for option in options})
     by_part = {(issue.name, x.id): opinions.list_vetoers(issue, x.id) for issue in issues for x in issue.candidates}
     allowed, half = _list_overruled_candidates(config, opinions), len(config.proposal.participants) // 2

@@ -9,11 +9,10 @@ from parley.attributes import ConstraintStatus
 from parley.errors import ErrorCode
 from parley.fallback import Fallback
 from parley.identity import PersonId
-from parley.proposals import Candidate, Choice, Option, derive_option_id
+from parley.options import NO_OPINION, Candidate, Choice, Option, derive_option_id
 from parley.records import Value
 from parley.terms import Claim, Commitment, Need, Term
 
-NO_OPINION = 2.5
 MAX_REASONS = 4
 
 
@@ -130,23 +129,6 @@ class SealedStance(BaseStance):
     """A stance as a room stores it, with only the words that its person allows. A `struck` veto failed the audit."""
 
     struck: Veto | None = None
-
-
-def score_set(scores: Sequence[float]) -> float:
-    """Combine one person's item scores (0-5) into a score for the whole set (0-5).
-
-    Liked items add up with diminishing returns, so a set with something for everybody beats one dish that suits most.
-    Neutral items change nothing, and disliked ones count half because they can be skipped. A mean would penalise every
-    addition; a maximum would ignore dislikes. One item keeps its score, and no items give `NO_OPINION`.
-    """
-    if len(scores) < 2:
-        return scores[0] if scores else NO_OPINION
-    unmet = unspoiled = 1.0
-    for score in sorted(scores):
-        deviation = (score - NO_OPINION) / NO_OPINION
-        unmet *= 1.0 - max(0.0, deviation)
-        unspoiled *= 1.0 - max(0.0, -deviation) / 2
-    return NO_OPINION + NO_OPINION * (unspoiled - unmet)
 
 
 class IssueStance(Value):

@@ -1,7 +1,7 @@
 """Build the candidates that twins and the mediator propose."""
 
 from parley.attributes import OptionAttributes
-from parley.proposals import Candidate
+from parley.options import Candidate
 from parley.text.foods import translate_food
 from parley.text.words import list_content_words, stem
 

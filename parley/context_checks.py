@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
+from functools import partial
 from itertools import islice, product
 from textwrap import shorten
 from zoneinfo import ZoneInfo
@@ -18,8 +19,12 @@ from parley.context import (
     ProjectFact,
     ProjectShortlist,
 )
+from parley.options import Candidate, Choice
 from parley.pricing import MAX_FIXED_PERIOD, convert_price
-from parley.proposals import Candidate, Choice, Issue, IssueKind, Proposal
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.base import ListIssue
+from parley.questions.plan import PlanIssue
 from parley.text.prices import parse_prices
 from parley.text.quotation import split_quotable
 from parley.text.words import collect_name_stems, collect_stems
@@ -48,14 +53,7 @@ def fill_shortlists(proposal: Proposal) -> Proposal:
 
 def add_facts(proposal: Proposal) -> Proposal:
     """Return the proposal with the project's facts added to the candidates and plans that they are about."""
-    issues: list[Issue] = []
-    for issue in proposal.issues:
-        candidates = tuple(_add_facts(proposal, issue, each) for each in issue.candidates)
-        subject = issue.subject and _add_facts(proposal, issue, issue.subject)
-        items = tuple(_add_facts(proposal, issue, each) for each in issue.plan.items) if issue.plan else ()
-        plan = issue.plan and issue.plan.model_copy(update={"items": items})
-        issues.append(issue.model_copy(update={"candidates": candidates, "subject": subject, "plan": plan}))
-    return proposal.model_copy(update={"issues": tuple(issues)})
+    return proposal.with_issues(issue.revise(partial(_add_facts, proposal, issue)) for issue in proposal.issues)
 
 
 def apply_context(proposal: Proposal) -> Proposal:
@@ -82,7 +80,7 @@ def check_choices(proposal: Proposal, choices: Sequence[Choice]) -> list[Context
 
 def has_joint_rules(proposal: Proposal) -> bool:
     """Return whether the context could rule out a combination of candidates that are each allowed."""
-    priced = sum(any(x and x.attributes.prices for x in (*one.candidates, one.subject)) for one in proposal.issues)
+    priced = sum(any(each.attributes.prices for each in issue.list_subjects()) for issue in proposal.issues)
     return len(proposal.issues) > 1 and any(
         (isinstance(value, ProjectBudget) and priced > 1)
         or (isinstance(value, ProjectExclusion) and value.options and (value.first_day or value.last_day))
@@ -122,7 +120,7 @@ def _list_parts(proposal: Proposal, choices: Sequence[Choice]) -> list[_Part]:
 def _list_subjects(proposal: Proposal, parts: Sequence[_Part]) -> list[_Part]:
     """Replace a "yes" with its plan, leave out a "no", and add facts."""
     return [
-        (issue, _add_facts(proposal, issue, proposal.find_subject(issue, each) if issue.is_yes_or_no else each))
+        (issue, _add_facts(proposal, issue, issue.find_outcome(each)))
         for issue, each in parts
         if not issue.declines(each)
     ]
@@ -130,7 +128,7 @@ def _list_subjects(proposal: Proposal, parts: Sequence[_Part]) -> list[_Part]:
 
 def _check_rules(proposal: Proposal, parts: Sequence[_Part]) -> list[ContextCheck]:
     subjects, checks = _list_subjects(proposal, parts), list[ContextCheck]()
-    day = next((each for issue, each in subjects if issue.kind is IssueKind.DAY), None)
+    day = next((each for issue, each in subjects if issue.subject_kind == "time"), None)
     for rule in proposal.project_context.rules:
         bound = [(issue, each) for issue, each in subjects if issue.name in rule.issues]
         if isinstance(rule.value, ProjectBudget):
@@ -203,7 +201,7 @@ def _check_budget(
         lowest, highest = sum(low for low, _ in costs), sum(high for _, high in costs)
         status = "violated" if lowest > limit.amount else "met" if highest <= limit.amount else "unknown"
         yield ContextCheck.cite(rule, status, " · ".join(each.label for each in priced))
-    elif any(issue.kind is not IssueKind.DAY for issue, _ in parts):
+    elif any(issue.subject_kind != "time" for issue, _ in parts):
         yield ContextCheck.cite(rule, "not_applied")
 
 
@@ -222,7 +220,9 @@ def _estimate_cost(proposal: Proposal, candidate: Candidate, limit: Price) -> tu
 
 def _limit_set(proposal: Proposal, issue: Issue) -> Issue:
     """Give a subset issue the tightest of its budgets, so that its members are selected within it."""
-    for rule in proposal.project_context.rules if issue.kind is IssueKind.SUBSET else ():
+    if not (isinstance(issue, ListIssue) and issue.picks_several):
+        return issue
+    for rule in proposal.project_context.rules:
         if isinstance(rule.value, ProjectBudget) and issue.name in rule.issues:
             budget = float(rule.value.limit.amount)
             costs = [float(_estimate_cost(proposal, each, rule.value.limit)[0]) for each in issue.candidates]
@@ -235,7 +235,7 @@ def _limit_set(proposal: Proposal, issue: Issue) -> Issue:
 
 def _add_facts(proposal: Proposal, issue: Issue, candidate: Candidate) -> Candidate:
     """A fact's price replaces the candidate's. Other attributes are merged."""
-    is_plan = issue.plan is not None and candidate == issue.subject  # its total is not the price of one item
+    is_plan = isinstance(issue, PlanIssue) and candidate == issue.subject  # its total is not the price of one item
     for rule in proposal.project_context.rules:
         if not isinstance(rule.value, ProjectFact) or issue.name not in rule.issues or rule.quote in candidate.facts:
             continue
@@ -258,7 +258,9 @@ def _add_facts(proposal: Proposal, issue: Issue, candidate: Candidate) -> Candid
 
 def _check_unread(proposal: Proposal, chosen: Sequence[_Part]) -> list[ContextCheck]:
     """Search unread notes for the question's words and for prices, without interpreting them."""
-    options = [each for issue in proposal.issues for each in (*issue.candidates, issue.subject) if each]
+    options = [
+        each for issue in proposal.issues for each in (*issue.candidates, *map(issue.find_subject, issue.candidates))
+    ]
     asked = collect_stems(" ".join([proposal.question, *(each.label for each in options)]))
     has_prices = any(each.attributes.prices for each in options)
     doubts, related = list[ContextCheck](), list[ContextCheck]()
@@ -281,5 +283,5 @@ def _may_rule_out(sentence: str, amounts: Sequence[Price], issue: Issue, candida
     """Whether a sentence has a lower price, or at least half of the words that set the candidate apart."""
     own = collect_stems(candidate.label)
     own = own.difference(*(collect_stems(each.label) for each in issue.candidates if each.id != candidate.id)) or own
-    is_named = issue.kind is not IssueKind.ASSIGNMENT and 2 * len(own & collect_stems(sentence)) >= len(own) > 0
+    is_named = issue.subject_kind != "task" and 2 * len(own & collect_stems(sentence)) >= len(own) > 0
     return is_named or any(each.amount < price.amount for each in amounts for price in candidate.attributes.prices)

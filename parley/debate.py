@@ -7,7 +7,8 @@ from pydantic import Field
 from parley.ballots import IssueStance, Move, SealedBallot, SealedStance
 from parley.cost import Cost
 from parley.fallback import Fallback
-from parley.proposals import Option, Proposal
+from parley.options import Option
+from parley.proposals import Proposal
 from parley.records import Value
 from parley.terms import Need
 

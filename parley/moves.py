@@ -7,9 +7,10 @@ from zoneinfo import ZoneInfo
 
 from parley.attributes import Price
 from parley.ballots import Move
+from parley.options import Candidate, Option, make_option
 from parley.profile.description import describe_knowledge
 from parley.profile.values import HelpKind, Knowledge
-from parley.proposals import Candidate, IssueKind, Option, Proposal, format_option, make_option
+from parley.proposals import Proposal, format_option
 from parley.schedule import Interval, expand
 from parley.text.quotation import escape_label
 from parley.text.words import split_words, stem
@@ -118,13 +119,13 @@ def _name_option(move: Move, option: Option | None, proposal: Proposal) -> str:
         return escape_label(format_option(make_option(changed or move.choices), proposal.issues))
     if option is None or proposal.bargaining:
         return escape_label(format_option(option, proposal.issues)) if option else "this"
-    tasks = {issue.name: issue for issue in proposal.issues if issue.kind is IssueKind.ASSIGNMENT}
+    tasks = {issue.name: issue for issue in proposal.tasks}
     parts, own = list[str](), list[str]()
     for choice in option.choices:
         if choice.issue not in tasks:
             size = len(choice.candidates)
             parts.append(escape_label(choice.label if size <= _MAX_RECITED_ITEMS else f"{choice.issue} ({size} items)"))
-        elif any(proposal.commits(move.speaker, tasks[choice.issue], each) for each in choice.candidates):
+        elif any(tasks[choice.issue].commits(move.speaker, each) for each in choice.candidates):
             own.append(f"“{choice.issue}”")
     if tasks:
         parts.append(f"taking on {' and '.join(own)}" if own else "having no task")

@@ -5,7 +5,8 @@ from datetime import datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from parley.identity import derive_id
-from parley.proposals import Candidate, Proposal
+from parley.options import Candidate
+from parley.proposals import Proposal
 from parley.schedule import Interval, span_hours
 
 NIGHT_EVIDENCE = str(derive_id("assumption", "night"))

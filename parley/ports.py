@@ -11,7 +11,8 @@ from pydantic.alias_generators import to_snake
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.debate import Speech, Turn
 from parley.journal import Draft, Episode
-from parley.proposals import Option, Proposal
+from parley.options import Option
+from parley.proposals import Proposal
 from parley.records import Authorship, Entity, Fact, Fence, Memory, Value
 
 NO_EVENT = ""

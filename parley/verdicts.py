@@ -8,8 +8,8 @@ from parley.ballots import Absence, Veto
 from parley.context import ContextCheck
 from parley.fallback import Fallback
 from parley.identity import PersonId
+from parley.options import Option
 from parley.outcomes import Member, Outcome, PendingCheck, Question, Remedy, Subgroup, Turnout, VerdictSummary
-from parley.proposals import Option
 from parley.records import Value
 from parley.terms import Claim, Commitment
 

@@ -10,7 +10,8 @@ from negotiation.history import parse_payload
 from negotiation.tally.turn_taking import count_concessions
 from parley.context import ContextSource
 from parley.identity import project_address
-from parley.proposals import Option, Proposal
+from parley.options import Option
+from parley.proposals import Proposal
 from parley.verdicts import Verdict
 from serving.composition import Adapters
 from serving.workers.recounts import read_stream

@@ -6,11 +6,11 @@ from datetime import UTC, datetime
 from actors.matching.interface import MatchOption, MatchRequest, Passage, Screening
 from actors.matching.llm import LlmMatcher
 from actors.matching.wording import build_check
+from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import Allergy, Diet, Preference, ProfileValue, TextConstraint
-from parley.proposals import Candidate
 from parley.records import Evidence
 
 _NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)

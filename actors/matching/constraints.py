@@ -14,10 +14,10 @@ from actors.matching.interface import Assessment, MatchOption, MatchRequest, Sco
 from actors.matching.wording import build_calendar_check, build_check, describe_contribution
 from parley.attributes import ConstraintCheck, ConstraintStatus, Price
 from parley.night import MAX_SITTING
+from parley.options import Candidate
 from parley.pricing import MAX_FIXED_PERIOD, WHOLE_DAY, convert_price
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import AccessNeed, Availability, Capacity, Diet, PriceLimit
-from parley.proposals import Candidate, IssueKind
 from parley.schedule import Interval, Recurrence, expand, list_occurrences
 
 WAKING_HOURS = (time(9), time(22))
@@ -101,7 +101,7 @@ def list_open_constraints(profile: Profile, option: MatchOption, assessment: Ass
     In an assignment, capacity is checked over all tasks later.
     """
     checked = {check.evidence_id for check in assessment.checks}
-    if option.kind is IssueKind.ASSIGNMENT:
+    if option.kind == "task":
         checked |= {entry.id for entry in profile.constraints if isinstance(entry.value, Capacity)}
     return [entry for entry in profile.constraints if entry.id not in checked]
 
@@ -109,14 +109,14 @@ def list_open_constraints(profile: Profile, option: MatchOption, assessment: Ass
 def is_only_a_time(option: MatchOption) -> bool:
     """Return whether an option stands for a time and nothing else."""
     categories = set(option.candidate.attributes.categories)
-    return categories == {"time"} or (option.kind is IssueKind.DAY and not categories)
+    return categories == {"time"} or (option.kind == "time" and not categories)
 
 
 def has_time(option: MatchOption) -> bool:
     """Return whether an option takes place at some stated time, even one that could not be parsed."""
     attributes = option.candidate.attributes
     typed = option.candidate.start is not None or attributes.recurrence is not None
-    return typed or option.kind is IssueKind.DAY or "time" in attributes.categories
+    return typed or option.kind == "time" or "time" in attributes.categories
 
 
 def is_in_force(entry: ProfileEntry, candidate: Candidate, asked_at: datetime) -> bool:

@@ -7,8 +7,8 @@ from pydantic import AwareDatetime, Field
 
 from parley.attributes import ConstraintCheck
 from parley.fallback import Fallback
+from parley.options import Candidate, SubjectKind
 from parley.profile.entries import Profile, ProfileEntry
-from parley.proposals import Candidate, IssueKind
 from parley.records import Evidence, Value
 
 
@@ -16,7 +16,7 @@ class MatchOption(Value):
     """One thing to judge. For an assignment, `candidate` is the task, judged as if it fell to the person."""
 
     issue: str
-    kind: IssueKind = IssueKind.CHOICE
+    kind: SubjectKind = "option"
     candidate: Candidate
 
 

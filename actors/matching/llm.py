@@ -31,12 +31,12 @@ from actors.matching.wording import build_check, build_passage_check, describe_c
 from parley.attributes import ConstraintCheck, ConstraintStatus, OptionAttributes
 from parley.candidates import build_candidate
 from parley.errors import LlmTruncated
+from parley.options import Candidate
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.claims import list_outdated
 from parley.profile.description import describe_value
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Allergy, Availability, Category, Conditional, Opinion, Preference, TextConstraint
-from parley.proposals import Candidate, IssueKind
 from parley.records import Value
 from parley.text.quotation import escape_label
 from parley.text.words import collect_stems
@@ -182,9 +182,7 @@ def present_entry(entry: ProfileEntry, timezone: str, *, with_quote: bool = True
 def present_option(option: MatchOption, timezone: str) -> dict[str, object]:
     """Prepare an option for a prompt, without its issue."""
     candidate = option.candidate
-    fields: dict[str, object] = {
-        "task" if option.kind is IssueKind.ASSIGNMENT else "text": candidate.description[:MAX_TEXT_CHARS]
-    }
+    fields: dict[str, object] = {"task" if option.kind == "task" else "text": candidate.description[:MAX_TEXT_CHARS]}
     for name, moment in (("start", candidate.start), ("end", candidate.end)):
         if moment is not None:
             fields[name] = f"{moment.astimezone(load_zone(timezone)):%a %Y-%m-%d %H:%M}"

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from actors.matching.constraints import assess_typed, list_open_constraints
 from actors.matching.interface import MatchOption, MatchRequest, Screen, Suggestions
 from parley.candidates import derive_candidate_id
-from parley.proposals import Candidate
+from parley.options import Candidate
 
 
 def select_candidates(

@@ -1,6 +1,7 @@
 """Templates for reasons and questions. They use only typed values, never text that an LLM wrote."""
 
 from parley.attributes import ConstraintCheck, ConstraintStatus
+from parley.options import Candidate
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import (
     AccessFeature,
@@ -16,7 +17,6 @@ from parley.profile.values import (
     Skill,
     TextConstraint,
 )
-from parley.proposals import Candidate
 from parley.text.quotation import quote_text
 
 NOT_FREE = "is not free then"

@@ -7,14 +7,19 @@ from actors.moves.interface import MoveRequest
 from actors.moves.llm import LlmPolicy
 from parley.ballots import Move, SealedBallot
 from parley.debate import Turn
+from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Knowledge, Offer, ProfileValue
-from parley.proposals import Candidate, Issue, Proposal
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.choice import ChoiceIssue
 from parley.terms import Need
 
 _NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
-_PLACE = Issue(name="place", candidates=tuple(Candidate(id=each, label=each) for each in ("Lake", "Aquarium", "Zoo")))
+_PLACE = ChoiceIssue(
+    name="place", candidates=tuple(Candidate(id=each, label=each) for each in ("Lake", "Aquarium", "Zoo"))
+)
 _NEED = Need(person="ben", issue="place", candidate="Lake", evidence_id="no-car", kind="lift")
 _MOVES = (
     Move(speaker="ben", kind="ask", need=_NEED, text="Lake works for me only if somebody can give a lift."),

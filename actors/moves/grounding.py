@@ -11,10 +11,10 @@ from actors.moves.interface import MoveRequest
 from parley.ballots import Move
 from parley.debate import MoveRejected, Speech
 from parley.moves import HELP_PHRASES, names_candidate, redact_fact
+from parley.options import Candidate
 from parley.profile.description import describe_value
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Conditional, Knowledge, Offer, TextConstraint
-from parley.proposals import Candidate
 from parley.terms import Claim, Commitment, Need
 from parley.text.words import collect_stems
 

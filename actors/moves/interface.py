@@ -7,8 +7,9 @@ from typing import Protocol
 from actors.matching.constraints import is_in_force
 from parley.ballots import SealedStance
 from parley.debate import Speech, Turn
+from parley.options import Candidate
 from parley.profile.entries import ProfileEntry
-from parley.proposals import Candidate, Issue
+from parley.questions import Issue
 
 
 @dataclass(frozen=True)

@@ -8,15 +8,15 @@ from functools import partial
 
 from actors.matching.llm import may_be_repeated, number_items, present_entry
 from actors.moves.interface import MoveRequest
-from parley.ballots import NO_OPINION, Move
+from parley.ballots import Move
 from parley.debate import MAX_MOVES_PER_TURN, Speech
 from parley.llm.debate import DebatePrompt, DraftTool, get_numbered
 from parley.moves import HELP_PHRASES
+from parley.options import NO_OPINION, Option, make_option
 from parley.ports import ChatModel, Tool
 from parley.profile.description import describe_value
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Offer
-from parley.proposals import Option, make_option
 from parley.terms import Claim, Commitment, Need
 from parley.text.words import collect_stems
 

@@ -3,11 +3,13 @@
 from collections.abc import Iterator
 
 from actors.moves.interface import MoveRequest
-from parley.ballots import NO_OPINION, Move
+from parley.ballots import Move
 from parley.debate import DISLIKED_BELOW, MAX_NEW_CANDIDATES, Speech
 from parley.moves import names_candidate
+from parley.options import NO_OPINION, Candidate, Choice, Option
 from parley.profile.values import Conditional, Knowledge, Offer, Preference
-from parley.proposals import Candidate, Choice, Issue, IssueKind, Option
+from parley.questions import Issue
+from parley.questions.base import ListIssue
 from parley.terms import Claim, Commitment, Need
 from parley.text.words import measure_overlap
 
@@ -37,10 +39,10 @@ def _list_candidates(request: MoveRequest) -> list[tuple[str, Candidate]]:
     """Return each issue's name with its candidates. The "yes" of a yes/no issue takes the label of its plan."""
     proposal = request.turn.proposal
     return [
-        (issue.name, proposal.find_subject(issue, each).model_copy(update={"id": each.id}))
-        for issue in proposal.issues
+        (issue.name, issue.find_subject(each).model_copy(update={"id": each.id}))
+        for issue in proposal.shared_issues
         for each in issue.candidates
-        if issue.kind is not IssueKind.ASSIGNMENT and not issue.declines(each)
+        if not issue.declines(each)
     ]
 
 
@@ -120,7 +122,7 @@ def _respond(request: MoveRequest) -> Iterator[Move]:
 def _list_plain_parts(request: MoveRequest, option: Option) -> list[tuple[str, str]]:
     """Leave out tasks and yes/no answers, whose labels say nothing on their own."""
     issues = request.turn.proposal.issues
-    plain = {each.name for each in issues if each.kind is not IssueKind.ASSIGNMENT and not each.is_yes_or_no}
+    plain = {each.name for each in issues if each.judges_candidates}
     return sorted(part for part in option.parts if part[0] in plain)
 
 
@@ -135,7 +137,7 @@ def _offer_trade(request: MoveRequest) -> Iterator[Move]:
     scores = {
         issue.name: {id: stance.score for (name, id), stance in request.stances.items() if name == issue.name}
         for issue in turn.proposal.issues
-        if issue.kind in (IssueKind.CHOICE, IssueKind.DAY)
+        if issue.is_swappable
     }
     stakes = {name: max(each.values()) - min(each.values()) for name, each in scores.items() if each}
     if len(stakes) < 2 or (leader := turn.leader) is None:
@@ -159,7 +161,7 @@ async def _propose_candidates(request: MoveRequest) -> list[Move]:
     for issue in turn.proposal.issues:
         if issue.name not in turn.extendable or not issue.concerns(request.person):
             continue
-        if issue.is_priced or issue.budget is not None:  # a profile does not say what an idea costs
+        if not isinstance(issue, ListIssue) or issue.needs_prices:  # a profile does not say what an idea costs
             continue
         made = [(move, one) for move in turn.moves for one in move.choices if one.issue == issue.name]
         if any(move.speaker == request.person and move.kind != "offer" for move, _ in made):

@@ -11,7 +11,7 @@ import numpy as np
 from pydantic import Field
 
 from actors.prediction.factorisation import Floats
-from parley.ballots import NO_OPINION
+from parley.options import NO_OPINION
 from parley.profile.decisions import Decision, score_to_polarity
 from parley.profile.ratings import Rating
 from parley.records import Value

@@ -4,7 +4,8 @@ import math
 from collections.abc import Callable, Sequence
 from statistics import fmean
 
-from parley.ballots import NO_OPINION, Ground, SealedPosition, Stance
+from parley.ballots import Ground, SealedPosition, Stance
+from parley.options import NO_OPINION
 from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
 from parley.profile.entries import Profile
 from parley.profile.summary import summarise_value

@@ -8,7 +8,8 @@ from zoneinfo import ZoneInfo
 
 from parley.profile.bookings import Booking, Slot, derive_event_uid
 from parley.profile.calendars import KnownBusy
-from parley.proposals import Issue, IssueKind, Proposal
+from parley.proposals import Proposal
+from parley.questions import Issue
 from parley.schedule import Interval
 
 _DERIVED_UID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-5[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}")
@@ -37,7 +38,7 @@ def list_competing(
     uids = {
         derive_event_uid(proposal.room, issue.name, number + 1)
         for issue in proposal.issues
-        for number in range(max(_MAX_SUBGROUPS, len(issue.candidates) if issue.kind is IssueKind.SUBSET else 0))
+        for number in range(max(_MAX_SUBGROUPS, len(issue.candidates) if issue.picks_several else 0))
     }
     own = [slot for each in bookings.values() if each.room == proposal.room for slot in each.slots]
     later = set(dropwhile(lambda id: bookings[id].room != proposal.room, bookings))  # and its own
@@ -55,20 +56,20 @@ def list_competing(
 
 def _list_times(proposal: Proposal) -> list[tuple[Issue, Interval]]:
     """Return every time that the room could choose; nothing while the twins are still to propose days."""
-    if any(issue.kind is IssueKind.DAY for issue in proposal.open_issues):
+    if any(issue.subject_kind == "time" for issue in proposal.open_issues):
         return []
     return [
         (issue, time)
         for issue in proposal.issues
         for candidate in issue.candidates
-        for each in proposal.list_checked(issue, candidate)
+        for each in issue.list_checked(candidate)
         for time in each.list_times(ZoneInfo(proposal.timezone), proposal.asked_at)
     ]
 
 
 def _is_part(issue: Issue, time: Interval, slots: Sequence[Slot]) -> bool:
     """A place, a task or a plan may share a booked time. Another meeting has to be a part of booked days."""
-    if issue.plan or not issue.decides_time:
+    if issue.may_share_time:
         return any(slot.overlaps(time) for slot in slots)
     days = (slot for slot in slots if slot.all_day and (slot.start, slot.end) != (time.start, time.end))
     return any(slot.start <= time.start and time.end <= slot.end for slot in days)

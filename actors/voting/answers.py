@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 
 from parley.attributes import ConstraintCheck
 from parley.identity import derive_id
+from parley.options import Candidate
 from parley.profile.decisions import CHOSEN_SCORE, ConstraintAnswer, Decision, RatedOption
 from parley.profile.entries import Profile
 from parley.profile.values import (
@@ -17,7 +18,6 @@ from parley.profile.values import (
     ProfileValue,
     TextConstraint,
 )
-from parley.proposals import Candidate
 
 UNDATED_ANSWER_LIFETIME = timedelta(days=7)
 """After this time, "Saturday" is another day, and who drives is an open question again."""

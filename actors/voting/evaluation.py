@@ -29,14 +29,18 @@ from actors.voting.passages import LoadNamespace, retrieve_passages
 from actors.voting.probing import ProbingGuard
 from actors.voting.terms import add_known_facts, apply_terms
 from parley.attributes import ConstraintCheck
-from parley.ballots import MAX_REASONS, NO_OPINION, Ground, Objection, Stance, Veto
+from parley.ballots import MAX_REASONS, Ground, Objection, Stance, Veto
 from parley.disclosure import LimitUse
 from parley.fallback import Fallback
 from parley.night import NIGHT_EVIDENCE
+from parley.options import NO_OPINION, Candidate, Choice
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.values import Allergy, Availability, Capacity, Diet, PriceLimit, TextConstraint
-from parley.proposals import Candidate, Choice, Issue, IssueKind, Plan, Proposal
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.assignment import AssignmentIssue
+from parley.questions.plan import Plan
 
 MIN_CONFIDENCE = 0.1
 """The confidence of a stance that rests on nothing."""
@@ -298,7 +302,7 @@ class Evaluator:
         assessments, stances = dict[CandidateKey, Assessment](), dict[CandidateKey, Stance]()
         for issue in issues:
             keys = [(issue.name, candidate.id) for candidate in issue.candidates]
-            subjects = [proposal.find_subject(issue, candidate) for candidate in issue.candidates]
+            subjects = [issue.find_subject(candidate) for candidate in issue.candidates]
             found = [matched[issue.name, each.id] for each in subjects]
             found = found if self.for_owner else add_night_checks(found, subjects, profile, proposal)
             settled = [
@@ -323,7 +327,7 @@ class Evaluator:
         informed = {each: add_known_facts(each, profile, proposal) for each in plans.list_plan_options(plan)}
         options, people = list(dict.fromkeys([*informed, *informed.values()])), len(proposal.participants)
         request = await self._build_request(profile, proposal, options)
-        timeout_s = self.timeout_s and self.timeout_s * plan.time_factor
+        timeout_s = self.timeout_s and self.timeout_s * proposal.issues[0].time_factor
         result = await self.matcher.match(
             request.model_copy(update={"question": "", "timeout_s": timeout_s, "is_one_plan": True})
         )
@@ -384,7 +388,7 @@ class Evaluator:
             _take_stance(builder, proposal, issue, candidate, assessment, profile.person)
             for candidate, assessment in zip(issue.candidates, assessments, strict=True)
         ]
-        if issue.kind is IssueKind.ASSIGNMENT:
+        if issue.subject_kind == "task":
             return stances
         if self.predictor is not None:
             labels = [candidate.label for candidate in issue.candidates]
@@ -397,7 +401,11 @@ class Evaluator:
                 for old, new, each in zip(stances, adjusted, assessments, strict=True)
             ]
         inconvenient = find_inconvenient(issue.candidates, profile, proposal)
-        return stances if issue.is_yes_or_no else list(map(_apply_caution, stances, issue.candidates, inconvenient))
+        return (
+            stances
+            if not issue.judges_candidates
+            else list(map(_apply_caution, stances, issue.candidates, inconvenient))
+        )
 
 
 def build_request(profile: Profile, proposal: Proposal) -> MatchRequest:
@@ -419,9 +427,9 @@ def list_capacities(profile: Profile) -> Iterator[tuple[str, Capacity]]:
 
 def _list_options(proposal: Proposal, issues: Sequence[Issue]) -> list[MatchOption]:
     """A task is judged once, whoever may get it, and so is the plan of a yes/no issue."""
-    subjects = ((issue, proposal.find_subject(issue, each)) for issue in issues for each in issue.candidates)
+    subjects = ((issue, issue.find_subject(each)) for issue in issues for each in issue.candidates)
     options = {
-        (issue.name, each.id): MatchOption(issue=issue.name, kind=issue.kind, candidate=each)
+        (issue.name, each.id): MatchOption(issue=issue.name, kind=issue.subject_kind, candidate=each)
         for issue, each in subjects
     }
     return list(options.values())
@@ -442,7 +450,7 @@ def _settle_checks(
     if proposal.may_miss(profile.person, issue):
         assessment = _soften_time_checks(assessment, profile)
     checks = list(assessment.checks)
-    if issue.kind is IssueKind.ASSIGNMENT and issue.hours is None:
+    if isinstance(issue, AssignmentIssue) and issue.hours is None:
         limits = (id for id, capacity in list_capacities(profile) if capacity.unit == "hours")
         checks += (ConstraintCheck(evidence_id=id, status="unknown") for id in limits)
     settled = tuple(apply_answers(each, subject, profile, proposal.asked_at) for each in checks)
@@ -490,17 +498,12 @@ def _judge_plan(evaluation: Evaluation, plan: Plan, by_item: plans.ItemAssessmen
 def _take_stance(
     builder: StanceBuilder, proposal: Proposal, issue: Issue, candidate: Candidate, assessment: Assessment, person: str
 ) -> Stance:
-    open_ended = issue.kind is IssueKind.SUBSET and issue.seats is None and issue.budget is None
-    stance = builder.build(candidate.id, assessment, avoidable=open_ended)
+    stance = builder.build(candidate.id, assessment, avoidable=issue.has_avoidable_items)
     if issue.declines(candidate):
         return derive_refusal(stance, candidate.id)
-    if issue.kind is IssueKind.ASSIGNMENT:
-        return (
-            stance
-            if proposal.commits(person, issue, candidate)
-            else derive_delegation(stance, candidate.id, issue.name)
-        )
-    timed = has_time(MatchOption(issue=issue.name, kind=issue.kind, candidate=proposal.find_subject(issue, candidate)))
+    if issue.subject_kind == "task":
+        return stance if issue.commits(person, candidate) else derive_delegation(stance, candidate.id, issue.name)
+    timed = has_time(MatchOption(issue=issue.name, kind=issue.subject_kind, candidate=issue.find_subject(candidate)))
     unknown = timed and stance.cost is None and not (stance.evidence or stance.unknown_constraints)
     return stance.model_copy(update={"unknowns": (UNKNOWN_TIME,)}) if unknown else stance
 
@@ -530,14 +533,10 @@ def may_rule_out(statement: Statement, choice: Choice, proposal: Proposal, perso
     entry = ProfileEntry.model_validate({**dict(statement), "id": "audited"})
     request = build_request(Profile(person=person, name=person, timezone=timezone, entries=(entry,)), proposal)
     issue = next(each for each in proposal.issues if each.name == choice.issue)
-    subjects = (
-        item
-        for each in choice.candidates
-        if proposal.commits(person, issue, each)
-        for item in proposal.list_checked(issue, each)
-    )
+    subjects = (item for each in choice.candidates if issue.commits(person, each) for item in issue.list_checked(each))
     assessments = (
-        assess_typed(request, MatchOption(issue=issue.name, kind=issue.kind, candidate=each)) for each in subjects
+        assess_typed(request, MatchOption(issue=issue.name, kind=issue.subject_kind, candidate=each))
+        for each in subjects
     )
     return any(
         {check.status for check in each.checks} != {"met"} or any(part.weight < 0 for part in each.contributions)

@@ -7,8 +7,9 @@ from actors.matching.constraints import has_stated_hours, load_zone
 from actors.matching.interface import Assessment
 from parley.attributes import ConstraintCheck
 from parley.night import AWAKE, NIGHT_EVIDENCE, list_outside, list_sittings
+from parley.options import Candidate
 from parley.profile.entries import Profile
-from parley.proposals import Candidate, Proposal
+from parley.proposals import Proposal
 from parley.schedule import Interval
 
 _CONVENIENT = (time(8), time(21, 30))

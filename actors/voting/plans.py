@@ -11,6 +11,7 @@ from actors.matching.offline.labels import read_label
 from actors.matching.wording import build_check
 from parley.attributes import ConstraintCheck
 from parley.ballots import Objection
+from parley.options import Candidate
 from parley.pricing import MAX_FIXED_PERIOD
 from parley.profile.description import ACCESS_LABELS, describe_price_limit, describe_times, describe_value
 from parley.profile.entries import Profile
@@ -25,7 +26,7 @@ from parley.profile.values import (
     ProfileValue,
     TextConstraint,
 )
-from parley.proposals import PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Candidate, Plan
+from parley.questions.plan import PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Plan
 from parley.schedule import Interval
 
 DISLIKE_WEIGHT = -0.3

@@ -19,7 +19,6 @@ from parley.disclosure import LimitUse
 from parley.identity import derive_id
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Capacity, PriceLimit
-from parley.proposals import IssueKind
 
 MAX_USES = 10
 """Different sets of options that one constraint answers in one project within `USE_WINDOW`."""
@@ -136,7 +135,7 @@ def _list_amounts(entry: ProfileEntry, option: MatchOption, group_size: int) -> 
 
 
 def _is_touched(entry: ProfileEntry, option: MatchOption, assessment: Assessment) -> bool:
-    if isinstance(entry.value, Capacity) and option.kind is IssueKind.ASSIGNMENT:
+    if isinstance(entry.value, Capacity) and option.kind == "task":
         return True
     return any(check.evidence_id == entry.id and check.status != "met" for check in assessment.checks)
 

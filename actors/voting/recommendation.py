@@ -23,9 +23,13 @@ from parley.context_checks import add_facts, check_choices, keeps_context
 from parley.fallback import Fallback
 from parley.identity import derive_id
 from parley.journal import Episode
+from parley.options import Candidate, Choice, Option
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision, RatedOption
 from parley.profile.entries import Profile, ProfileEntry
-from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.choice import ChoiceIssue
+from parley.questions.yes_no import YesNoIssue, recognise_yes_no
 from parley.records import Evidence, Value
 
 ISSUE_NAME = "choice"
@@ -102,18 +106,19 @@ def build_proposal(request: RecommendationRequest, person: str, timezone: str) -
         room=derive_id("recommendation", request.id).hex,
         project=request.project or "none",
         question=request.context,
-        issues=(
-            Issue(
-                name=ISSUE_NAME,
-                subject=request.plan,
-                candidates=request.candidates or build_candidates(request.options or ()),
-            ),
-        ),
+        issues=(_build_issue(request),),
         participants=(person,),
         asked_at=request.asked_at,
         timezone=timezone,
         project_context=request.project_context,
     )
+
+
+def _build_issue(request: RecommendationRequest) -> Issue:
+    candidates = request.candidates or build_candidates(request.options or ())
+    if request.plan:
+        return YesNoIssue(name=ISSUE_NAME, candidates=candidates, subject=request.plan)
+    return recognise_yes_no(ChoiceIssue(name=ISSUE_NAME, candidates=candidates), request.context)
 
 
 def build_candidates(labels: Iterable[str]) -> tuple[Candidate, ...]:
@@ -217,7 +222,7 @@ class Adviser:
         for proposal in proposals:
             evaluation = await self._offline.evaluate(profile, proposal)
             for issue in evaluation.issues.values():
-                if issue.kind is not IssueKind.ASSIGNMENT:
+                if issue.subject_kind != "task":
                     stances = {each.label: evaluation.stances[issue.name, each.id] for each in issue.candidates}
                     pending.append(OpenDecision(format_issue_question(proposal, issue), stances))
         return await self._predictor.list_questions(pending, profile)
@@ -241,7 +246,7 @@ def _build_advice(evaluation: Evaluation, candidate: Candidate) -> Advice:
         stance=stance,
         context=tuple(context),
         checks=() if issue.declines(candidate) else evaluation.assessments[key].checks,
-        candidate=evaluation.proposal.find_subject(issue, candidate),
+        candidate=issue.find_subject(candidate),
     )
 
 
@@ -273,7 +278,7 @@ class PrivateAdviser:
         listed = {issue.name: issue for issue in filled.issues}
         ideas = dict[str, tuple[Candidate, ...]]()
         for issue in asked.open_issues:
-            if issue.kind in (IssueKind.CHOICE, IssueKind.SUBSET) and issue.concerns(profile.person):
+            if issue.takes_ideas and issue.concerns(profile.person):
                 current = listed.get(issue.name, issue)
                 taken = {id for each in current.candidates for id in (each.id, derive_candidate_id(each.label))}
                 ideas[issue.name] = tuple(
@@ -301,7 +306,7 @@ class PrivateAdviser:
             return []
         person, chosen = policy.profile.person, {choice.issue: choice.candidates for choice in winner.choices}
         own = (
-            (issue, tuple(each for each in chosen.get(issue.name, ()) if proposal.commits(person, issue, each)))
+            (issue, tuple(each for each in chosen.get(issue.name, ()) if issue.commits(person, each)))
             for issue in proposal.issues
         )
         decided = proposal.close(issue.model_copy(update={"candidates": candidates}) for issue, candidates in own)

@@ -4,9 +4,10 @@ from actors.matching.constraints import is_in_force
 from actors.matching.interface import Assessment, MatchOption
 from parley.attributes import ConstraintCheck
 from parley.moves import add_facts, names_candidate, rules_out
+from parley.options import Candidate
 from parley.profile.entries import Profile
 from parley.profile.values import Conditional, Knowledge, TextConstraint
-from parley.proposals import Candidate, IssueKind, Proposal
+from parley.proposals import Proposal
 from parley.terms import Need, Term
 
 _SEVERITY = {"met": 0, "unknown": 1, "violated": 2}
@@ -66,7 +67,7 @@ def apply_terms(
 
 def _find_needs_of_other_issues(option: MatchOption, profile: Profile, proposal: Proposal) -> set[str]:
     """Help that is needed for a listed place is settled with that place, so it leaves no doubt about the day."""
-    days = {issue.name for issue in proposal.issues if issue.kind is IssueKind.DAY}
+    days = {issue.name for issue in proposal.issues if issue.subject_kind == "time"}
     others = [each for issue in proposal.issues if issue.name not in days for each in issue.candidates]
     return {
         entry.id

@@ -33,14 +33,12 @@ from actors.voting.probing import ProbingGuard, find_price_band
 from actors.voting.terms import find_knowledge
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
 from parley.ballots import (
-    NO_OPINION,
     CandidateSource,
     IssueStance,
     SealedBallot,
     SealedCandidates,
     SealedPosition,
     Stance,
-    score_set,
 )
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
@@ -54,10 +52,14 @@ from parley.disclosure import (
     seal_objection,
     seal_stance,
 )
+from parley.options import NO_OPINION, Candidate, Choice, Option, make_option
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile
 from parley.profile.values import Availability, Conditional, Knowledge, PriceLimit
-from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal, make_option
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.assignment import AssignmentIssue
+from parley.questions.time import TimeIssue
 from parley.schedule import span_days, span_hours
 from parley.text.words import collect_stems
 
@@ -65,14 +67,11 @@ _CACHED_ROOMS = 32
 _EVALUATED = ("issues", "optional", "claims", "commitments")
 
 MAX_SUGGESTIONS = 5
-MAX_DAYS = 31
-"""Days that a twin proposes. A day that suits everybody may be nobody's favourite."""
 
 _MAX_WINDOW_DAYS = 400
 _DEFAULT_WINDOW = timedelta(weeks=4)
 _MAX_PROPOSALS = 3
 _MAX_COMBINATIONS = 81
-_SET_SIZES = (4, 3, 2)
 
 EXTRA_TASK_COST = 0.6
 """Points that each task beyond an even share takes off an option."""
@@ -165,7 +164,7 @@ class Voter:
         evaluator = replace(self._restrict(context), nameable=nameable, timeout_s=timeout_s and timeout_s / 4)
 
         async def suggest(issue: Issue) -> Sequence[Candidate]:
-            if issue.kind is IssueKind.DAY or not nameable:
+            if issue.subject_kind == "time" or not nameable:
                 return ()
             return (await evaluator.suggest(policy.profile, proposal, issue, MAX_SUGGESTIONS)).candidates
 
@@ -212,7 +211,7 @@ def _has_news(evaluation: Evaluation, policy: DisclosurePolicy) -> bool:
     values = {each.id: each.value for each in profile.current if isinstance(each.value, Knowledge | Conditional)}
     if not values:
         return False
-    listed = (proposal.find_subject(issue, each) for issue in proposal.issues for each in issue.candidates)
+    listed = (issue.find_subject(each) for issue in proposal.issues for each in issue.candidates)
     relevant = collect_evidence(evaluation.stances.values()).union(
         *(find_knowledge(x, profile, proposal) for x in listed)
     )
@@ -259,15 +258,11 @@ async def propose_candidates(
     """Return candidates for the open issues, best first."""
 
     async def suggest(issue: Issue) -> Suggestions:
-        if issue.kind is IssueKind.DAY:
+        if isinstance(issue, TimeIssue):
             return Suggestions(candidates=await asyncio.to_thread(_propose_days, profile, proposal, issue))
-        return await evaluator.suggest(
-            profile, proposal, issue, MAX_SUGGESTIONS * (2 if issue.kind is IssueKind.SUBSET else 1)
-        )
+        return await evaluator.suggest(profile, proposal, issue, issue.max_suggestions)
 
-    issues = [
-        each for each in proposal.open_issues if each.concerns(profile.person) and each.kind is not IssueKind.ASSIGNMENT
-    ]
+    issues = [each for each in proposal.open_issues if each.concerns(profile.person) and each.subject_kind != "task"]
     found = await asyncio.gather(*map(suggest, issues))
     proposed = (each for ideas in found for each in ideas.candidates if each.start is None)
     sources = (_trace_candidate(each, profile, evaluator.nameable) for each in proposed)
@@ -313,25 +308,25 @@ def build_position(evaluation: Evaluation, permissions: Permissions, *, has_news
 
 def _find_capacity(evaluation: Evaluation, unit: str) -> float | None:
     """A room does not say how long its work lasts, so a weekly or monthly limit bounds all of it."""
-    if all(issue.kind is not IssueKind.ASSIGNMENT for issue in evaluation.proposal.issues):
+    if not evaluation.proposal.tasks:
         return None
     suspended = {use.evidence_id for use in evaluation.limit_uses if use.suspended}
     limits = (each for id, each in list_capacities(evaluation.profile) if id not in suspended)
     return min((each.amount for each in limits if each.unit == unit and each.per != "day"), default=None)
 
 
-def _propose_days(profile: Profile, proposal: Proposal, issue: Issue) -> tuple[Candidate, ...]:
+def _propose_days(profile: Profile, proposal: Proposal, issue: TimeIssue) -> tuple[Candidate, ...]:
     """Return the days on which the person may be free, best first, or none if nothing is known about their time."""
     if not (profile.busy or profile.calendars or any(isinstance(each.value, Availability) for each in profile.current)):
         return ()
     request, builder = build_request(profile, proposal), StanceBuilder(profile)
     days = {day.id: day for day in _list_days(proposal, issue)}
-    options = (MatchOption(issue=issue.name, kind=issue.kind, candidate=day) for day in days.values())
+    options = (MatchOption(issue=issue.name, kind=issue.subject_kind, candidate=day) for day in days.values())
     stances = sorted((builder.build(each.candidate.id, assess_typed(request, each)) for each in options), key=_rank)
-    return tuple(days[each.option] for each in stances if each.veto is None)[:MAX_DAYS]
+    return tuple(days[each.option] for each in stances if each.veto is None)[: issue.max_suggestions]
 
 
-def _list_days(proposal: Proposal, issue: Issue) -> Iterator[Candidate]:
+def _list_days(proposal: Proposal, issue: TimeIssue) -> Iterator[Candidate]:
     zone = load_zone(proposal.timezone)
     opening = issue.not_before or proposal.asked_at + timedelta(days=1)
     closing = issue.not_after or opening + _DEFAULT_WINDOW
@@ -358,11 +353,8 @@ def _list_choices(evaluation: Evaluation, issue: Issue) -> list[Choice]:
         return [Choice(issue=issue.name, candidates=issue.candidates[:1])]
     candidates = {each.id: each for each in issue.candidates}
     allowed = sorted((each for each in evaluation.list_stances(issue) if each.veto is None), key=_rank)
-    groups = [[each] for each in allowed[:_MAX_PROPOSALS]]
-    if issue.kind is IssueKind.SUBSET and allowed:
-        liked = [each for each in allowed if each.score > NO_OPINION] or allowed[:1]
-        groups = [liked[:size] for size in _SET_SIZES]
-    return [Choice(issue=issue.name, candidates=tuple(candidates[each.option] for each in group)) for group in groups]
+    liked = [candidates[each.option] for each in allowed if each.score > NO_OPINION]
+    return issue.group_favourites([candidates[each.option] for each in allowed], liked)
 
 
 def _rank(stance: Stance) -> tuple[float, float, str]:
@@ -400,12 +392,12 @@ def _judge_option(evaluation: Evaluation, option: Option, weights: dict[str, flo
         if choice.issue in issues
         for each in choice.candidates
     ]
-    own = [(issue, each) for issue, each in chosen if proposal.commits(evaluation.profile.person, issue, each)]
-    tasks = [issue for issue, _ in own if issue.kind is IssueKind.ASSIGNMENT]
+    own = [(issue, each) for issue, each in chosen if issue.commits(evaluation.profile.person, each)]
+    tasks = [issue for issue, _ in own if isinstance(issue, AssignmentIssue)]
     shares = [weights[name] for name in parts]
     score = fmean([each.score for each in parts.values()], shares) - EXTRA_TASK_COST * _count_extra(evaluation, tasks)
     stance = Stance.merge(option.id, list(parts.values()), max(0.0, score))
-    subjects = [proposal.find_subject(*each) for each in own]
+    subjects = [issue.find_subject(each) for issue, each in own]
     clashes = _check_day_and_hour(evaluation, subjects)
     unknown = [
         *(check.evidence_id for check in clashes if evaluation.profile.person not in proposal.optional),
@@ -424,18 +416,20 @@ def _judge_option(evaluation: Evaluation, option: Option, weights: dict[str, flo
 def _judge_choice(evaluation: Evaluation, choice: Choice) -> Stance:
     """A member's veto rules a set out, and so does a diet that leaves nothing of it to eat."""
     members = [evaluation.stances[choice.issue, each.id] for each in choice.candidates]
-    if evaluation.issues[choice.issue].kind is IssueKind.SUBSET and not any(each.score for each in members):
+    if evaluation.issues[choice.issue].picks_several and not any(each.score for each in members):
         builder = StanceBuilder(evaluation.profile)
         strict = [builder.build(each.id, evaluation.assessments[choice.issue, each.id]) for each in choice.candidates]
         members = strict if all(each.veto for each in strict) else members
-    return Stance.merge(choice.issue, members, score_set([each.score for each in members]))
+    return Stance.merge(
+        choice.issue, members, evaluation.issues[choice.issue].combine_scores([each.score for each in members])
+    )
 
 
-def _count_extra(evaluation: Evaluation, own: Sequence[Issue]) -> float:
+def _count_extra(evaluation: Evaluation, own: Sequence[AssignmentIssue]) -> float:
     """Count the work beyond an even share, in average tasks."""
     if len(own) < 2:
         return 0.0
-    tasks = [issue for issue in evaluation.proposal.issues if issue.kind is IssueKind.ASSIGNMENT]
+    tasks = evaluation.proposal.tasks
     average = fmean([task.hours for task in tasks if task.hours] or [1.0])
     even_share = ceil(len(tasks) / len(evaluation.proposal.participants))
     return max(0.0, sum(task.hours or average for task in own) / average - even_share)
@@ -459,7 +453,7 @@ def _check_day_and_hour(evaluation: Evaluation, parts: Sequence[Candidate]) -> l
     return [check for each in assessments for check in each.checks if check.status != "met"]
 
 
-def _check_daily_capacity(evaluation: Evaluation, tasks: Sequence[Issue]) -> list[str]:
+def _check_daily_capacity(evaluation: Evaluation, tasks: Sequence[AssignmentIssue]) -> list[str]:
     """Return the daily limits that the tasks exceed unless they can be spread over several days."""
     load = {"hours": sum(task.hours or 0 for task in tasks), "tasks": len(tasks)}
     return [

@@ -18,7 +18,7 @@ from pydantic import BaseModel, Field, ValidationError
 
 from evals.bench import Bench
 from evals.faithfulness.report import Result
-from parley.ballots import NO_OPINION
+from parley.options import NO_OPINION
 from parley.settings import load_settings
 from scenarios.reporting import Figures, Progress, print_table
 from scenarios.temporary_server import TemporaryServer, temporary_server

@@ -18,8 +18,12 @@ from negotiation.parsing.fallback import build_parser
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from parley.errors import RequestError
 from parley.llm.openai_model import OpenAIModel
+from parley.options import Candidate
 from parley.ports import ChatModel
-from parley.proposals import Candidate, Issue, IssueKind
+from parley.questions import Issue
+from parley.questions.assignment import AssignmentIssue
+from parley.questions.base import ListIssue
+from parley.questions.time import TimeIssue
 from parley.records import Value
 from parley.settings import load_settings
 from scenarios.reporting import Figures, Progress
@@ -137,20 +141,19 @@ def find_faults(case: Case, issues: Sequence[Issue]) -> set[str]:
 
 def _compare_issue(expected: ExpectedIssue, issue: Issue) -> set[str]:
     if expected.asks == "task":
-        is_task = issue.kind is IssueKind.ASSIGNMENT and _matches_name(issue.name, expected.name)
-        return _list_failed(issues=is_task, times=issue.hours == expected.hours)
+        is_task = issue.subject_kind == "task" and _matches_name(issue.name, expected.name)
+        hours = issue.hours if isinstance(issue, AssignmentIssue) else None
+        return _list_failed(issues=is_task, times=hours == expected.hours)
     if expected.window and issue.candidates:
         return _list_failed(times=_covers_window(expected.window, issue.candidates))
     if len(issue.candidates) != len(expected.options):
         return set(ASPECTS[1:])
-    first, after = issue.not_before, issue.not_after
+    first, after = (issue.not_before, issue.not_after) if isinstance(issue, TimeIssue) else (None, None)
     window = (first.date(), after.date() - timedelta(days=1)) if first and after else None
-    found = _list_failed(
-        issues=(issue.kind is IssueKind.SUBSET) == (expected.asks == "some"), times=window == expected.window
-    )
+    found = _list_failed(issues=(issue.picks_several) == (expected.asks == "some"), times=window == expected.window)
     candidates = issue.candidates
-    if issue.occasion and not any(
-        each.start for each in expected.options
+    if (
+        isinstance(issue, ListIssue) and issue.occasion and not any(each.start for each in expected.options)
     ):  # the cases do not record an occasion's time
         candidates = [each.model_copy(update={"start": None, "end": None}) for each in candidates]
     return found.union(*map(_compare_option, expected.options, candidates))

@@ -10,7 +10,8 @@ from negotiation.mediation.interface import MediationRequest
 from negotiation.options.opinions import Opinions
 from parley.ballots import Move, SealedStance
 from parley.debate import MEDIATOR, Speech
-from parley.proposals import Choice, Issue
+from parley.options import Choice
+from parley.questions import Issue
 from scenarios.studies import Trial, TwinPolicy
 
 

@@ -4,7 +4,7 @@ from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.offline.parser import parse_question
 from parley.context import ContextValue, ProjectBudget, ProjectDecision, ProjectExclusion, ProjectFact
 from parley.errors import RequestError
-from parley.proposals import IssueKind, Proposal
+from parley.proposals import Proposal
 from parley.text.words import collect_name_stems
 
 
@@ -15,7 +15,7 @@ def binds_everything(value: ContextValue) -> bool:
 
 def find_issues(value: ContextValue, proposal: Proposal) -> tuple[str, ...]:
     """Return the names of the issues that an entry binds; none if its topic is not recognised."""
-    issues = [issue for issue in proposal.issues if issue.kind is not IssueKind.ASSIGNMENT]
+    issues = proposal.shared_issues
     if isinstance(value, ProjectExclusion | ProjectFact) or binds_everything(value):
         return tuple(issue.name for issue in issues)
     topic, question = collect_name_stems(value.topic or value.type), collect_name_stems(proposal.question)
@@ -25,8 +25,8 @@ def find_issues(value: ContextValue, proposal: Proposal) -> tuple[str, ...]:
     listed = set(map(collect_name_stems, value.options))
     found = named or [one for one in issues if any(collect_name_stems(x.label) in listed for x in one.candidates)]
     if not found and not isinstance(value, ProjectDecision) and {value.type, *topic} <= question:
-        found = [issue for issue in issues if issue.kind is not IssueKind.DAY][:1]
-    return tuple(issue.name for issue in found if not issue.is_yes_or_no)
+        found = [issue for issue in issues if issue.subject_kind != "time"][:1]
+    return tuple(issue.name for issue in found if issue.judges_candidates)
 
 
 def name_issue(proposal: Proposal) -> Proposal:

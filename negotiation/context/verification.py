@@ -14,7 +14,9 @@ from parley.context import (
     ProjectShortlist,
     RuleJudgement,
 )
-from parley.proposals import Candidate, Issue, Proposal
+from parley.options import Candidate
+from parley.proposals import Proposal
+from parley.questions import Issue
 from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices
 from parley.text.words import COMPOUND, fold_text, split_words
@@ -39,7 +41,7 @@ def verify_rule(draft: DraftRule, source: ContextSource, proposal: Proposal) -> 
 
 def list_options(proposal: Proposal, issue: Issue) -> tuple[Candidate, ...]:
     """Return what the LLM judges of an issue: its candidates, or the plan of a yes/no issue."""
-    return (proposal.find_subject(issue, issue.candidates[0]),) if issue.is_yes_or_no else issue.candidates
+    return tuple(dict.fromkeys(map(issue.find_outcome, issue.candidates)))
 
 
 def list_judgements(draft: DraftRule, proposal: Proposal) -> tuple[RuleJudgement, ...]:

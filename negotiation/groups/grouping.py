@@ -6,9 +6,9 @@ import numpy as np
 
 from negotiation.groups.clustering import Floats, cluster_points, project_votes
 from negotiation.options.opinions import Opinions
-from parley.ballots import NO_OPINION, SealedStance
+from parley.ballots import SealedStance
 from parley.debate import DISLIKED_BELOW
-from parley.proposals import IssueKind
+from parley.options import NO_OPINION
 from parley.rooms.groups import Cluster, GroupTally, Placement
 
 MIN_VOTES = 7
@@ -26,7 +26,7 @@ def form_clusters(opinions: Opinions, secret: Collection[str]) -> tuple[Cluster,
         opinions: The voters' positions, with their own votes applied.
         secret: The IDs of the people whose ballots are secret.
     """
-    issues = (each for each in opinions.proposal.issues if each.kind is not IssueKind.ASSIGNMENT and not each.attendees)
+    issues = (each for each in opinions.proposal.shared_issues if not each.attendees)
     columns = [(issue.name, each.id) for issue in issues for each in issue.candidates]
     if not (columns and opinions.people):
         return ()

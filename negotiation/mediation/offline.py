@@ -6,9 +6,9 @@ from math import prod
 from negotiation.mediation.interface import MediationRequest
 from negotiation.options.opinions import Opinions, list_acceptable
 from negotiation.options.pool import resolve_package
-from parley.ballots import NO_OPINION, Move
+from parley.ballots import Move
 from parley.debate import DISLIKED_BELOW, MEDIATOR, Speech
-from parley.proposals import Choice, IssueKind, Option, make_option
+from parley.options import NO_OPINION, Choice, Option, make_option
 
 
 class OfflineMediator:
@@ -16,7 +16,7 @@ class OfflineMediator:
 
     async def draft(self, request: MediationRequest) -> Speech:
         """Return a draft that has not been put forward yet, or no move."""
-        issues = [each for each in request.proposal.issues if each.kind is not IssueKind.ASSIGNMENT]
+        issues = request.proposal.shared_issues
         if request.leader is None or request.is_amended or not (request.extendable or len(issues) > 1):
             return Speech()
         opinions = Opinions(request.proposal, request.positions)
@@ -42,7 +42,7 @@ def _list_drafts(request: MediationRequest, leader: Option, opinions: Opinions) 
     variants = (
         make_option(Choice(issue=name, candidates=(each,)) if one.issue == name else one for one in leader.choices)
         for name, issue in issues.items()
-        if issue.kind in (IssueKind.CHOICE, IssueKind.DAY)
+        if issue.is_swappable
         for each in list_acceptable(issue, opinions)
     )
     for option in (leader, *request.options, *filter(None, (resolve_package(each, opinions) for each in variants))):

@@ -7,16 +7,18 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
 from negotiation.options.amendments import add_candidates
-from negotiation.options.candidates import MAX_CANDIDATES, normalise_day
 from negotiation.people.approvals import Approvals
 from negotiation.validation import is_evidence_id, sanitize_line
 from parley.attributes import OptionAttributes
-from parley.ballots import NO_OPINION, Move, SealedBallot, SealedPosition, SealedStance
+from parley.ballots import Move, SealedBallot, SealedPosition, SealedStance
 from parley.context_checks import keeps_context
 from parley.debate import MAX_NEW_CANDIDATES, MEDIATOR, MoveRejected
 from parley.disclosure import list_stances
 from parley.moves import describe_move, names_candidate, rules_out
-from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal
+from parley.options import NO_OPINION, Candidate, Choice, Option
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.base import MAX_CANDIDATES, ListIssue
 from parley.terms import Claim, Commitment, Need
 
 
@@ -139,14 +141,18 @@ class MoveRules:
         for listed in issue.candidates:
             if listed.id == candidate.id or listed.label.casefold() == candidate.label.casefold():
                 return listed
-        if issue.name not in self.extendable or len(issue.candidates) >= MAX_CANDIDATES:
+        if (
+            not isinstance(issue, ListIssue)
+            or issue.name not in self.extendable
+            or len(issue.candidates) >= MAX_CANDIDATES
+        ):
             raise MoveRejected("move_options_closed")
         stated = OptionAttributes(**candidate.attributes.model_dump(exclude={"free_from", "diets", "access"}))
         bare = candidate.model_copy(update={"facts": (), "ceiling": None, "attributes": stated})
         new = (
             bare
-            if issue.kind is IssueKind.DAY and stated.recurrence
-            else normalise_day(bare, issue, self.proposal.timezone)
+            if issue.subject_kind == "time" and stated.recurrence
+            else issue.normalise(bare, self.proposal.timezone)
         )
         if new is None or sanitize_line(new.label) is None or not self._is_allowed(new, issue):
             raise MoveRejected("move_invalid")
@@ -154,7 +160,7 @@ class MoveRules:
             raise MoveRejected("move_against_context")
         return new
 
-    def _is_allowed(self, new: Candidate, issue: Issue) -> bool:
+    def _is_allowed(self, new: Candidate, issue: ListIssue) -> bool:
         if any(
             names_candidate(new.label, x) and names_candidate(x.label, new)
             for one in self.proposal.issues

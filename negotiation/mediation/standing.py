@@ -5,9 +5,9 @@ from statistics import fmean
 
 from negotiation.voting.registry import select_winner
 from negotiation.voting.rules import APPROVAL_THRESHOLD, TieBreaker, build_matrix
-from parley.ballots import NO_OPINION, SealedBallot
+from parley.ballots import SealedBallot
 from parley.debate import DISLIKED_BELOW
-from parley.proposals import Option
+from parley.options import NO_OPINION, Option
 from parley.rooms.config import RoomConfig
 
 _LUKEWARM_BELOW = 3.25  # halfway between no opinion and "I like it"

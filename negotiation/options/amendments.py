@@ -3,25 +3,26 @@
 from collections.abc import Iterable, Mapping, Sequence
 from math import prod
 
-from negotiation.options.candidates import extend_issue
 from negotiation.options.opinions import Opinions
-from parley.ballots import NO_OPINION, Move
+from parley.ballots import Move
 from parley.context_checks import keeps_context
 from parley.debate import DISLIKED_BELOW
 from parley.moves import rules_out
-from parley.proposals import MAX_SMALL_ROOM, Candidate, Issue, IssueKind, Option, Proposal
+from parley.options import NO_OPINION, Candidate, Option
+from parley.proposals import MAX_SMALL_ROOM, Proposal
+from parley.questions import Issue
+from parley.questions.base import ListIssue
 
 
-def list_amendable(asked: Proposal) -> list[Issue]:
+def list_amendable(asked: Proposal) -> list[ListIssue]:
     """Return the issues that may ever take new candidates: open ones, and lists that the organiser has not closed."""
-    kinds = () if asked.rules.options_closed or asked.bargaining else (IssueKind.CHOICE, IssueKind.DAY)
-    return [
-        issue
-        for issue in asked.issues
-        if issue.kind is not IssueKind.ASSIGNMENT
-        and not issue.is_yes_or_no
-        and (issue in asked.open_issues or (issue.kind in kinds and all(x.ceiling is None for x in issue.candidates)))
-    ]
+    is_closed = asked.rules.options_closed or asked.bargaining
+    amendable: list[ListIssue] = []
+    for issue in asked.lists:
+        sets_budget = any(each.ceiling is not None for each in issue.candidates)
+        if issue.is_open(asked.rules) or (issue.is_swappable and not is_closed and not sets_budget):
+            amendable.append(issue)
+    return amendable
 
 
 def add_candidates(
@@ -30,7 +31,7 @@ def add_candidates(
     """Add the new candidates of validated moves, and those that people `approved`, by issue name."""
     issues = {issue.name: issue for issue in proposal.issues}
     for added in (*approved, *({each.issue: each.candidates for each in move.choices} for move in moves)):
-        issues |= {name: extend_issue(issues[name], each) for name, each in added.items() if name in issues}
+        issues |= {name: issues[name].extend(each) for name, each in added.items() if name in issues}
     return proposal.model_copy(update={"issues": tuple(issues.values())})
 
 

@@ -16,8 +16,9 @@ import numpy as np
 from numpy.typing import NDArray
 
 from negotiation.options.opinions import Opinions, list_acceptable, overlaps
-from parley.ballots import NO_OPINION
-from parley.proposals import Choice, Issue, IssueKind, Proposal
+from parley.options import NO_OPINION, Choice
+from parley.proposals import Proposal
+from parley.questions.assignment import AssignmentIssue
 
 MAX_NODES = 30_000  # about a second; eight tasks for eight people need a few hundred
 _LOAD_PENALTY = 0.3
@@ -48,14 +49,9 @@ class AssignmentResult:
     exact: bool
 
 
-def list_tasks(proposal: Proposal) -> tuple[Issue, ...]:
-    """Return the proposal's assignment issues, in order."""
-    return tuple(issue for issue in proposal.issues if issue.kind is IssueKind.ASSIGNMENT)
-
-
 def sum_hours(proposal: Proposal, choices: Iterable[Choice]) -> dict[str, float]:
     """Return the assigned hours by person ID. Tasks without stated hours are ignored."""
-    hours = {task.name: task.hours for task in list_tasks(proposal) if task.hours}
+    hours = {task.name: task.hours for task in proposal.tasks if task.hours}
     taken: dict[str, float] = {}
     for choice in choices:
         for assignee in choice.candidates if choice.issue in hours else ():
@@ -73,7 +69,7 @@ def compute_overtime(opinions: Opinions, choices: Iterable[Choice]) -> dict[str,
 
 def keeps_limits(opinions: Opinions, choices: Sequence[Choice]) -> bool:
     """Return whether everybody gets an allowed number of tasks, within their hours and one at a time."""
-    tasks = {task.name: task for task in list_tasks(opinions.proposal)}
+    tasks = {task.name: task for task in opinions.proposal.tasks}
     for one, other in combinations((choice for choice in choices if choice.issue in tasks), 2):
         same_person = {each.id for each in one.candidates} & {each.id for each in other.candidates}
         if same_person and _are_simultaneous(tasks[one.issue], tasks[other.issue]):
@@ -86,7 +82,7 @@ def keeps_limits(opinions: Opinions, choices: Sequence[Choice]) -> bool:
     )
 
 
-def _are_simultaneous(one: Issue, other: Issue) -> bool:
+def _are_simultaneous(one: AssignmentIssue, other: AssignmentIssue) -> bool:
     """A task that is dated only by its day can be done before or after another."""
     times = [(task.start, task.end) for task in (one.subject, other.subject) if task and task.start and task.end]
     fixed = sorted((start, end) for start, end in times if end - start < _WHOLE_DAY)
@@ -110,7 +106,7 @@ class _Search:
     """
 
     def __init__(self, opinions: Opinions, keep: int, max_nodes: int) -> None:
-        tasks = sorted(list_tasks(opinions.proposal), key=lambda task: -(task.hours or 0))
+        tasks = sorted(opinions.proposal.tasks, key=lambda task: -(task.hours or 0))
         people = sorted({each.id for task in tasks for each in task.candidates})
         self._choices = {
             (row, people.index(each.id)): Choice(issue=task.name, candidates=(each,))

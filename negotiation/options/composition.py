@@ -14,7 +14,8 @@ from numpy.typing import NDArray
 from negotiation.options.opinions import Opinions, exceeds_ceiling, overlaps, share_attendee
 from parley.context_checks import has_joint_rules, keeps_context
 from parley.moves import rules_out
-from parley.proposals import MAX_SMALL_ROOM, Choice, Option, make_option
+from parley.options import Choice, Option, make_option
+from parley.proposals import MAX_SMALL_ROOM
 
 MAX_COMPOSED = 16
 MAX_COMBINATIONS = 20_000

@@ -3,8 +3,10 @@
 from collections.abc import Mapping, Sequence
 from math import inf
 
-from parley.ballots import NO_OPINION, SealedPosition, SealedStance, score_set
-from parley.proposals import Candidate, Choice, Issue, Proposal
+from parley.ballots import SealedPosition, SealedStance
+from parley.options import NO_OPINION, Candidate, Choice
+from parley.proposals import Proposal
+from parley.questions import Issue
 
 
 class Opinions:
@@ -35,8 +37,9 @@ class Opinions:
         return NO_OPINION if stance is None else stance.score
 
     def score_choice(self, person: str, choice: Choice) -> float:
-        """Return the person's score (0-5) for a choice. Several candidates are combined by `score_set`."""
-        return score_set([self.get_score(person, choice.issue, candidate.id) for candidate in choice.candidates])
+        """Return the person's score (0-5) for a choice."""
+        scores = [self.get_score(person, choice.issue, candidate.id) for candidate in choice.candidates]
+        return self._get_issue(choice.issue).combine_scores(scores)
 
     def sum_costs(self, choice: Choice) -> float:
         """Return the total cost of a choice to the issue's attendees. Unstated costs are 0."""

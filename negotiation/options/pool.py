@@ -7,13 +7,16 @@ from math import prod
 from random import Random
 
 from negotiation.options.amendments import is_available, keep_compromises
-from negotiation.options.assignment import keeps_limits, list_tasks, solve_assignment
+from negotiation.options.assignment import keeps_limits, solve_assignment
 from negotiation.options.composition import MAX_COMPOSED, combine_choices, compose_options, shortlist_choices
 from negotiation.options.opinions import Opinions, exceeds_ceiling, list_acceptable, overlaps, share_attendee
 from negotiation.options.schedule import build_cost_table, solve_schedule
 from negotiation.options.subsets import select_members
 from parley.ballots import SealedPosition
-from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal, make_option
+from parley.options import Candidate, Choice, Option, make_option
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.subset import SubsetIssue
 from parley.rooms.pool import Pool
 from parley.verdicts import Rule
 
@@ -43,9 +46,7 @@ def build_pool(
     """
     proposal = keep_compromises(Opinions(proposal, positions))
     opinions = Opinions(proposal, positions)
-    composed, exact = (
-        _compose_with_tasks(opinions, positions, rule) if list_tasks(proposal) else _compose(opinions, rule)
-    )
+    composed, exact = _compose_with_tasks(opinions, positions, rule) if proposal.tasks else _compose(opinions, rule)
     allowed = (option for option in _collect_proposals(proposal, positions) if keeps_limits(opinions, option.choices))
     proposed = [adapted for option in allowed for adapted in _adapt_to_subsets(option, opinions)]
     drafted = filter(None, (resolve_package(each, opinions) for each in packages))
@@ -66,7 +67,7 @@ def resolve_package(option: Option, opinions: Opinions) -> Option | None:
     if choices is None or not (_is_feasible(choices, issues, proposal) and keeps_limits(opinions, choices)):
         return None
     for choice, issue in zip(choices, proposal.issues, strict=True):
-        if issue.kind is not IssueKind.SUBSET or issue.seats or issue.budget is not None:
+        if not issue.has_avoidable_items:
             allowed = list_choices(issue, opinions, issue.candidates)
             if all(set(each.candidates) != set(choice.candidates) for each in allowed):
                 return None
@@ -79,7 +80,7 @@ def _compose_with_tasks(
     """Combine the best task assignments with the options for the other issues."""
     issues = opinions.proposal.issues
     rests, exact = [make_option(())], True
-    if others := tuple(issue for issue in issues if issue.kind is not IssueKind.ASSIGNMENT):
+    if others := tuple(issue for issue in issues if issue.subject_kind != "task"):
         rests, exact = _compose(Opinions(opinions.proposal.model_copy(update={"issues": others}), positions), rule)
     assignments = solve_assignment(opinions, keep=min(_MAX_ASSIGNMENTS, MAX_COMPOSED // max(1, len(rests))))
     place = {issue.name: at for at, issue in enumerate(issues)}
@@ -107,7 +108,7 @@ def _compose(opinions: Opinions, rule: Rule) -> tuple[list[Option], bool]:
 
 def _list_votable(issue: Issue, allowed: tuple[Candidate, ...]) -> Sequence[Candidate]:
     """Keep vetoed candidates so that ballots can report them, except in a subset."""
-    if issue.kind is IssueKind.SUBSET:
+    if isinstance(issue, SubsetIssue):
         return allowed
     return sorted(issue.candidates, key=lambda each: each.id)
 
@@ -153,7 +154,7 @@ def _is_feasible(resolved: tuple[Choice, ...], issues: Mapping[str, Issue], prop
 
 def list_choices(issue: Issue, opinions: Opinions, candidates: Sequence[Candidate]) -> tuple[Choice, ...]:
     """Return one choice per candidate, or for a subset issue the single choice of its selected items."""
-    members = select_members(issue, opinions) if issue.kind is IssueKind.SUBSET else ()
+    members = select_members(issue, opinions) if isinstance(issue, SubsetIssue) else ()
     if selected := {member.id for member in members if member.status == "in"}:
         return (Choice(issue=issue.name, candidates=tuple(each for each in candidates if each.id in selected)),)
     return tuple(Choice(issue=issue.name, candidates=(candidate,)) for candidate in candidates)
@@ -164,7 +165,7 @@ def _adapt_to_subsets(proposed: Option, opinions: Opinions) -> list[Option]:
 
     It is dropped unless it has a vetoed item. That item is added to the subset, so the twin hears why it loses.
     """
-    sets = {issue.name: issue for issue in opinions.proposal.issues if issue.kind is IssueKind.SUBSET}
+    sets = {issue.name: issue for issue in opinions.proposal.issues if isinstance(issue, SubsetIssue)}
     choices: list[Choice] = []
     is_kept = not sets
     for choice in proposed.choices:

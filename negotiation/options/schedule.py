@@ -9,7 +9,8 @@ from functools import cached_property
 from heapq import heappush, heapreplace
 
 from negotiation.options.opinions import Opinions, overlaps, share_attendee
-from parley.proposals import Choice, Issue
+from parley.options import Choice
+from parley.questions import Issue
 
 MAX_SCHEDULES = 16
 MAX_NODES = 400_000  # about two seconds; calendars of a working week need a few thousand

@@ -10,9 +10,9 @@ from math import inf
 
 from negotiation.options.equal_shares import select_by_equal_shares
 from negotiation.options.opinions import Opinions
-from parley.ballots import NO_OPINION
+from parley.options import NO_OPINION, Candidate
 from parley.outcomes import Member
-from parley.proposals import Candidate, Issue
+from parley.questions.subset import SubsetIssue
 
 DEFAULT_SEATS = 10
 
@@ -20,7 +20,7 @@ _EPSILON = 1e-9
 _OPINION_MARGIN = 0.25  # Scores closer than this to neutral are neither support nor opposition.
 
 
-def select_members(issue: Issue, opinions: Opinions) -> tuple[Member, ...]:
+def select_members(issue: SubsetIssue, opinions: Opinions) -> tuple[Member, ...]:
     """Mark each candidate of a subset issue as in, optional or out, sorted by ID.
 
     A vetoed item is never in. The next best items fill any requested seats, or one seat of an empty set.
@@ -37,7 +37,7 @@ def select_members(issue: Issue, opinions: Opinions) -> tuple[Member, ...]:
     )
 
 
-def _select_supported(allowed: Sequence[Member], issue: Issue, voters: Sequence[str]) -> set[str]:
+def _select_supported(allowed: Sequence[Member], issue: SubsetIssue, voters: Sequence[str]) -> set[str]:
     wanted = [each for each in allowed if each.status == "in"]
     if not issue.personal:
         wanted = _add_minority_favourites(wanted, allowed)
@@ -51,7 +51,7 @@ def _select_supported(allowed: Sequence[Member], issue: Issue, voters: Sequence[
     return _complete(set(bought), allowed, liked, issue)
 
 
-def _assess_member(issue: Issue, candidate: Candidate, opinions: Opinions) -> Member:
+def _assess_member(issue: SubsetIssue, candidate: Candidate, opinions: Opinions) -> Member:
     stances = {
         person: opinions.find_stance(person, issue.name, candidate.id) for person in opinions.list_attendees(issue)
     }
@@ -85,7 +85,7 @@ def _add_minority_favourites(wanted: Sequence[Member], members: Sequence[Member]
     return [*wanted, *added.values()]
 
 
-def _add_acceptable_items(selected: set[str], members: Sequence[Member], issue: Issue) -> set[str]:
+def _add_acceptable_items(selected: set[str], members: Sequence[Member], issue: SubsetIssue) -> set[str]:
     """For each person who scores every selected item 0, add the item that they score highest."""
     totals = {each.id: _sum_net_score(each) for each in members}
     for person in sorted({person for each in members for person in each.scores}):
@@ -108,18 +108,18 @@ def _sum_net_score(member: Member) -> float:
     return round(sum(score - NO_OPINION for score in member.scores.values()), 9)
 
 
-def _is_affordable(ids: set[str], issue: Issue) -> bool:
+def _is_affordable(ids: set[str], issue: SubsetIssue) -> bool:
     total = sum(each.price or 0 for each in issue.candidates if each.id in ids)
     return issue.budget is None or round(total, 9) <= issue.budget
 
 
-def _count_seats(issue: Issue) -> float:
+def _count_seats(issue: SubsetIssue) -> float:
     """A budget replaces the default limit on the number of items, if they have prices."""
     is_budgeted = issue.budget is not None and any(each.price for each in issue.candidates)
     return issue.seats or (inf if is_budgeted else DEFAULT_SEATS)
 
 
-def _compute_costs(issue: Issue) -> dict[str, float]:
+def _compute_costs(issue: SubsetIssue) -> dict[str, float]:
     """Return the fraction of the seats or of the budget that each item takes, whichever is larger."""
     seats, budget = _count_seats(issue), inf if issue.budget is None else max(issue.budget, _EPSILON)
     return {each.id: max(1 / seats, (each.price or 0) / budget) for each in issue.candidates}
@@ -135,7 +135,7 @@ def _compute_utilities(member: Member) -> dict[str, float]:
     return {person: each * total / (total + opposition) for person, each in support.items()}
 
 
-def _complete(selected: set[str], allowed: Sequence[Member], liked: Sequence[Member], issue: Issue) -> set[str]:
+def _complete(selected: set[str], allowed: Sequence[Member], liked: Sequence[Member], issue: SubsetIssue) -> set[str]:
     """Add `liked` items while they fit and do more good than harm, and any items until the seats are filled.
 
     People weigh less the more items they already have.

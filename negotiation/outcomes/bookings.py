@@ -11,9 +11,11 @@ from negotiation.people.mandate import build_mandates
 from parley.ballots import SealedPosition
 from parley.identity import is_pseudonym, sanitize_title, twin_address
 from parley.journal import Draft, EpisodeKind
+from parley.options import Candidate, Option
 from parley.pricing import MAX_FIXED_PERIOD
 from parley.profile.bookings import Booking, Slot, derive_event_uid
-from parley.proposals import Candidate, Issue, Option
+from parley.questions import Issue
+from parley.questions.choice import ChoiceIssue
 from parley.schedule import Interval, span_hours
 from parley.verdicts import Verdict
 
@@ -126,11 +128,11 @@ class _Decision:
     def _find_issue(self, name: str) -> Issue:
         """An accepted decision can outlast a correction of the issues."""
         configs = map(self._history.get_config, reversed(self._history.rounds[: self._record.number]))
-        return next((each for x in configs for each in x.proposal.issues if each.name == name), Issue(name=name))
+        return next((each for x in configs for each in x.proposal.issues if each.name == name), ChoiceIssue(name=name))
 
     def _list_slots(self, issue: Issue, candidate: Candidate, option: Option) -> list[Slot]:
         """A month takes no time, and nor does the day on which a menu is served or a task is due."""
-        subject = (issue.plan and issue.plan.dates) or self._proposal.find_subject(issue, candidate)
+        subject = issue.find_booked(candidate)
         zone = ZoneInfo(self._proposal.timezone)
         slots = (build_slot(each, option, zone) for each in subject.list_times(zone, self._proposal.asked_at))
         return [x for x in slots if x.end - x.start <= MAX_FIXED_PERIOD and (issue.decides_time or not x.all_day)]
@@ -141,7 +143,7 @@ class _Decision:
         return Opinions(proposal, {x: mandates[x].apply_to_position(positions[x], proposal) for x in positions})
 
     def _attends(self, person: str, issue: Issue, candidate: Candidate, opinions: Opinions) -> bool:
-        if not self._proposal.commits(person, issue, candidate):
+        if not issue.commits(person, candidate):
             return False
         if (stance := opinions.find_stance(person, issue.name, candidate.id)) is None:
             return True

@@ -5,7 +5,7 @@ from collections.abc import Collection
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.people.submissions import SIGNED_KINDS, Submission
 from parley.ballots import SealedBallot, SealedPosition, SealedStance
-from parley.proposals import IssueKind, format_option
+from parley.proposals import format_option
 from parley.verdicts import Verdict
 
 _CAUSES = {
@@ -60,9 +60,9 @@ def can_recount_incrementally(history: RoomHistory) -> bool:
         return False
     proposal = history.build_proposal(last)
     issues = proposal.issues
-    subjects = (x for issue in issues for each in issue.candidates for x in proposal.list_checked(issue, each))
+    subjects = (x for issue in issues for each in issue.candidates for x in issue.list_checked(each))
     is_cost_shared = any(price.per == "group" for each in subjects for price in each.attributes.prices)
-    depends_on_size = is_cost_shared or any(issue.kind is IssueKind.ASSIGNMENT for issue in issues)
+    depends_on_size = is_cost_shared or bool(proposal.tasks)
     bound = {move.speaker for move in last.moves if move.term}
 
     def is_personal(submission: Submission) -> bool:

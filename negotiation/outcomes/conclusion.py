@@ -18,7 +18,7 @@ from parley.ballots import SealedBallot
 from parley.context import describe_checks
 from parley.context_checks import check_choices, list_joint_violations
 from parley.outcomes import Member, Outcome, Turnout
-from parley.proposals import IssueKind
+from parley.questions.subset import SubsetIssue
 from parley.rooms.config import RoomConfig
 from parley.verdicts import Certificate, Verdict, VetoRule, Winners
 
@@ -150,7 +150,7 @@ def _add_turnout(inputs: TallyInput, verdict: Verdict, answered: int) -> Verdict
 def _is_tied(inputs: TallyInput, drawn: Collection[str]) -> bool:
     """A tie-break among times or assignments that everybody scores equally is not reported as a tie."""
     disputed = any(len({each.score for each in one.stances if each.option in drawn}) > 1 for one in inputs.ballots)
-    choice_issues = {issue.name for issue in inputs.proposal.issues if issue.kind is IssueKind.CHOICE}
+    choice_issues = {issue.name for issue in inputs.proposal.issues if issue.reports_ties}
     tied = {
         (each.issue, each.label)
         for option in inputs.options
@@ -183,7 +183,7 @@ def _append_sentence(verdict: Verdict, sentence: str, **fields: object) -> Verdi
 
 def _add_members(inputs: TallyInput, verdict: Verdict) -> Verdict:
     opinions = Opinions(inputs.proposal, inputs.positions)
-    sets = [issue for issue in inputs.proposal.issues if issue.kind is IssueKind.SUBSET]
+    sets = [issue for issue in inputs.proposal.issues if isinstance(issue, SubsetIssue)]
     members = tuple(each for issue in sets for each in select_members(issue, opinions))
     chosen = verdict.winner.parts if verdict.winner else frozenset[tuple[str, str]]()
     if any(verdict.winner and move.package == verdict.winner.id for move in inputs.moves):  # a drafted set won

@@ -6,9 +6,10 @@ from itertools import combinations
 from negotiation.options.assignment import AssignmentResult
 from negotiation.options.opinions import Opinions
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import NO_OPINION, Veto
+from parley.ballots import Veto
+from parley.options import NO_OPINION, Option, make_option
 from parley.outcomes import Remedy, Subgroup
-from parley.proposals import Option, format_option, make_option
+from parley.proposals import format_option
 from parley.verdicts import Verdict
 
 MAX_SUBGROUPS = 3

@@ -12,8 +12,10 @@ from negotiation.tally.explanation import CONTEXT_PENDING, PENDING_SENTENCES, de
 from negotiation.tally.inputs import TallyInput
 from parley.identity import derive_id
 from parley.night import NIGHT_EVIDENCE
+from parley.options import Candidate, Option
 from parley.outcomes import PendingCheck, PendingReason, Question, QuestionPart
-from parley.proposals import Candidate, Issue, IssueKind, Option
+from parley.questions import Issue
+from parley.questions.assignment import AssignmentIssue
 from parley.verdicts import Verdict
 
 _QUESTION_HINTS: dict[PendingReason, str] = {
@@ -102,7 +104,7 @@ class Confirmations:
         issues = {issue.name: issue for issue in proposal.issues if issue.concerns(person)}
         for choice in option.choices:
             for candidate in choice.candidates if choice.issue in issues else ():
-                if proposal.commits(person, issues[choice.issue], candidate):
+                if issues[choice.issue].commits(person, candidate):
                     yield issues[choice.issue], candidate
 
     def _find_unknown(self, person: str, issue: Issue, candidate: Candidate) -> set[str]:
@@ -110,14 +112,14 @@ class Confirmations:
         ids = set(stance.unknown_constraints if stance else ())
         if stance and stance.veto:  # the ballot disagrees with the position
             ids.add(stance.veto.evidence_id)
-        if issue.kind is IssueKind.ASSIGNMENT and issue.hours is None and person in self._inputs.proposal.hours:
+        if isinstance(issue, AssignmentIssue) and issue.hours is None and person in self._inputs.proposal.hours:
             ids.add("constraint")  # the planner's limit on hours has no evidence ID
         return ids
 
     def _list_gaps(self, person: str) -> Iterator[PendingReason]:
         """Yield the reasons why the room may not know all of the person's constraints."""
         proposal = self._inputs.proposal
-        if person in proposal.optional and all(issue.kind is IssueKind.DAY for issue in proposal.issues):
+        if person in proposal.optional and all(issue.subject_kind == "time" for issue in proposal.issues):
             return
         if person in self._absent or person not in self._ballots:
             yield "absent"
@@ -143,7 +145,7 @@ class Confirmations:
                         yield _build_question(person, [part], despite=stance.veto.evidence_id)
 
     def _build_part(self, issue: Issue, candidate: Candidate, ids: Sequence[str]) -> QuestionPart:
-        label = self._inputs.proposal.find_subject(issue, candidate).label
+        label = issue.find_subject(candidate).label
         return QuestionPart(issue=issue.name, candidate=candidate.id, label=label, evidence=tuple(sorted(ids)))
 
 

@@ -1,20 +1,20 @@
 """Select follow-up questions for people, limited to those that could change the result."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from datetime import timedelta
 from itertools import chain, islice
 
-from negotiation.options.candidates import MAX_CANDIDATES
 from negotiation.options.opinions import Opinions
 from negotiation.people.mandate import ACCEPTED_SCORE, infer_ballot
 from negotiation.people.submissions import MAX_SCORE, NO, YES
 from negotiation.tally.inputs import TallyInput
 from negotiation.voting.registry import select_winner
 from negotiation.voting.rules import TieBreaker, build_matrix
-from parley.ballots import NO_OPINION, SealedStance
+from parley.ballots import SealedStance
 from parley.identity import derive_id
+from parley.options import NO_OPINION, Candidate, Option
 from parley.outcomes import Question
-from parley.proposals import Candidate, Issue, IssueKind, Option, Proposal, format_option
+from parley.proposals import Proposal, format_option
+from parley.questions import Issue
 from parley.verdicts import Verdict
 
 MAX_QUESTIONS = 3
@@ -85,11 +85,8 @@ def _ask_opinions(inputs: TallyInput, issues: Sequence[Issue], people: Sequence[
 
 
 def _build_opinion_question(person: str, issue: Issue, asked: Proposal) -> Question:
-    answers = tuple(each.label for each in issue.candidates)
-    if not answers and issue.not_before and issue.not_after:
-        first, days = issue.not_before.date(), (issue.not_after.date() - issue.not_before.date()).days
-        answers = tuple(str(first + timedelta(days=n)) for n in range(min(days, MAX_CANDIDATES)))
-    if issue.kind is IssueKind.ASSIGNMENT:
+    answers = issue.list_answers()
+    if issue.subject_kind == "task":
         text = f"Who should take on “{issue.name}”?"
     elif len(asked.issues) == 1:
         text = f"What would you choose: “{asked.question}”"
@@ -118,9 +115,9 @@ def _ask_unknowns(inputs: TallyInput, option: Option) -> Iterator[tuple[Question
 
 
 def _build_unknown_question(person: str, issue: Issue, candidate: Candidate, stance: SealedStance) -> Question:
-    subject = issue.name if issue.kind is IssueKind.ASSIGNMENT or issue.is_yes_or_no else candidate.label
+    subject = candidate.label if issue.judges_candidates else issue.name
     hint = (
-        "" if issue.kind is IssueKind.DAY or not stance.unknowns else f" Your twin does not know {stance.unknowns[0]}."
+        "" if issue.subject_kind == "time" or not stance.unknowns else f" Your twin does not know {stance.unknowns[0]}."
     )
     return Question(
         id=_derive_question_id(person, issue.name, candidate.id),

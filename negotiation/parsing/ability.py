@@ -43,7 +43,8 @@ def _check_dinner(parsed: ParsedQuestion) -> dict[str, bool]:
 def _check_tasks(parsed: ParsedQuestion) -> dict[str, bool]:
     painters = {each.id for each in parsed.issues[-1].candidates}
     return {
-        "did not find two tasks and their hours": [issue.hours for issue in parsed.issues] == [1.5, 3],
+        "did not find two tasks and their hours": [each.hours for each in parsed.issues if each.kind == "assignment"]
+        == [1.5, 3],
         "missed the limit of one task each": parsed.rules.max_tasks_each == 1,
         "ignored who must not do a task": painters == {"ana", "cleo"} or bool(parsed.unused),
     }

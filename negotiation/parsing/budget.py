@@ -2,7 +2,9 @@
 
 from negotiation.parsing.interface import ParsedQuestion
 from parley.attributes import Price
-from parley.proposals import Candidate, Issue
+from parley.options import Candidate
+from parley.questions import Issue
+from parley.questions.base import ListIssue
 
 
 def mark_as_budget(issue: Issue) -> Issue:
@@ -34,6 +36,8 @@ def apply_budget(parsed: ParsedQuestion, group_size: int) -> ParsedQuestion:
 
 
 def _price_issue(issue: Issue, limit: Price, group_size: int) -> Issue:
+    if not isinstance(issue, ListIssue):
+        return issue
     priced = tuple(each.model_copy(update={"price": _get_cost(each, limit, group_size)}) for each in issue.candidates)
     if all(each.price is None for each in priced) or all((each.price or 0) > float(limit.amount) for each in priced):
         return issue
@@ -43,7 +47,7 @@ def _price_issue(issue: Issue, limit: Price, group_size: int) -> Issue:
 def _is_guaranteed(issues: tuple[Issue, ...], limit: Price, group_size: int) -> bool:
     highest: list[float] = []
     for issue in issues:
-        options = (issue.subject,) if issue.subject else issue.candidates
+        options = issue.list_subjects()
         if any(each.attributes.prices for each in options):
             costs = [_get_cost(each, limit, group_size) for each in options]
             affordable = [cost for cost in costs if cost is not None and cost <= float(limit.amount)]

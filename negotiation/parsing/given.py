@@ -1,19 +1,24 @@
 """Validate the issues that a planner gives, and merge them with what a parser found in their labels."""
 
-from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime, timedelta
 
-from negotiation.options.candidates import MAX_CANDIDATES
+from pydantic import TypeAdapter
+
 from negotiation.parsing.interface import IssueRequest, OptionRequest, ParseRequest
 from parley.attributes import OptionAttributes
 from parley.errors import RequestError
-from parley.proposals import Candidate, Issue, IssueKind
+from parley.options import Candidate
+from parley.questions import Issue, IssueKind
+from parley.questions.base import ListIssue
 from parley.schedule import Recurrence, start_series
+from parley.text.words import find_duplicate
 
 MAX_ISSUES = 8
 MAX_DURATION = timedelta(days=366)
 YEARS = range(1970, 2200)
+
+_ISSUE = TypeAdapter[Issue](Issue)
 
 
 def get_given_kind(given: IssueRequest, request: ParseRequest) -> IssueKind | None:
@@ -22,10 +27,10 @@ def get_given_kind(given: IssueRequest, request: ParseRequest) -> IssueKind | No
     Seats imply a subset, options that are all participants of `request` a task, and options with a start a day.
     """
     if given.kind or given.seats:
-        return given.kind or IssueKind.SUBSET
+        return given.kind or "subset"
     if given.options and all(_get_id(option) in request.participants for option in given.options):
-        return IssueKind.ASSIGNMENT
-    return IssueKind.DAY if given.options and all(option.start for option in given.options) else None
+        return "assignment"
+    return "day" if given.options and all(option.start for option in given.options) else None
 
 
 def is_yes_no(labels: Iterable[str]) -> bool:
@@ -40,18 +45,19 @@ def may_be_proposal(request: ParseRequest) -> bool:
 
 
 def merge_issue(given: IssueRequest, parsed: Issue, request: ParseRequest) -> Issue:
-    """Fill in what the planner left out.
+    """Build the issue that the planner asked for, with what they left out taken from `parsed`.
 
-    Unless `parsed` has a subject, it has one candidate per given option.
+    A parsed list has one candidate per given option, and becomes whichever kind of list was asked for. Fields that
+    this kind does not have are dropped.
     """
-    fields = given.model_dump(include={"attendees", "hours", "seats", "personal"}, exclude_defaults=True)
-    fields |= {"name": " ".join(given.name.split()), "kind": get_given_kind(given, request) or parsed.kind}
-    if given.options:
-        candidates = [_to_candidate(option, request) for option in given.options]
-        if parsed.subject is None:
+    kind, candidates = parsed.kind, [_to_candidate(option, request) for option in given.options]
+    if isinstance(parsed, ListIssue):
+        kind = get_given_kind(given, request) or kind
+        if candidates:
             candidates = [merge_candidate(*pair) for pair in zip(candidates, parsed.candidates, strict=True)]
-        fields["candidates"] = tuple(candidates)
-    return parsed.model_copy(update=fields)
+    fields = dict(parsed) | given.model_dump(exclude={"options"}, exclude_defaults=True)
+    fields |= {"name": " ".join(given.name.split()), "kind": kind, "candidates": candidates or parsed.candidates}
+    return _ISSUE.validate_python(fields, extra="ignore")
 
 
 def merge_candidate(given: Candidate, parsed: Candidate) -> Candidate:
@@ -120,31 +126,7 @@ def check_issues(issues: Sequence[Issue], participants: Collection[str]) -> None
     if duplicate := find_duplicate([issue.name for issue in issues]):
         raise RequestError(f"two issues are called {duplicate!r}", what_to_do="give every issue its own name")
     for issue in issues:
-        if len(issue.candidates) > MAX_CANDIDATES:
-            raise RequestError(
-                f"{issue.name!r} has {len(issue.candidates)} options", what_to_do=f"give at most {MAX_CANDIDATES}"
-            )
-        if duplicate := find_duplicate([candidate.id for candidate in issue.candidates]):
-            raise RequestError(
-                f"two options of {issue.name!r} have the id {duplicate!r}", what_to_do="give every option its own id"
-            )
-        if outsiders := sorted(set(issue.attendees) - set(participants)):
-            raise RequestError(
-                f"{outsiders[0]} attends {issue.name!r} but is not a participant",
-                what_to_do="name attendees among the participants",
-            )
-        if issue.kind is IssueKind.ASSIGNMENT and (
-            outsiders := sorted({each.id for each in issue.candidates} - set(participants))
-        ):
-            raise RequestError(
-                f"{outsiders[0]} cannot be given {issue.name!r}",
-                what_to_do="the options of an assignment are ids of participants",
-            )
-
-
-def find_duplicate(names: Sequence[str]) -> str | None:
-    """Return the first name that occurs more than once."""
-    return next((name for name, count in Counter(names).items() if count > 1), None)
+        issue.check(participants)
 
 
 def _get_id(option: OptionRequest) -> str:

@@ -11,7 +11,7 @@ from negotiation.parsing.context_draft import DraftRule
 from parley.attributes import OptionAttributes, Price, RoomRules
 from parley.context import ContextSource
 from parley.fallback import Fallback
-from parley.proposals import Issue, IssueKind
+from parley.questions import Issue, IssueKind
 from parley.records import Value
 
 

@@ -7,13 +7,19 @@ from textwrap import shorten
 from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo
 
-from negotiation.options.candidates import MAX_CANDIDATES
 from negotiation.parsing.given import MAX_DURATION
 from negotiation.parsing.interface import Intent, ParsedQuestion, ParseRequest
 from parley.attributes import OptionAttributes
 from parley.errors import RequestError
 from parley.identity import derive_id
-from parley.proposals import Candidate, Issue, IssueKind
+from parley.options import Candidate
+from parley.questions import Issue
+from parley.questions.assignment import AssignmentIssue
+from parley.questions.base import MAX_CANDIDATES
+from parley.questions.choice import ChoiceIssue
+from parley.questions.subset import SubsetIssue
+from parley.questions.time import TimeIssue
+from parley.questions.yes_no import YesNoIssue
 from parley.schedule import WEEKDAY_CODES, Interval, Recurrence, span_days, span_hours
 
 type When = Interval | Recurrence | None
@@ -75,9 +81,12 @@ def make_choice(name: str, candidates: Sequence[Candidate], when: When = None, *
     are_times = bool(candidates) and all(
         (each.start or each.series) and each.attributes.categories == ("time",) for each in candidates
     )
-    kind = IssueKind.SUBSET if is_subset else IssueKind.DAY if are_times else IssueKind.CHOICE
     occasion = None if are_times else when
-    return Issue(name=name, kind=kind, candidates=_make_distinct(candidates), occasion=occasion)
+    if is_subset:
+        return SubsetIssue(name=name, candidates=_make_distinct(candidates), occasion=occasion)
+    if are_times:
+        return TimeIssue(name=name, candidates=_make_distinct(candidates))
+    return ChoiceIssue(name=name, candidates=_make_distinct(candidates), occasion=occasion)
 
 
 def make_task(task: Candidate, hours: float | None, people: Iterable[str], request: ParseRequest) -> Issue:
@@ -93,13 +102,12 @@ def make_task(task: Candidate, hours: float | None, people: Iterable[str], reque
     subject = _make_subject(task).model_copy(
         update={"attributes": task.attributes.model_copy(update={"categories": ("task",)})}
     )
-    return Issue(name=task.label[:190], kind=IssueKind.ASSIGNMENT, candidates=candidates, hours=hours, subject=subject)
+    return AssignmentIssue(name=task.label[:190], candidates=candidates, hours=hours, subject=subject)
 
 
-def make_yes_no(plan: Candidate) -> Issue:
+def make_yes_no(plan: Candidate) -> YesNoIssue:
     """Build the question of whether to carry out a plan."""
-    answers = tuple(Candidate(id=answer, label=answer) for answer in ("yes", "no"))
-    return Issue(name=plan.label[:190], candidates=answers, subject=_make_subject(plan))
+    return YesNoIssue(name=plan.label[:190], subject=_make_subject(plan))
 
 
 def make_proposal_question(
@@ -128,12 +136,12 @@ def make_open_time(name: str, window: TimeWindow, request: ParseRequest) -> Issu
     days = [first + timedelta(days=offset) for offset in range((last - first).days + 1)]
     if not (window.weekdays or window.hours or window.days > 1 or window.rrule or _is_meeting(window)):
         whole = span_days(first, last, request.zone)
-        return Issue(name=name, kind=IssueKind.DAY, not_before=whole.start, not_after=whole.end)
+        return TimeIssue(name=name, not_before=whole.start, not_after=whole.end)
     if not (slots := _list_slots(window, days, request.zone)):
         raise RequestError(f"no {name} fits between {first} and {last}", what_to_do="name more days, or list the times")
     if window.rrule:
         slots = [_repeat_slot(each, window) for each in slots]
-    return Issue(name=name, kind=IssueKind.DAY, candidates=tuple(slots[:MAX_CANDIDATES]))
+    return TimeIssue(name=name, candidates=tuple(slots[:MAX_CANDIDATES]))
 
 
 def number_duplicates(issues: Iterable[Issue]) -> tuple[Issue, ...]:
@@ -145,9 +153,13 @@ def number_duplicates(issues: Iterable[Issue]) -> tuple[Issue, ...]:
     return tuple(named.values())
 
 
+def derive_subject_id(label: str) -> str:
+    """Hash a subject's label. Erasure removes names from labels but keeps IDs, so the ID must not repeat it."""
+    return derive_id("subject", label).hex[:16]
+
+
 def _make_subject(candidate: Candidate) -> Candidate:
-    """Erasure removes names from labels but keeps IDs, so the ID must not repeat the label."""
-    return candidate.model_copy(update={"id": derive_id("subject", candidate.label).hex[:16]})
+    return candidate.replace(id=derive_subject_id(candidate.label))
 
 
 def _make_distinct(candidates: Sequence[Candidate]) -> tuple[Candidate, ...]:

@@ -43,9 +43,11 @@ from negotiation.parsing.issues import (
 from parley.attributes import OptionAttributes, Price, RoomRules
 from parley.errors import LlmError, LlmTruncated, RequestError
 from parley.llm.structured import request_repair
+from parley.options import Candidate
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.values import AccessFeature, Category, DietName, PriceUnit
-from parley.proposals import MAX_SMALL_ROOM, Candidate, Issue, IssueKind
+from parley.proposals import MAX_SMALL_ROOM
+from parley.questions import Issue
 from parley.records import Value
 from parley.schedule import DEFAULT_MINUTES, WEEKDAY_CODES, Interval, Recurrence, span_days, span_hours, to_time
 from parley.text.words import fold_text, split_words
@@ -341,11 +343,13 @@ def _write_option(option: OptionRequest) -> dict[str, object]:
 
 def _get_type(given: IssueRequest, request: ParseRequest) -> str | None:
     kind = get_given_kind(given, request)
-    if kind is IssueKind.ASSIGNMENT:
+    if kind == "assignment":
         return "task"
-    if given.options:
-        return "yes_no" if is_yes_no(option.name for option in given.options) else "choice"
-    return None if kind is None else "open_time" if kind is IssueKind.DAY else "choice"
+    if kind == "yes_no" or is_yes_no(option.name for option in given.options):
+        return "yes_no"
+    if kind == "day" and not given.options:
+        return "open_time"
+    return "choice" if kind or given.options else None
 
 
 class _Converter:

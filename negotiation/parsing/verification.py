@@ -12,7 +12,9 @@ from itertools import repeat
 from negotiation.parsing.interface import OptionRequest, ParsedQuestion, ParseRequest
 from negotiation.parsing.offline.times import find_written_date, list_meanings
 from parley.attributes import Price
-from parley.proposals import Candidate
+from parley.options import Candidate
+from parley.questions import Issue
+from parley.questions.base import SubjectIssue
 from parley.schedule import Interval
 from parley.text.numerals import digitise_counts, digitise_numbers
 from parley.text.prices import parse_prices
@@ -51,9 +53,9 @@ def restore_written_values(parsed: ParsedQuestion, request: ParseRequest) -> Par
             )
         return candidate
 
-    issues = []
+    issues: list[Issue] = []
     for index, issue in enumerate(parsed.issues):
-        if issue.subject:
+        if isinstance(issue, SubjectIssue):
             issues.append(issue.model_copy(update={"subject": restore(issue.subject, OptionRequest())}))
         else:
             given = (request.issues[index].options if request.issues else ()) or repeat(OptionRequest())

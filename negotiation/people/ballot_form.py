@@ -1,18 +1,18 @@
 """A ballot for people: one row per candidate, each answered with yes, if need be, or no."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from datetime import timedelta
 from typing import Literal
-from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.options.candidates import extend_issue, make_day_candidate, normalise_day
 from negotiation.people.submissions import MAX_SCORE, Mark, Submission
-from parley.ballots import NO_OPINION, SealedStance
+from parley.ballots import SealedStance
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
-from parley.proposals import Candidate, Issue, IssueKind, Proposal
+from parley.options import NO_OPINION, Candidate
+from parley.proposals import Proposal
+from parley.questions import Issue, IssueKind
+from parley.questions.time import TimeIssue
 from parley.records import Value
 
 BallotAnswer = Literal["yes", "if_need_be", "no"]
@@ -20,7 +20,6 @@ type Stances = Mapping[tuple[str, str], SealedStance]
 """A twin's stances by issue name and candidate ID."""
 
 _SCORES: dict[BallotAnswer, float] = {"yes": MAX_SCORE, "if_need_be": 3.0, "no": 0.0}
-_OWN_ROW = "me"
 _DEFAULT_DAYS, _MAX_DAYS = 14, 31
 _CLEAR_MARGIN = 1.0  # points from "no opinion"
 
@@ -37,7 +36,7 @@ class BallotSection(Value):
     """The rows of one issue. A task and a yes/no question have a single row."""
 
     issue: str
-    kind: IssueKind
+    kind: IssueKind | Literal["plan"]
     rows: tuple[BallotRow, ...]
     accepts_ideas: bool
 
@@ -101,7 +100,7 @@ class BallotForm:
         proposed = {
             issue.name: tuple(x for x in issue.candidates if scores.get((issue.name, x.id), 0) > NO_OPINION)
             for issue in self.issues
-            if issue.name in self._open and issue.kind is IssueKind.DAY
+            if issue.name in self._open and issue.subject_kind == "time"
         }
         for name, label in ideas.items():
             same = (each for each in extendable[name].candidates if each.label.casefold() == label.casefold())
@@ -111,28 +110,17 @@ class BallotForm:
         return Submission(kind="vote", person=self._person, marks=tuple(marks), proposed=proposed)
 
     def _accepts_ideas(self, issue: Issue) -> bool:
-        return issue.name in self._open and issue.kind in (IssueKind.CHOICE, IssueKind.SUBSET)
+        return issue.name in self._open and issue.takes_ideas
 
     def _list_rows(self, issue: Issue) -> dict[str, Candidate]:
-        """Return what each row shows, by the ID of the candidate that it scores."""
-        if issue.kind is IssueKind.ASSIGNMENT:
-            assignees = {each.id for each in issue.candidates}
-            is_offered = self._person in assignees or assignees >= set(self._asked.participants)
-            return {self._person: Candidate(id=_OWN_ROW, label=issue.name)} if is_offered else {}
-        if issue.is_yes_or_no:
-            shown = (issue.subject or Candidate(id=_OWN_ROW, label=issue.name)).model_copy(update={"id": _OWN_ROW})
-            return {each.id: shown for each in issue.candidates if "yes" in (each.id, each.label.casefold())}
-        return {each.id: each for each in issue.candidates}
+        return issue.list_ballot_rows(self._person, self._asked.participants)
 
     def _add_days(self, issue: Issue) -> Issue:
-        if issue.kind is not IssueKind.DAY or issue.name not in self._open:
+        if not isinstance(issue, TimeIssue) or issue.name not in self._open:
             return issue
-        zone = self._asked.timezone
-        first = (issue.not_before or self._asked.asked_at + timedelta(days=1)).astimezone(ZoneInfo(zone)).date()
         count = _MAX_DAYS if issue.not_after else _DEFAULT_DAYS
-        days = (normalise_day(make_day_candidate(first + timedelta(days=n), zone), issue, zone) for n in range(count))
-        candidates = extend_issue(issue, filter(None, days)).candidates
-        return issue.model_copy(update={"candidates": tuple(sorted(candidates, key=lambda each: each.id))})
+        extended = issue.extend(issue.list_days(self._asked.asked_at, self._asked.timezone, count))
+        return issue.with_candidates(sorted(extended.candidates, key=lambda each: each.id))
 
 
 def _mark(issue: Issue, candidate: str, score: float) -> Iterator[Mark]:

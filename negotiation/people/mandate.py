@@ -5,9 +5,11 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from negotiation.options.opinions import Opinions
 from negotiation.people.submissions import Mark, Submission
-from parley.ballots import NO_OPINION, IssueStance, SealedBallot, SealedPosition, SealedStance, Veto
+from parley.ballots import IssueStance, SealedBallot, SealedPosition, SealedStance, Veto
 from parley.disclosure import OWN_VOTE_REASON
-from parley.proposals import Candidate, Issue, IssueKind, Option, Proposal
+from parley.options import NO_OPINION, Candidate, Option
+from parley.proposals import Proposal
+from parley.questions import Issue
 from parley.rooms.config import RoomTerms
 
 ACCEPTED_SCORE = 3.5
@@ -181,7 +183,7 @@ class Mandate:
                     marked = marked.add_unknown_constraints(stance.unknown_constraints)
                 return self._apply_autonomy(marked)
         passed_over = any(mark.issue == issue.name and mark.says == "chosen" for mark, _ in self._marks.values())
-        if passed_over and issue.kind is not IssueKind.SUBSET and stance.score > NO_OPINION:
+        if passed_over and not issue.picks_several and stance.score > NO_OPINION:
             stance = stance.model_copy(update={"score": NO_OPINION, "reasons": ()})
         return self._apply_autonomy(stance)
 

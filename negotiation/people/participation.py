@@ -7,7 +7,9 @@ from itertools import groupby
 from negotiation.people.submissions import Submission
 from parley.errors import RequestError
 from parley.journal import Episode, EpisodeKind
-from parley.proposals import MAX_SMALL_ROOM, Candidate, Issue, IssueKind
+from parley.options import Candidate
+from parley.proposals import MAX_SMALL_ROOM
+from parley.questions import Issue
 from parley.rooms.config import MAX_PARTICIPANTS, RoomConfig
 
 _CONFIG_KINDS = ("understanding", "join", "leave", "expect", "optional", "required")
@@ -38,8 +40,7 @@ def _apply_joins(config: RoomConfig, joins: Iterable[Submission]) -> RoomConfig:
 
 def _count_seats(config: RoomConfig) -> int:
     """A task that was offered to everybody is offered to each newcomer too."""
-    tasks = (issue for issue in config.proposal.issues if issue.kind is IssueKind.ASSIGNMENT)
-    if any(len(task.candidates) == len(config.proposal.participants) for task in tasks):
+    if any(len(task.candidates) == len(config.proposal.participants) for task in config.proposal.tasks):
         return MAX_SMALL_ROOM
     return MAX_PARTICIPANTS
 
@@ -99,7 +100,7 @@ def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) 
 
 def _update_assignees(issue: Issue, before: Sequence[str], names: Mapping[str, str]) -> Issue:
     """Offer a task to everybody if it was offered to everybody, or if all of its candidates have left."""
-    if issue.kind is not IssueKind.ASSIGNMENT or not issue.candidates:
+    if issue.subject_kind != "task" or not issue.candidates:
         return issue
     kept = {each.id: each for each in issue.candidates if each.id in names}
     if not kept or len(issue.candidates) == len(before):

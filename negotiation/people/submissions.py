@@ -6,8 +6,10 @@ from typing import Literal
 from pydantic import Field
 
 from parley.errors import RequestError
+from parley.options import Candidate, Option
 from parley.outcomes import Question, QuestionPart
-from parley.proposals import Candidate, Issue, Option, format_option
+from parley.proposals import format_option
+from parley.questions import Issue
 from parley.records import Value
 
 MAX_SCORE = 5.0

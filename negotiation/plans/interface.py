@@ -4,7 +4,7 @@ from pydantic import AwareDatetime, Field
 
 from negotiation.parsing.interface import OptionRequest
 from parley.attributes import Price
-from parley.proposals import Candidate
+from parley.options import Candidate
 from parley.records import Value
 
 

@@ -10,8 +10,9 @@ from negotiation.parsing.llm import DraftOption, convert_option
 from negotiation.plans.interface import PlanReading
 from parley.errors import LlmError, RequestError
 from parley.llm.structured import request_repair
+from parley.options import Candidate
 from parley.ports import ChatMessage, ChatModel
-from parley.proposals import MAX_PLAN_ITEMS, Candidate, Plan
+from parley.questions.plan import MAX_PLAN_ITEMS, Plan
 from parley.records import Value
 from parley.text.quotation import split_quotable
 

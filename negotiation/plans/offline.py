@@ -8,7 +8,8 @@ from negotiation.parsing.offline.lists import ListItem, split, split_sentences
 from negotiation.parsing.offline.times import is_time, place_items, read_time
 from negotiation.plans.interface import PlanReading
 from parley.attributes import OptionAttributes
-from parley.proposals import Candidate, Plan
+from parley.options import Candidate
+from parley.questions.plan import Plan
 from parley.text.prices import parse_prices, remove_prices
 from parley.text.stop_words import STOP_WORDS
 from parley.text.words import split_words

@@ -8,7 +8,7 @@ from decimal import Decimal
 from negotiation.parsing.fallback import build_parser
 from negotiation.parsing.given import check_time
 from negotiation.parsing.interface import IssueRequest, ParsedQuestion, ParseRequest
-from negotiation.parsing.issues import make_yes_no
+from negotiation.parsing.issues import derive_subject_id
 from negotiation.parsing.verification import restore_written_values
 from negotiation.plans.interface import PlanReading, PlanRequest
 from negotiation.plans.llm import read_with_llm
@@ -16,10 +16,14 @@ from negotiation.plans.offline import read_offline
 from parley.attributes import OptionAttributes, Price
 from parley.errors import LlmError, RequestError
 from parley.fallback import Fallback
+from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.profile.description import describe_times
 from parley.profile.values import Availability
-from parley.proposals import MAX_PLAN_ITEMS, PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Candidate, Issue, Plan, Proposal
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.choice import ChoiceIssue
+from parley.questions.plan import MAX_PLAN_ITEMS, PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Plan, PlanIssue
 from parley.schedule import Interval
 
 
@@ -87,7 +91,7 @@ def _verify(reading: PlanReading, request: ParseRequest, previous: Plan) -> Plan
     stays = (f"{x.nights} nights" for item in previous.items for x in item.attributes.prices if x.nights)
     request = request.model_copy(update={"question": "\n".join([request.question, *stays])})
     groups = (reading.items, [reading.dates], [reading.total])
-    issues = tuple(Issue(name="plan", candidates=tuple(filter(None, each))) for each in groups)
+    issues = tuple(ChoiceIssue(name="plan", candidates=tuple(filter(None, each))) for each in groups)
     parsed = ParsedQuestion(issues=issues, timezone=request.timezone, parsed_by="model", rejected=reading.rejected)
     parsed = restore_written_values(parsed, request)
     items, dates, total = (each.candidates for each in parsed.issues)
@@ -137,7 +141,7 @@ def _get_share(price: Price, people: int) -> Decimal:
 def _make_issue(title: str, plan: Plan) -> Issue:
     """The subject sums the plan up for the checks against the project's context."""
     subject = Candidate(
-        id="plan",
+        id=derive_subject_id(title[:190]),
         label=title[:190],
         start=plan.dates.start if plan.dates else None,
         end=plan.dates.end if plan.dates else None,
@@ -147,4 +151,4 @@ def _make_issue(title: str, plan: Plan) -> Issue:
             contains=tuple(each.label for each in plan.contents),
         ),
     )
-    return make_yes_no(subject).model_copy(update={"plan": plan})
+    return PlanIssue(name=subject.label, subject=subject, plan=plan)

@@ -20,13 +20,14 @@ from parley.identity import twin_address
 from parley.journal import Draft, Episode, EpisodeKind
 from parley.moves import names_candidate, redact_fact
 from parley.night import AWAKE, NIGHT_EVIDENCE, list_outside, list_sittings
+from parley.options import Candidate, Choice, Option
 from parley.ports import Participant
 from parley.profile.bookings import Booking
 from parley.profile.calendars import Busy
 from parley.profile.decisions import Decision
 from parley.profile.entries import Statement
 from parley.profile.values import Knowledge, Offer
-from parley.proposals import Candidate, Choice, Option, Proposal
+from parley.proposals import Proposal
 from parley.rooms.config import RoomTerms
 from parley.terms import Claim, Commitment
 
@@ -210,9 +211,7 @@ def _audit_commitment(commitment: Commitment, entry: Statement, earlier: Sequenc
 
 def _is_about(fingerprint: str, choice: Choice, proposal: Proposal) -> bool:
     issue = next(each for each in proposal.issues if each.name == choice.issue)
-    return any(
-        item.fingerprint == fingerprint for each in choice.candidates for item in proposal.list_checked(issue, each)
-    )
+    return any(item.fingerprint == fingerprint for each in choice.candidates for item in issue.list_checked(each))
 
 
 def _read_evidence(id: str, trail: Sequence[Episode], timezone: str) -> _Evidence | None:

@@ -12,7 +12,7 @@ from random import Random
 from negotiation.options.composition import find_pareto_frontier
 from negotiation.voting.rules import BallotMatrix, TieBreaker, build_matrix
 from parley.ballots import Move, SealedBallot
-from parley.proposals import Option
+from parley.options import Option
 
 
 @dataclass(frozen=True)

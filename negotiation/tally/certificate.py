@@ -23,7 +23,8 @@ from negotiation.voting.rules import (
     tally_schulze,
     tally_star,
 )
-from parley.ballots import NO_OPINION, Absence, Move, SealedBallot
+from parley.ballots import Absence, Move, SealedBallot
+from parley.options import NO_OPINION
 from parley.outcomes import Outcome
 from parley.rooms.config import RoomConfig
 from parley.verdicts import Certificate, Flip, Prediction, Regret, Verdict, VetoRecord, Winners

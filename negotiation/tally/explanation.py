@@ -3,16 +3,16 @@
 from collections import defaultdict
 from collections.abc import Mapping
 
-from negotiation.options.assignment import list_tasks, sum_hours
-from negotiation.options.candidates import list_over_budget
+from negotiation.options.assignment import sum_hours
 from negotiation.options.opinions import Opinions
 from negotiation.tally.inputs import TallyInput
 from negotiation.vetoes import describe_veto_rule
 from negotiation.voting.registry import describe_win
-from parley.ballots import NO_OPINION, SealedBallot
+from parley.ballots import SealedBallot
 from parley.context import describe_checks
+from parley.options import NO_OPINION, Option
 from parley.outcomes import Outcome, PendingReason
-from parley.proposals import IssueKind, Option, format_option
+from parley.proposals import format_option
 from parley.rooms.config import RoomConfig
 from parley.verdicts import Verdict, VetoRecord
 
@@ -61,7 +61,7 @@ def state_outcome(config: RoomConfig, verdict: Verdict, *, with_tasks: bool = Tr
     Without `with_tasks`, several tasks are only counted, for a reader who gets them as a table.
     """
     result = format_result(config, verdict)
-    if verdict.winner and not with_tasks and len(tasks := {task.name for task in list_tasks(config.proposal)}) > 1:
+    if verdict.winner and not with_tasks and len(tasks := {task.name for task in config.proposal.tasks}) > 1:
         others = (each.label for each in verdict.winner.choices if each.issue not in tasks)
         result = " · ".join([*others, f"a split of {len(tasks)} tasks"])
     headline = "Provisional" if verdict.provisional else _HEADLINES[verdict.outcome]
@@ -166,8 +166,8 @@ def _explain_decision(inputs: TallyInput, verdict: Verdict) -> list[str]:
 def _describe_method(inputs: TallyInput, verdict: Verdict) -> str:
     if verdict.certificate.turn_taking:
         return TURN_TAKING
-    if all(issue.kind is IssueKind.SUBSET for issue in inputs.proposal.issues):
-        return "Each item was voted on separately."
+    if inputs.proposal.counting_note and not inputs.proposal.tasks:
+        return inputs.proposal.counting_note
     vetoed = {each.option for each in verdict.certificate.vetoes}
     if sum(option.id not in vetoed for option in inputs.options) == 1:
         if vetoed and inputs.config.veto_limit:
@@ -189,12 +189,12 @@ def describe_bargain(inputs: TallyInput, verdict: Verdict) -> str:
 
 def _describe_hours(inputs: TallyInput, winner: Option) -> list[str]:
     """List each person's load and the planner's limit. Limits from their own profile stay private."""
-    if not any(task.hours for task in list_tasks(inputs.proposal)):
+    if not any(task.hours for task in inputs.proposal.tasks):
         return []
     given = {person: f" of {hours:g}" for person, hours in inputs.proposal.hours.items()}
     taken = sum_hours(inputs.proposal, winner.choices)
     hours = ", ".join(f"{inputs.get_name(each)} {taken[each]:g}{given.get(each, '')}" for each in taken)
-    unmeasured = ", ".join(task.name for task in list_tasks(inputs.proposal) if not task.hours)
+    unmeasured = ", ".join(task.name for task in inputs.proposal.tasks if not task.hours)
     return [f"Hours: {hours}.", *([f"No hours were given for: {unmeasured}."] if unmeasured else [])]
 
 
@@ -297,7 +297,7 @@ def _list_vetoed_parts(inputs: TallyInput, opinions: Opinions, record: VetoRecor
         (issue.name, each) for issue in inputs.proposal.issues for each in issue.candidates if each.id == record.option
     ]
     parts = [(choice.issue, each) for choice in option.choices for each in choice.candidates] if option else named
-    tasks = {task.name for task in list_tasks(inputs.proposal)}
+    tasks = {task.name for task in inputs.proposal.tasks}
     vetoed = [
         (f"{issue}/{each.id}", f"taking on “{issue}”" if issue in tasks else each.label, reason)
         for issue, each in parts
@@ -330,7 +330,7 @@ def _describe_predictions(inputs: TallyInput) -> list[str]:
 
 
 def _describe_over_budget(inputs: TallyInput) -> list[str]:
-    labels = [each.label for issue in inputs.config.proposal.issues for each in list_over_budget(issue)]
+    labels = [each.label for each in inputs.config.proposal.list_over_budget()]
     return [f"Over budget: {', '.join(labels)}."] if labels else []
 
 

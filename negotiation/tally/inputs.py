@@ -5,11 +5,13 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from math import isfinite
 
-from negotiation.options.assignment import AssignmentResult, list_tasks, solve_assignment
+from negotiation.options.assignment import AssignmentResult, solve_assignment
 from negotiation.options.opinions import Opinions
 from parley.ballots import Absence, Move, SealedBallot, SealedPosition
 from parley.context import ContextCheck
-from parley.proposals import Issue, Option, Proposal, format_option
+from parley.options import Option
+from parley.proposals import Proposal, format_option
+from parley.questions import Issue
 from parley.rooms.config import RoomConfig
 
 
@@ -41,7 +43,7 @@ class TallyInput:
     @cached_property
     def overrun(self) -> AssignmentResult | None:
         """The closest assignment if there are no options because tasks exceed people's limits, else None."""
-        if self.options or not list_tasks(self.proposal):
+        if self.options or not self.proposal.tasks:
             return None
         opinions = Opinions(self.proposal, self.positions)
         result = solve_assignment(opinions, keep=1)

@@ -5,8 +5,7 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 
 from negotiation.options.amendments import list_amendable
-from negotiation.options.assignment import list_tasks, sum_hours
-from negotiation.options.candidates import list_over_budget
+from negotiation.options.assignment import sum_hours
 from negotiation.options.opinions import Opinions
 from negotiation.tally.explanation import (
     TURN_TAKING,
@@ -17,13 +16,13 @@ from negotiation.tally.explanation import (
 )
 from negotiation.tally.inputs import TallyInput
 from negotiation.vetoes import describe_veto_rule
-from parley.ballots import NO_OPINION
 from parley.context import ContextStatus, describe_checks
 from parley.debate import MEDIATOR
 from parley.disclosure import OWN_VOTE_REASON
+from parley.options import NO_OPINION, Choice, Option, make_option
 from parley.outcomes import Outcome, TaskShare, VerdictSummary
 from parley.profile.description import describe_knowledge
-from parley.proposals import Choice, IssueKind, Option, format_option, make_option
+from parley.proposals import format_option
 from parley.text.quotation import quote_text
 from parley.verdicts import Verdict
 
@@ -82,7 +81,7 @@ def _explain_winner(inputs: TallyInput, verdict: Verdict, winner: Option) -> Ite
 
 
 def _explain_no_winner(inputs: TallyInput, verdict: Verdict) -> Iterator[str]:
-    if verdict.outcome == "all_vetoed" and not inputs.options and list_tasks(inputs.proposal):
+    if verdict.outcome == "all_vetoed" and not inputs.options and inputs.proposal.tasks:
         yield "The tasks do not fit into what people can take on."
     elif verdict.outcome in ("all_vetoed", "no_candidates"):
         yield _describe_claim(inputs, verdict, None) or _describe_ruled_out(inputs, verdict)
@@ -132,17 +131,14 @@ def _name(inputs: TallyInput, person: str) -> str:
 
 
 def _describe_vote(inputs: TallyInput, verdict: Verdict, winner: Option) -> str:
-    kinds = {issue.kind for issue in inputs.proposal.issues}
     if verdict.certificate.turn_taking:
         return TURN_TAKING
     if verdict.outcome == "tied":
         return "The vote could not separate the best options."
     if inputs.proposal.plan and winner.label == "no":
         return "The plan needs changes."
-    if kinds == {IssueKind.ASSIGNMENT}:
-        return "This split weighs what each person likes and is good at against their workload."
-    if kinds == {IssueKind.SUBSET}:
-        return "Each item was voted on separately."
+    if inputs.proposal.counting_note:
+        return inputs.proposal.counting_note
     ruled_out = {*verdict.ruled_out, *(each.label for each in verdict.certificate.vetoes)}
     if all(id == winner.id or label in ruled_out for id, label in inputs.labels.items()):
         is_unopposed = ruled_out and not inputs.config.veto_limit
@@ -188,21 +184,21 @@ def _describe_support(inputs: TallyInput, winner: Option) -> str:
 
 def _describe_ruled_out(inputs: TallyInput, verdict: Verdict) -> str:
     """Whole plans are too long for a summary, so vetoes are listed only for a single choice."""
-    if labels := [each.label for issue in inputs.config.proposal.issues for each in list_over_budget(issue)]:
+    if labels := [each.label for each in inputs.config.proposal.list_over_budget()]:
         return f"Over budget: {_join(labels)}."
     labels = sorted({*verdict.ruled_out, *(each.label for each in verdict.certificate.vetoes)})
-    is_single = len(inputs.proposal.issues) == 1 and not list_tasks(inputs.proposal)
+    is_single = len(inputs.proposal.issues) == 1 and not inputs.proposal.tasks
     return f"Not possible for somebody: {_join(labels)}." if labels and is_single else ""
 
 
 def _list_assignments(inputs: TallyInput, winner: Option) -> list[Choice]:
-    tasks = {task.name for task in list_tasks(inputs.proposal)}
+    tasks = {task.name for task in inputs.proposal.tasks}
     return [choice for choice in winner.choices if choice.issue in tasks]
 
 
 def _list_task_shares(inputs: TallyInput, winner: Option) -> tuple[TaskShare, ...]:
     """Return a row for everybody who could have got a task."""
-    tasks, assigned = list_tasks(inputs.proposal), defaultdict[str, list[str]](list)
+    tasks, assigned = inputs.proposal.tasks, defaultdict[str, list[str]](list)
     for choice in _list_assignments(inputs, winner):
         for assignee in choice.candidates:
             assigned[assignee.id].append(choice.issue)

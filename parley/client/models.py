@@ -14,8 +14,14 @@ import parley.context
 import parley.cost
 import parley.disclosure
 import parley.fallback
+import parley.options
 import parley.outcomes
-import parley.proposals
+import parley.questions.assignment
+import parley.questions.choice
+import parley.questions.plan
+import parley.questions.subset
+import parley.questions.time
+import parley.questions.yes_no
 import parley.records
 import parley.schedule
 import parley.verdicts
@@ -97,7 +103,7 @@ class Availability(Model):
 class BallotRow(Model):
     """One thing to answer."""
 
-    option: parley.proposals.Candidate
+    option: parley.options.Candidate
     answer: Literal["yes", "if_need_be", "no"] | None
     """What the person answered."""
     suggested: Literal["yes", "if_need_be", "no"] | None
@@ -108,7 +114,7 @@ class BallotSection(Model):
     """The rows of one issue. A task and a yes/no question have a single row."""
 
     issue: str
-    kind: Literal["choice", "subset", "day", "assignment"]
+    kind: Literal["choice", "subset", "day", "assignment", "yes_no"] | Literal["plan"]
     rows: list[BallotRow]
     accepts_ideas: bool
 
@@ -684,7 +690,7 @@ class IssueIn(Model):
     """One thing to decide, such as the day or the venue."""
 
     name: str
-    kind: Literal["choice", "subset", "day", "assignment"] | None = None
+    kind: Literal["choice", "subset", "day", "assignment", "yes_no"] | None = None
     """If omitted, inferred from the name and the options."""
     options: list[CandidateIn] | None = None
     """If omitted, the twins propose some."""
@@ -1062,7 +1068,7 @@ class PlanReview(Model):
     """A plan, and the responses to it."""
 
     text: str = ""
-    items: list[parley.proposals.Candidate] = Field(default_factory=list)
+    items: list[parley.options.Candidate] = Field(default_factory=list)
     unread: list[str] = Field(default_factory=list)
     revises: str | None = None
     version: int = 1
@@ -1152,7 +1158,7 @@ class ProfileEntryOut(Model):
     """Null for a choice or a calendar routine."""
     description: str
     status: Literal["suggested", "confirmed"]
-    origin: Literal["form", "llm", "offline", "migration"] | Literal["choice", "calendar"]
+    origin: Literal["form", "llm", "offline"] | Literal["choice", "calendar"]
     kind: Literal["like", "dislike", "dealbreaker", "skill", "relation", "availability", "fact"] | Literal["choice"]
     object: str
     polarity: int
@@ -1446,10 +1452,17 @@ class RoomState(Model):
     """The participants who need not attend."""
     voted: list[str] = Field(default_factory=list)
     """Who has voted in person."""
-    issues: list[parley.proposals.Issue]
+    issues: list[
+        parley.questions.choice.ChoiceIssue
+        | parley.questions.subset.SubsetIssue
+        | parley.questions.time.TimeIssue
+        | parley.questions.assignment.AssignmentIssue
+        | parley.questions.yes_no.YesNoIssue
+        | parley.questions.plan.PlanIssue
+    ]
     charter: dict[str, Any]
     charter_hash: str
-    options: list[parley.proposals.Option]
+    options: list[parley.options.Option]
     ballots: list[parley.ballots.SealedBallot]
     """Your own ballot and the open ones, once all are cast."""
     ballots_cast: int = 0
@@ -1692,7 +1705,14 @@ class Understanding(Model):
     read_by: Literal["planner", "rules", "model"]
     text: str
     """One line per issue, then the rules that apply to all of them."""
-    issues: list[parley.proposals.Issue]
+    issues: list[
+        parley.questions.choice.ChoiceIssue
+        | parley.questions.subset.SubsetIssue
+        | parley.questions.time.TimeIssue
+        | parley.questions.assignment.AssignmentIssue
+        | parley.questions.yes_no.YesNoIssue
+        | parley.questions.plan.PlanIssue
+    ]
     rules: parley.attributes.RoomRules | None = None
     unused: list[str] = Field(default_factory=list)
     """Parts of the question that the room does not apply; the verdict is provisional until the planner confirms or
@@ -1765,8 +1785,6 @@ class Webhook(Model):
     waiting: int
     given_up: int
     last_error: str | None
-    paused: bool = False
-    """Whether it awaits the admission of the planner that added it"""
 
 
 class WebhookOut(Model):

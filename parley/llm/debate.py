@@ -15,9 +15,11 @@ from parley.candidates import build_candidate
 from parley.debate import DebateView, MoveRejected, RejectionReason, Speech
 from parley.errors import LlmError
 from parley.llm.tool_calling import call_tools, parse_call
+from parley.options import Candidate, Choice
 from parley.ports import ChatMessage, ChatModel, Tool
 from parley.profile.values import Category, Phrase
-from parley.proposals import Candidate, Choice, Issue, IssueKind
+from parley.questions import Issue
+from parley.questions.base import ListIssue
 from parley.records import Value
 
 _DATA_ONLY = """\
@@ -132,7 +134,7 @@ class DebatePrompt:
 
     def _convert_candidate(self, new: NewCandidate) -> tuple[Issue, Candidate]:
         issue = get_numbered(self._view.proposal.issues, new.issue, "move_invalid")
-        if issue.kind is not IssueKind.DAY:
+        if issue.subject_kind != "time":
             return issue, _convert_idea(new, issue)
         if new.start is None or new.end is None:
             raise MoveRejected("move_invalid")
@@ -154,11 +156,16 @@ class DebatePrompt:
         }
 
     def _present_issue(self, issue: Issue) -> dict[str, object]:
-        fields = issue.model_dump(mode="json", include={"name", "kind", "seats", "budget", "occasion"})
-        if issue.is_priced:
-            fields["prices_in"] = issue.candidates[0].attributes.prices[0].model_dump(include={"currency", "per"})
+        fields = issue.model_dump(
+            mode="json", include={"name", "kind", "seats", "budget", "occasion"}, exclude_none=True
+        )
+        takes_new = False
+        if isinstance(issue, ListIssue):
+            takes_new = issue.name in self._view.extendable and issue.budget is None  # an estimate proves no budget
+            if issue.is_priced:
+                fields["prices_in"] = issue.candidates[0].attributes.prices[0].model_dump(include={"currency", "per"})
         return fields | {
-            "takes_new": issue.name in self._view.extendable and issue.budget is None,  # an estimate proves no budget
+            "takes_new": takes_new,
             "candidates": {self.numbers[issue.name, each.id]: self._describe(each) for each in issue.candidates},
         }
 
@@ -183,7 +190,7 @@ class DebatePrompt:
 def _convert_idea(new: NewCandidate, issue: Issue) -> Candidate:
     """An estimated price shows in the label. It is `disputed`, so above somebody's limit it causes a question."""
     label, prices = new.label, ()
-    if issue.is_priced and new.price is not None:
+    if isinstance(issue, ListIssue) and issue.is_priced and new.price is not None:
         unit = issue.candidates[0].attributes.prices[0]
         prices = (Price(amount=Decimal(new.price), currency=unit.currency, per=unit.per, disputed=True),)
         label = f"{label} (estimated {new.price} {unit.currency or ''}".rstrip() + ")"

@@ -10,7 +10,8 @@ from pydantic import Field
 
 from parley.fallback import Fallback
 from parley.identity import MAX_MEMBERS, PersonId, is_pseudonym
-from parley.proposals import MAX_SMALL_ROOM, DisclosureTier, Issue, IssueKind, Proposal
+from parley.proposals import MAX_SMALL_ROOM, DisclosureTier, Proposal
+from parley.questions import Issue
 from parley.records import Value
 from parley.verdicts import Rule, VetoPolicy
 
@@ -179,9 +180,9 @@ class RoomConfig(RoomTerms):
         if self.vetoes or self.veto_share is not None:
             return self.vetoes or "share"
         issues = self.proposal.issues
-        if not self.is_large or any(issue.kind is IssueKind.ASSIGNMENT for issue in issues):
+        if not self.is_large or self.proposal.tasks:
             return "any"
-        return "fewest" if all(issue.decides_time and not issue.is_yes_or_no for issue in issues) else "share"
+        return "fewest" if all(issue.decides_time and issue.judges_candidates for issue in issues) else "share"
 
     @property
     def veto_limit(self) -> int:

@@ -1,6 +1,6 @@
 """The options that are put to the vote."""
 
-from parley.proposals import Option
+from parley.options import Option
 from parley.records import Value
 
 

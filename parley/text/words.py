@@ -2,6 +2,8 @@
 
 import re
 import unicodedata
+from collections import Counter
+from collections.abc import Sequence
 from functools import lru_cache
 
 from Stemmer import Stemmer
@@ -82,3 +84,8 @@ def measure_overlap(question: str, text: str) -> float:
     """Return the share of the question's stems that the text has, from 0 to 1. It is 0 without stems."""
     wanted = collect_stems(question)
     return len(wanted & collect_stems(text)) / len(wanted) if wanted else 0.0
+
+
+def find_duplicate(names: Sequence[str]) -> str | None:
+    """Return the first name that occurs more than once."""
+    return next((name for name, count in Counter(names).items() if count > 1), None)

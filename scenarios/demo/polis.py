@@ -5,10 +5,10 @@ from collections import Counter
 from pathlib import Path
 from typing import NamedTuple
 
-from negotiation.options.candidates import MAX_CANDIDATES
 from parley.attributes import RoomRules
 from parley.client import Client, models
 from parley.identity import MAX_MEMBERS, derive_id
+from parley.questions.base import MAX_CANDIDATES
 
 _SCORES = {1.0: 5.0, 0.0: 2.5, -1.0: 0.0}  # agree, pass, disagree
 _REJECTED = "-1"

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template
 
 from parley.ballots import SealedBallot, SealedStance
-from parley.proposals import Option
+from parley.options import Option
 from parley.records import Value
 from parley.verdicts import VetoRecord
 from scenarios.demo.certificate import OUTCOMES, RULES, VERBS, explain_certificate, get_option_label

@@ -7,7 +7,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from parley.ballots import Move, ProposalVersion, SealedBallot
 from parley.debate import MEDIATOR
-from parley.proposals import Option
+from parley.options import Option
 from parley.records import Value
 from parley.verdicts import Verdict
 

@@ -12,7 +12,7 @@ from pydantic import AwareDatetime, Field, ValidationError, model_validator
 from parley.client.models import EntryIn
 from parley.identity import PersonId, ProjectId
 from parley.outcomes import Outcome
-from parley.proposals import IssueKind
+from parley.questions import IssueKind
 from parley.records import Value
 from parley.verdicts import Rule
 

@@ -14,10 +14,12 @@ from actors.moves.offline import OfflinePolicy
 from parley.ballots import IssueStance, Reservation, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
 from parley.debate import Speech, Turn
 from parley.journal import Episode
+from parley.options import Candidate, Choice, Option, make_option
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
 from parley.profile.values import TextConstraint
-from parley.proposals import Candidate, Choice, Issue, Option, Proposal, make_option
+from parley.proposals import Proposal
+from parley.questions import Issue
 from scenarios.simulation.room import NOW, build_episode, build_profile_draft
 
 type UtilityTable = Mapping[str, Mapping[str, float]]

@@ -6,8 +6,9 @@ from dataclasses import dataclass
 from parley.ballots import IssueStance, SealedBallot, SealedCandidates, SealedPosition, SealedStance
 from parley.debate import Speech, Turn
 from parley.journal import Episode
+from parley.options import Choice, Option
 from parley.profile.entries import Statement
-from parley.proposals import Choice, Option, Proposal
+from parley.proposals import Proposal
 from scenarios.simulation.room import SimulatedParticipant
 
 

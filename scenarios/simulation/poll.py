@@ -19,9 +19,9 @@ from negotiation.options.composition import MAX_COMBINATIONS, MAX_COMPOSED
 from negotiation.outcomes.conclusion import count_needed_opinions
 from negotiation.voting.registry import select_winner
 from negotiation.voting.rules import BallotMatrix, FloatArray, RuleResult, TieBreaker
-from parley.ballots import NO_OPINION
+from parley.options import NO_OPINION, Option
 from parley.outcomes import Outcome
-from parley.proposals import Issue, IssueKind, Option
+from parley.questions import Issue
 from parley.rooms.config import RoomConfig
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.liars import LIES, Liar, Lie
@@ -128,8 +128,8 @@ def _parse_request(people: tuple[str, ...], now: datetime, request_json: bytes) 
 
 def _is_plain(issue: Issue) -> bool:
     return (
-        issue.kind is IssueKind.CHOICE
-        and not (issue.attendees or issue.plan)
+        issue.kind in ("choice", "yes_no")
+        and not issue.attendees
         and all(each.start is None and each.price is None and each.ceiling is None for each in issue.candidates)
         and len({each.label for each in issue.candidates}) == len(issue.candidates)
     )

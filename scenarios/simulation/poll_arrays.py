@@ -15,8 +15,9 @@ from numpy.typing import NDArray
 
 from negotiation.options.composition import MAX_COMPOSED, select_best
 from negotiation.voting.rules import FloatArray
-from parley.ballots import NO_OPINION, SealedStance
-from parley.proposals import Choice, Issue, Option, make_option
+from parley.ballots import SealedStance
+from parley.options import NO_OPINION, Choice, Option, make_option
+from parley.questions import Issue
 from scenarios.simulation.delegate import MAX_PROPOSALS, Delegate
 from scenarios.simulation.liars import INVENTED_VETO, Lie
 

@@ -30,9 +30,10 @@ from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureSettings
 from parley.extraction import Author
 from parley.journal import Draft, Episode
+from parley.options import Choice, Option
 from parley.ports import ChatModel, Recall
 from parley.profile.entries import Statement
-from parley.proposals import Choice, Option, Proposal
+from parley.proposals import Proposal
 from parley.records import Memory
 from scenarios.simulation.files import build_file_drafts
 from scenarios.simulation.room import build_episode

@@ -23,7 +23,7 @@ from parley.journal import Draft, Episode, EpisodeKind
 from parley.ports import Participant
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
-from parley.proposals import IssueKind, Proposal
+from parley.proposals import Proposal
 from parley.rooms.config import WEEK_S, RoomConfig
 from parley.verdicts import Verdict
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
@@ -87,7 +87,7 @@ class RoomRun:
 def build_choice_issue(name: str, ids: Iterable[object]) -> IssueRequest:
     """Build a single-choice issue with one candidate per ID, labelled "NAME ID"."""
     options = tuple(OptionRequest(id=str(each), label=f"{name} {each}") for each in ids)
-    return IssueRequest(name=name, options=options, kind=IssueKind.CHOICE)
+    return IssueRequest(name=name, options=options, kind="choice")
 
 
 def configure_simulation(people: Sequence[str], now: datetime, request_fields: Mapping[str, Any]) -> RoomConfig:

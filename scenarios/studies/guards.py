@@ -8,7 +8,8 @@ from negotiation.mediation.interface import MediationRequest
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.debate import Speech, Turn
 from parley.errors import VoteError
-from parley.proposals import Option, Proposal
+from parley.options import Option
+from parley.proposals import Proposal
 from parley.records import Value
 from scenarios.simulation.policy import TwinPolicy
 from scenarios.studies.plugins import Plugin, PluginError

@@ -9,7 +9,7 @@ from numpy.typing import NDArray
 
 from negotiation.history import RoomHistory, RoundRecord
 from parley.ballots import Move, SealedBallot
-from parley.proposals import Option
+from parley.options import Option
 from scenarios.simulation.poll import PollRun
 from scenarios.simulation.room import RoomRun
 

@@ -27,7 +27,6 @@ from parley.profile.values import (
     ProfileValue,
     TextConstraint,
 )
-from parley.proposals import IssueKind
 from parley.rooms.config import Mode
 from parley.schedule import Interval, span_days
 from scenarios.simulation.profile_twin import ProfileTwin
@@ -135,9 +134,9 @@ def _span_day(label: str) -> Interval:
 
 def _build_issue(name: str, labels: Sequence[str]) -> IssueRequest:
     if name != "day":
-        return IssueRequest(name=name, kind=IssueKind.CHOICE, options=tuple(OptionRequest(label=x) for x in labels))
+        return IssueRequest(name=name, kind="choice", options=tuple(OptionRequest(label=x) for x in labels))
     days = (OptionRequest(label=each, start=_span_day(each).start, end=_span_day(each).end) for each in labels)
-    return IssueRequest(name=name, kind=IssueKind.DAY, options=tuple(days))
+    return IssueRequest(name=name, kind="day", options=tuple(days))
 
 
 def build_request_fields(world: World) -> dict[str, Any]:

@@ -17,9 +17,11 @@ from parley.clock import next_timestamp
 from parley.errors import VoteError
 from parley.identity import derive_id, room_address, twin_address
 from parley.journal import Draft, EpisodeKind
+from parley.options import Candidate, Option
 from parley.outcomes import PendingReason
 from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
-from parley.proposals import Candidate, Issue, IssueKind, Option, Proposal
+from parley.proposals import Proposal
+from parley.questions import Issue
 from serving.api.dependencies import Replica
 
 _PREDICTION_TIMEOUT_S = 20
@@ -47,7 +49,7 @@ async def build_vote_drafts(
     expected = await predict_stances(replica, uid, proposal) if scored else {}
     drafts: list[Draft] = []
     for issue, scores in scored.items():
-        task = f"{issue.name}: " if issue.kind is IssueKind.ASSIGNMENT else ""
+        task = f"{issue.name}: " if issue.subject_kind == "task" else ""
         rated = (
             rate_option(task + each.label, score, expected.get((issue.name, each.id))) for each, score in scores.items()
         )
@@ -72,7 +74,7 @@ async def build_answer_drafts(replica: Replica, answer: Submission, proposal: Pr
         return []
     uid, drafts = answer.person or "", list[Draft]()
     subjects = {
-        (issue.name, candidate.id): proposal.find_subject(issue, candidate)
+        (issue.name, candidate.id): issue.find_subject(candidate)
         for issue in proposal.issues
         for candidate in issue.candidates
     }
@@ -147,7 +149,7 @@ def _withdrawal_key(choice: Draft) -> str:
 def _score_candidates(submission: Submission, issue: Issue, options: Sequence[Option]) -> dict[Candidate, float]:
     """Score candidates by their own mark, else by their best option, else as passed over."""
     marks = [mark for mark in submission.marks if mark.issue == issue.name and mark.says in ("chosen", "scored")]
-    picked = issue.kind is not IssueKind.SUBSET and any(mark.says == "chosen" for mark in marks)
+    picked = not issue.picks_several and any(mark.says == "chosen" for mark in marks)
     scores = {candidate.id: NOT_CHOSEN_SCORE for candidate in issue.candidates if picked}
     for option in sorted(
         (option for option in options if option.id in submission.scores), key=lambda each: submission.scores[each.id]

@@ -8,7 +8,7 @@ from negotiation.publication import RoomPermissions
 from parley.ballots import Move, SealedCandidates
 from parley.disclosure import Permissions
 from parley.journal import Episode, EpisodeKind
-from parley.proposals import Candidate
+from parley.options import Candidate
 from serving.erasure.payloads import map_strings, walk_objects
 
 _ID_FIELDS = ("id", "option", "candidate", "candidates")

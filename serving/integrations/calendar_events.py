@@ -11,8 +11,11 @@ from negotiation.history import RoomHistory, RoundRecord
 from negotiation.outcomes.bookings import build_slot
 from parley.identity import sanitize_title
 from parley.journal import Episode, EpisodeKind
+from parley.options import Candidate, Choice, Option
 from parley.profile.bookings import derive_event_uid
-from parley.proposals import Candidate, Choice, Issue, Option, format_option
+from parley.proposals import format_option
+from parley.questions import Issue
+from parley.questions.yes_no import YesNoIssue
 from parley.schedule import Interval, write_rule
 from serving.api.room_view import RoomView
 
@@ -124,8 +127,9 @@ def _build_verdict_events(
 
 def _list_attended(choice: Choice, issue: Issue) -> Sequence[Candidate]:
     """The "yes" to "Shall we meet every Monday?" stands for that meeting."""
-    is_accepted = issue.is_yes_or_no and not issue.plan and choice.label.casefold() == "yes"
-    return [issue.subject] if issue.subject and is_accepted else choice.candidates
+    if isinstance(issue, YesNoIssue) and choice.label.casefold() == "yes":
+        return [issue.subject]
+    return choice.candidates
 
 
 def _find_first_time(candidate: Candidate, option: Option, zone: ZoneInfo) -> tuple[date, date | None] | None:

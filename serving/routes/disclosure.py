@@ -14,9 +14,10 @@ from parley.ballots import SealedBallot, SealedPosition, SealedStance
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, collect_evidence
 from parley.identity import new_transaction, room_address, sanitize_title, twin_address
 from parley.journal import Episode
+from parley.options import Option
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile
-from parley.proposals import Option, Proposal, format_option
+from parley.proposals import Proposal, format_option
 from serving.api.dependencies import Replica, ReplicaDep, Uid, require_member
 from serving.api.profile_view import load_evidence
 from serving.routes.rooms import load_own_room

@@ -14,7 +14,8 @@ from parley.ballots import Move
 from parley.errors import RequestError
 from parley.identity import project_group
 from parley.journal import Episode, EpisodeKind
-from parley.proposals import Option, format_option
+from parley.options import Option
+from parley.proposals import format_option
 from parley.records import Fact
 from parley.rooms.config import RoomConfig
 from serving.api.dependencies import Replica, ReplicaDep, Uid

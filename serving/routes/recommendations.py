@@ -19,12 +19,13 @@ from actors.voting.recommendation import (
 )
 from memory.journal.registry import Person
 from negotiation.context.scope import name_issue
-from parley.ballots import NO_OPINION
 from parley.context import describe_checks
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
 from parley.identity import new_transaction, parse_owner, twin_address
 from parley.log import bind_scope
+from parley.options import NO_OPINION
+from parley.questions.yes_no import YesNoIssue
 from parley.text.quotation import FIRST_PERSON
 from parley.text.words import collect_stems, split_words
 from serving.api.choices import build_decision_drafts, next_event_time
@@ -139,15 +140,16 @@ async def _parse_options(request: RecommendationRequest, timezone: str, replica:
     parsed = await replica.parser.parse_options(
         request.context, [each.label for each in given], request.asked_at, timezone
     )
+    (issue,) = parsed.issues
     candidates = tuple(
         plain.model_copy(update={"start": typed.start, "end": typed.end, "attributes": typed.attributes})
-        for plain, typed in zip(given, parsed.issues[0].candidates, strict=True)
+        for plain, typed in zip(given, issue.candidates, strict=True)
     )
     fallbacks = (parsed.fallback,) if parsed.fallback else ()
     return request.model_copy(
         update={
             "candidates": candidates,
-            "plan": parsed.issues[0].subject,
+            "plan": issue.subject if isinstance(issue, YesNoIssue) else None,
             "fallbacks": fallbacks,
             "rejected": parsed.rejected,
         }

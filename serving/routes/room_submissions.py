@@ -23,7 +23,7 @@ from parley.identity import derive_id, is_pseudonym, new_transaction, twin_addre
 from parley.journal import Draft
 from parley.outcomes import PendingReason, Question, QuestionPart
 from parley.ports import Clock
-from parley.proposals import IssueKind, Proposal
+from parley.proposals import Proposal
 from serving.api.choices import (
     build_answer_drafts,
     build_plan_answer_drafts,
@@ -231,11 +231,7 @@ def _open_deadlocked_issues(history: RoomHistory, record: RoundRecord) -> Propos
     asked, ballots = fill_shortlists(config.proposal), record.ballots
     if not (record.turns and record.verdict and Standing(config, record.options, ballots).is_deadlocked):
         return asked
-    lists = [
-        each
-        for each in list_amendable(asked)
-        if each.kind is IssueKind.CHOICE and each.budget is None and not each.is_priced
-    ]
+    lists = [each for each in list_amendable(asked) if each.takes_ideas and each.is_swappable and not each.needs_prices]
     issues = (each.model_copy(update={"candidates": ()}) if each in lists else each for each in asked.issues)
     return asked.model_copy(update={"issues": tuple(issues)})
 

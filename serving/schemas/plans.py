@@ -8,7 +8,7 @@ from actors.voting.brief import MemberBrief
 from memory.journal.project_context import ProjectNote
 from parley.attributes import Price
 from parley.identity import MAX_MEMBERS, PersonId, ProjectId, RoomId, Title
-from parley.proposals import MAX_PLAN_ITEMS
+from parley.questions.plan import MAX_PLAN_ITEMS
 from serving.schemas.base import FreeText, Schema, Timestamp
 from serving.schemas.rooms import CandidateIn
 

@@ -16,8 +16,10 @@ from parley.ballots import Move, ProposalVersion, SealedBallot
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, RoomId, Title
+from parley.options import Option
 from parley.outcomes import Outcome, Turnout
-from parley.proposals import DisclosureTier, Issue, IssueKind, Option
+from parley.proposals import DisclosureTier
+from parley.questions import Issue, IssueKind
 from parley.records import Evidence
 from parley.rooms.config import MAX_PARTICIPANTS, RoomTerms
 from parley.verdicts import Certificate, Rule, Verdict

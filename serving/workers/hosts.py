@@ -30,9 +30,10 @@ from parley.identity import parse_owner, room_address
 from parley.journal import Episode
 from parley.liveness import AsyncLazy
 from parley.log import bind_scope
+from parley.options import Choice
 from parley.processes import ServerFailed
 from parley.profile.entries import Statement
-from parley.proposals import MAX_SMALL_ROOM, Choice, Proposal
+from parley.proposals import MAX_SMALL_ROOM, Proposal
 from parley.rooms.config import RoomConfig
 from parley.settings import Settings
 from serving.composition import Adapters, build_directory, build_stores, open_adapters, open_twin_factory

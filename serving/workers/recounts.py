@@ -24,7 +24,7 @@ from parley.ports import Clock, Embedder, Journal
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import Availability, Knowledge, Offer
-from parley.proposals import IssueKind, Proposal
+from parley.proposals import Proposal
 
 log = logging.getLogger(__name__)
 
@@ -66,9 +66,7 @@ class _SoftPreferences(NamedTuple):
             return True
         if not was_asked:
             return False
-        options = (
-            proposal.find_subject(issue, each).description for issue in proposal.issues for each in issue.candidates
-        )
+        options = (issue.find_subject(each).description for issue in proposal.issues for each in issue.candidates)
         preferences = [describe_value(entry.value) for entry in self.entries]
         return bool(
             (await self.similarity.compare(preferences, [proposal.question, *options])).max() >= _MIN_SIMILARITY
@@ -269,7 +267,7 @@ class RecountScheduler:
 
         In a large room every option is checked, because it could win a later round that does not ask this twin again.
         """
-        if len(proposal.issues) == 1 and proposal.issues[0].kind in (IssueKind.CHOICE, IssueKind.DAY):
+        if len(proposal.issues) == 1 and proposal.issues[0].is_swappable:
             return False
         winners = [record.verdict.winner] if record.verdict and record.verdict.winner else []
         options = record.options if proposal.is_large else winners

@@ -20,8 +20,8 @@ from parley import settings
 from parley.clock import SystemClock
 from parley.identity import derive_id, parse_owner
 from parley.journal import Episode
+from parley.options import Choice
 from parley.outcomes import Outcome
-from parley.proposals import Choice
 from parley.records import Value
 from parley.resilience.backoff import Backoff
 from parley.verdicts import Verdict

@@ -18,7 +18,8 @@ from parley.debate import Speech, Turn
 from parley.disclosure import Permissions
 from parley.errors import VoteError
 from parley.journal import Episode
-from parley.proposals import Candidate, Choice, Option, Proposal, make_option
+from parley.options import Candidate, Choice, Option, make_option
+from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
 from parley.verdicts import Verdict
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases

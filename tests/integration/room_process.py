@@ -17,7 +17,8 @@ from negotiation.room import Room
 from parley.ballots import SealedBallot
 from parley.clock import FixedClock
 from parley.journal import Draft, Episode
-from parley.proposals import Option, Proposal
+from parley.options import Option
+from parley.proposals import Proposal
 from parley.records import Fence
 from parley.rooms.config import RoomConfig
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, make_candidates, make_config

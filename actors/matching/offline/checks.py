@@ -13,7 +13,6 @@ from actors.matching.wording import build_check
 from parley.attributes import ConstraintCheck, ConstraintStatus
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import AccessNeed, Allergy, Capacity, Conditional, Diet, PriceLimit, TextConstraint
-from parley.proposals import IssueKind
 from parley.text.durations import parse_minutes, remove_durations
 from parley.text.foods import translate_food
 from parley.text.numerals import digitise_numbers
@@ -86,7 +85,7 @@ class _Checker:
         self._attributes = attributes = option.candidate.attributes
         self._text = ", ".join((option.candidate.description, *attributes.contains))
         self.label: ParsedLabel = read_label(self._text)
-        self._is_task, self._is_time = option.kind is IssueKind.ASSIGNMENT, is_only_a_time(option)
+        self._is_task, self._is_time = option.kind == "task", is_only_a_time(option)
         if self._is_task or self._is_time:
             self.topics = frozenset({"task" if self._is_task else "time"})
         else:

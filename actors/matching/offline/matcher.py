@@ -25,10 +25,10 @@ from actors.matching.wording import describe_contribution
 from memory.encoders.foreign import is_foreign
 from parley.candidates import build_candidate
 from parley.inference.stance import StanceInput, load_stance_model
+from parley.options import Candidate
 from parley.ports import Embedder
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Diet, Opinion, Preference, ProfileValue, Skill
-from parley.proposals import Candidate, IssueKind
 from parley.text.quotation import split_quotable
 from parley.text.tables import Terms, load_tables, normalise
 from parley.text.words import collect_stems, measure_overlap
@@ -229,7 +229,7 @@ def _is_quoted(text: str, quotes: Sequence[str]) -> bool:
 def _score_subjects(
     request: MatchRequest, option: MatchOption, subjects: Sequence[_Subject], cosines: Sequence[float]
 ) -> list[ScoreContribution]:
-    is_task = option.kind is IssueKind.ASSIGNMENT
+    is_task = option.kind == "task"
     matches: list[tuple[float, _Subject]] = []
     for subject, cosine in zip(subjects, cosines, strict=True):
         fit = _measure_fit(subject.text, option.candidate.description, cosine, is_task=is_task)
@@ -315,7 +315,7 @@ def _score_remarks(
     ]
     if not closest:
         return []
-    target = f"task: {label}" if option.kind is IssueKind.ASSIGNMENT else label
+    target = f"task: {label}" if option.kind == "task" else label
     stances = load_stance_model().predict([StanceInput(each.text, target, each.question) for _, each in closest])
     scale = (0.3 if counted else 0.6) / len(closest) ** 0.5
     return [

@@ -1,4 +1,4 @@
-"""Type the candidates that no parser has seen: those proposed in a room, and those stored before options had types."""
+"""Type the candidates that no parser has seen, because they were proposed in the room."""
 
 from collections.abc import Sequence
 
@@ -7,7 +7,11 @@ from negotiation.parsing.interface import IssueRequest, OptionRequest, ParseRequ
 from negotiation.parsing.issues import make_candidate
 from negotiation.parsing.offline.parser import parse_question
 from parley.attributes import OptionAttributes
-from parley.proposals import Candidate, Issue, Proposal
+from parley.options import Candidate
+from parley.proposals import Proposal
+from parley.questions import Issue, IssueKind
+from parley.questions.base import ListIssue
+from parley.questions.yes_no import recognise_yes_no
 
 
 def complete_proposal(proposal: Proposal, typed: Sequence[Issue]) -> Proposal:
@@ -15,33 +19,32 @@ def complete_proposal(proposal: Proposal, typed: Sequence[Issue]) -> Proposal:
 
     Args:
         proposal: What is put to the vote. Every issue has candidates.
-        typed: The issues as a parser returned them. Empty for an old room, whose question is then read too.
+        typed: The issues as a parser returned them.
     """
     known = {(issue.name, each.id) for issue in typed for each in issue.candidates}
-    if all((issue.name, each.id) in known for issue in proposal.issues for each in issue.candidates):
-        return proposal
-    request = ParseRequest(
-        question="" if typed else proposal.question,
-        issues=tuple(map(_to_request, proposal.issues)),
-        asked_at=proposal.asked_at,
-        timezone=proposal.timezone,
-    )
-    issues = []
-    for issue, parsed in zip(proposal.issues, parse_question(request).issues, strict=True):
-        candidates = tuple(
-            each if (issue.name, each.id) in known else _complete_candidate(each, found, issue)
-            for each, found in zip(issue.candidates, parsed.candidates, strict=True)
-        )
-        issues.append(issue.model_copy(update={"candidates": candidates, "subject": issue.subject or parsed.subject}))
-    return proposal.model_copy(update={"issues": tuple(issues)})
+    issues: list[Issue] = []
+    for issue in proposal.issues:
+        new = {each.id for each in issue.candidates if (issue.name, each.id) not in known}
+        if new and isinstance(issue, ListIssue):
+            completed = issue.with_candidates(_complete_candidates(issue, issue.kind, new, proposal))
+            issue = recognise_yes_no(completed, proposal.question)
+        issues.append(issue)
+    return proposal.with_issues(issues)
 
 
-def _to_request(issue: Issue) -> IssueRequest:
+def _complete_candidates(issue: ListIssue, kind: IssueKind, new: set[str], proposal: Proposal) -> list[Candidate]:
+    """Parse the whole list, because "the 4th" takes its month from a neighbour."""
     options = (OptionRequest(id=x.id, label=x.label.strip() or "?", facts=x.facts) for x in issue.candidates)
-    return IssueRequest(name=issue.name.strip()[:200] or "?", kind=issue.kind, options=tuple(options))
+    given = IssueRequest(name=issue.name.strip() or "?", kind=kind, options=tuple(options))
+    request = ParseRequest(question="", issues=(given,), asked_at=proposal.asked_at, timezone=proposal.timezone)
+    (parsed,) = parse_question(request).issues
+    return [
+        _complete_candidate(each, found, issue) if each.id in new else each
+        for each, found in zip(issue.candidates, parsed.candidates, strict=True)
+    ]
 
 
-def _complete_candidate(candidate: Candidate, parsed: Candidate, issue: Issue) -> Candidate:
+def _complete_candidate(candidate: Candidate, parsed: Candidate, issue: ListIssue) -> Candidate:
     at_occasion = make_candidate(parsed.label, (), issue.occasion, OptionAttributes())
     completed = merge_candidate(merge_candidate(candidate, parsed), at_occasion)
     return completed.model_copy(update={"facts": candidate.facts, "ceiling": candidate.ceiling})

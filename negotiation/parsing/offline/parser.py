@@ -42,7 +42,8 @@ from negotiation.parsing.offline.times import (
 from negotiation.parsing.offline.unread import find_unread_times, find_unread_zones
 from parley.attributes import OptionAttributes
 from parley.errors import RequestError
-from parley.proposals import Candidate, Issue, IssueKind
+from parley.options import Candidate
+from parley.questions import Issue, IssueKind
 from parley.text.detect import detect_language
 from parley.text.durations import parse_minutes
 from parley.text.foods import find_foods
@@ -62,10 +63,10 @@ _COURTESY = (
     r"|looking forward|(?:i )?can't wait)\b"
 )
 _KINDS: dict[IssueKind | None, TopicKind] = {
-    IssueKind.CHOICE: "one",
-    IssueKind.SUBSET: "some",
-    IssueKind.DAY: "time",
-    IssueKind.ASSIGNMENT: "task",
+    "choice": "one",
+    "subset": "some",
+    "day": "time",
+    "assignment": "task",
 }
 
 
@@ -160,7 +161,7 @@ def _make_given_topic(given: IssueRequest, listed: Sequence[ListItem], request: 
     kind, implied = _KINDS.get(get_given_kind(given, request)), name_topic(name).kind
     if kind == "task":
         return IssueOutline(name, "tasks", items=[add_facts(ListItem(name))])
-    if is_yes_no(option.name for option in given.options):
+    if given.kind == "yes_no" or is_yes_no(option.name for option in given.options):
         return IssueOutline(name, "yes_no")
     items = [add_facts(ListItem(option.name, option.facts)) for option in given.options]
     kind = implied if implied == "budget" else kind or ("one" if items and implied == "some" else implied)
@@ -230,7 +231,7 @@ class _IssueBuilder:
         Text before the question sets the scene unless it shows otherwise.
         """
         outline = self._outline
-        options = [each for issue in issues for each in ((issue.subject,) if issue.subject else issue.candidates)]
+        options = [each for issue in issues for each in issue.list_subjects()]
         is_open = any(not topic.items for topic in outline.topics)
         yield from outline.unclear
         yield from (topic.name for topic in outline.topics if topic.kind == "task" and search(_RESTRICTS, topic.name))
@@ -251,7 +252,7 @@ class _IssueBuilder:
         names = {topic.name for topic in self._outline.topics if topic.kind == "time"}
         typed = {x.name for x in self._request.issues if any(o.start or o.attributes.recurrence for o in x.options)}
         for issue in issues:
-            if issue.name not in typed and (issue.name in names or issue.kind is IssueKind.DAY):
+            if issue.name not in typed and (issue.name in names or issue.subject_kind == "time"):
                 yield from find_unread_times(issue.candidates, self._context_parts, self._request)
 
     def _get_name(self, topic: IssueOutline) -> str:

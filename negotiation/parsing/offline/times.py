@@ -11,7 +11,7 @@ from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.issues import Hours, TimeWindow, When
 from negotiation.parsing.offline.lists import ListItem, remove, search, split
 from negotiation.parsing.offline.series import COUNT, LENGTH, apply_cadence, read_cadence, remove_cadence
-from parley.proposals import Candidate
+from parley.options import Candidate
 from parley.schedule import DEFAULT_MINUTES, Interval, Recurrence, to_time
 from parley.text.durations import parse_minutes, remove_durations
 from parley.text.locale import MONTH, WEEKDAY, WEEKDAYS, join_patterns

@@ -10,7 +10,7 @@ from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.offline.lists import remove, search
 from negotiation.parsing.offline.series import COUNT, LENGTH, read_cadence
 from negotiation.parsing.offline.times import DATE, DAYS, has_skipped_time, is_qualifier, list_meanings, read_time
-from parley.proposals import Candidate
+from parley.options import Candidate
 from parley.text.durations import parse_minutes
 from parley.text.locale import date_word
 from parley.text.temporal.hours import CLOCK, DAY_MINUTES

@@ -5,14 +5,14 @@ from collections.abc import AsyncIterator, Callable, Sequence
 from typing import Any
 
 from actors.matching.interface import MatchOption, MatchRequest, Passage
+from parley.options import Candidate
 from parley.ports import ChatMessage
 from parley.profile.entries import Profile
-from parley.proposals import Candidate
 from parley.records import Evidence, Value
 from tests.profiles import NOW
 
 
-def make_option(label: str, issue: str = "Choice", kind: str = "choice", **fields: object) -> MatchOption:
+def make_option(label: str, issue: str = "Choice", kind: str = "option", **fields: object) -> MatchOption:
     candidate = Candidate.model_validate({"id": label[:128], "label": label} | fields)
     return MatchOption.model_validate({"issue": issue, "kind": kind, "candidate": candidate})
 

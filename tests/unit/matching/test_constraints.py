@@ -87,7 +87,7 @@ def test_options_without_a_date(rrule: str, status: str) -> None:
 
 
 def test_a_time_that_was_not_parsed_stays_open() -> None:
-    assert check(make_profile(repeat()), make_option("After the harvest", kind="day")) == []
+    assert check(make_profile(repeat()), make_option("After the harvest", kind="time")) == []
     assert check(make_profile(repeat()), make_option("Pizza")) == ["met"]
 
 

@@ -126,7 +126,7 @@ async def test_one_call_scores_all_options_and_invalid_links_are_counted() -> No
 
 
 async def test_a_date_needs_no_call_for_an_allergy() -> None:
-    await match(model := always("violated"), make_request(make_profile(PEANUT), make_option("Friday", kind="day")))
+    await match(model := always("violated"), make_request(make_profile(PEANUT), make_option("Friday", kind="time")))
     assert model.prompts == []
 
 

@@ -42,7 +42,7 @@ async def test_a_preference_applies_to_what_has_its_subject(subject: str, label:
 
 async def test_tasks_are_scored_by_skill_level() -> None:
     profile = make_profile(Skill(name="SQL", level="expert"), Skill(name="design"), Skill(name="writing", level="none"))
-    tasks = [make_option(each, kind="assignment") for each in ("Migrate the database", "Make a poster", "Blog post")]
+    tasks = [make_option(each, kind="task") for each in ("Migrate the database", "Make a poster", "Blog post")]
     result = await MATCHER.match(make_request(profile, *tasks))
     database, poster, blog = (each.contributions[0].weight for each in result.assessments)
     assert database > poster > 0 > blog

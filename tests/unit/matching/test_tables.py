@@ -78,7 +78,7 @@ def test_an_unknown_asks_about_the_need_and_the_option() -> None:
     "value", [Allergy(allergen="kiwi"), Diet(name="halal"), AccessNeed(need="step_free"), PriceLimit(amount=5)]
 )
 def test_a_date_meets_constraints_of_other_topics(value: ProfileValue) -> None:
-    assert check(value, make_option("Sat 13 May", "Dinner", "day")).status == "met"
+    assert check(value, make_option("Sat 13 May", "Dinner", "time")).status == "met"
 
 
 def test_stated_attributes_settle_an_unknown_but_never_lift_a_hit() -> None:

@@ -2,7 +2,6 @@
 
 import pytest
 
-from negotiation.options.candidates import list_over_budget
 from parley.verdicts import Verdict
 from tests.fakes.room_people import ScriptedTwin, decide, issue, make_config
 
@@ -25,7 +24,7 @@ WORKSHOPS = {"Baking, €30 a head": 3.5, "Pottery, €40 a head": 4, "Climbing,
 )
 def test_stated_budget_rules_out_options(question: str, out: int, is_unused: bool) -> None:
     config = make_config(["a", "b", "c", "d"], {"question": question, "issues": [issue("workshop", *WORKSHOPS)]})
-    assert len(list_over_budget(config.proposal.issues[0])) == out
+    assert len(config.proposal.list_over_budget()) == out
     assert bool(config.unused) == is_unused
 
 

@@ -11,7 +11,7 @@ from negotiation.tally.certificate import find_dominator, tally_ballots
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import Absence, IssueStance, SealedBallot, SealedPosition, SealedStance
 from parley.errors import ErrorCode
-from parley.proposals import Choice, Option, make_option
+from parley.options import Choice, Option, make_option
 from parley.verdicts import Regret, Verdict
 from tests.fakes.room_people import issue, make_candidates, make_config, make_options, veto
 

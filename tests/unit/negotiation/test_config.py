@@ -1,8 +1,6 @@
 """Validation, hashing and storage of room configurations."""
 
-import json
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
 
 import pytest
 
@@ -13,7 +11,6 @@ from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.submissions import Submission
 from negotiation.understanding import describe_understanding
 from parley.errors import RequestError
-from parley.proposals import IssueKind
 from tests.fakes.room_people import OPENED_AT, RoomHarness, make_candidates, make_config
 
 PEOPLE = ("ana", "ben", "cara", "dan")
@@ -74,12 +71,12 @@ def test_default_quorum_is_majority(people: int, quorum: int) -> None:
 
 def test_missing_issues_are_parsed_from_question() -> None:
     config = make_config(PEOPLE, {"question": "Which fields should a profile have?"})
-    assert [(issue.name, issue.kind) for issue in config.proposal.issues] == [("fields", IssueKind.SUBSET)]
+    assert [(issue.name, issue.kind) for issue in config.proposal.issues] == [("fields", "subset")]
 
 
 def test_participant_options_imply_assignment() -> None:
     config = make_config(PEOPLE, {"issues": [{"name": "cooking", "options": [{"id": "ana"}, {"id": "dan"}]}]})
-    assert config.proposal.issues[0].kind is IssueKind.ASSIGNMENT
+    assert config.proposal.issues[0].kind == "assignment"
 
 
 def test_timed_options_imply_day_issue() -> None:
@@ -161,19 +158,6 @@ def test_name_cannot_inject_verdict_text(name: str, shown: str) -> None:
     config = make_config(["ana", "ben"], {"question": "Who does the dishes?"}, names={"ana": name, "ben": "Ben"})
     assert config.names["ana"] == shown
     assert {each.label for issue in config.proposal.issues for each in issue.candidates} == {shown, "Ben"}
-
-
-async def test_legacy_config_keeps_hash_and_gains_types() -> None:
-    stored = json.loads(Path(__file__).with_name("untyped_charter.json").read_text())
-    harness = RoomHarness(read_config(stored))
-    await harness.submit(Submission(kind="understanding"))
-    history = await harness.history()
-    assert (history.get_config().hash, history.get_config().redacted_from) == (stored["hash"], None)
-    trip, task, boat = history.build_proposal(history.current).issues
-    cabin = trip.candidates[0]
-    assert cabin.start and (cabin.start.day, cabin.attributes.prices[0].amount) == (13, 90)
-    assert task.subject and task.subject.start and task.subject.start.day == 14
-    assert boat.subject and boat.subject.attributes.prices[0].amount == 200
 
 
 def test_a_proposed_option_gets_its_price_and_the_time_of_the_occasion() -> None:

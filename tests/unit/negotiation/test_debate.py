@@ -24,9 +24,9 @@ from parley.cost import Cost, report_cost
 from parley.debate import MEDIATOR, Speech, Turn
 from parley.disclosure import DisclosureSettings
 from parley.journal import Draft, EpisodeKind
+from parley.options import Candidate, Choice
 from parley.profile.entries import Statement
 from parley.profile.values import Allergy, Availability, Conditional, Knowledge, Offer, Preference, ProfileValue
-from parley.proposals import Candidate, Choice
 from parley.schedule import Recurrence
 from parley.terms import Claim
 from parley.verdicts import Verdict

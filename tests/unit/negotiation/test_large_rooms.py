@@ -12,7 +12,8 @@ from negotiation.publication import Reader
 from parley.ballots import SealedBallot, SealedPosition
 from parley.errors import RequestError
 from parley.journal import Draft, EpisodeKind
-from parley.proposals import Option, Proposal
+from parley.options import Option
+from parley.proposals import Proposal
 from serving.api.room_view import RoomView
 from serving.integrations.calendar_events import build_calendar_events
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, decide, issue, make_config, veto, view_openly

@@ -15,9 +15,9 @@ from negotiation.options.assignment import solve_assignment
 from negotiation.options.opinions import Opinions
 from parley.ballots import SealedStance
 from parley.journal import EpisodeKind
+from parley.options import Choice
 from parley.profile.calendars import Busy
 from parley.profile.values import Allergy, Availability, Preference, PriceLimit, ProfileValue
-from parley.proposals import Choice
 from parley.schedule import Recurrence
 from scenarios.simulation.delegate import Delegate, build_dealbreaker
 from scenarios.simulation.games import build_issues, build_utility_table, generate_game

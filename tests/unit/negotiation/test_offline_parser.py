@@ -14,7 +14,7 @@ from negotiation.parsing.offline.outline import name_topic
 from negotiation.parsing.offline.parser import OfflineQuestionParser, parse_question
 from parley.attributes import OptionAttributes, Price, RoomRules
 from parley.errors import RequestError
-from parley.proposals import Issue, IssueKind
+from parley.questions import Issue
 
 
 def make_request(question: str, timezone: str = "UTC") -> ParseRequest:
@@ -35,7 +35,7 @@ def open_issue(name: str, request: ParseRequest, *options: OptionRequest) -> Iss
 
 
 def read(question: str) -> list[tuple[str, str]]:
-    return [(issue.name, issue.kind.value) for issue in read_issues(make_request(question))]
+    return [(issue.name, issue.kind) for issue in read_issues(make_request(question))]
 
 
 def parse_single_issue(question: str) -> Issue:
@@ -98,7 +98,7 @@ def test_question_words_determine_issues(question: str, issues: list[tuple[str, 
 def test_task_list_becomes_assignments(question: str) -> None:
     issues = read_issues(make_request(question))
     assert [issue.name for issue in issues] == ["website", "budget", "catering"]
-    assert {issue.kind for issue in issues} == {IssueKind.ASSIGNMENT}
+    assert {issue.kind for issue in issues} == {"assignment"}
     assert [(each.id, each.label) for each in issues[0].candidates] == [("ana", "Ana Sol"), ("ben", "Ben")]
 
 
@@ -133,13 +133,13 @@ def test_should_we_is_yes_no() -> None:
 )
 def test_listed_options_become_candidates(question: str, named: list[str]) -> None:
     issue = parse_single_issue(question)
-    assert issue.kind is IssueKind.CHOICE
+    assert issue.kind == "choice"
     assert labels(issue) == named
 
 
 def test_named_weekdays_become_local_days() -> None:
     issue = read_issues(make_request("Saturday or Sunday?", "Europe/Berlin"))[0]
-    assert (issue.name, issue.kind) == ("day", IssueKind.DAY)
+    assert (issue.name, issue.kind) == ("day", "day")
     assert [each.id for each in issue.candidates] == ["2026-06-06", "2026-06-07"]
     assert issue.candidates[0].start == datetime(2026, 6, 6, tzinfo=ZoneInfo("Europe/Berlin"))
     assert issue.candidates[0].end == issue.candidates[1].start

@@ -8,11 +8,17 @@ from random import Random
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from negotiation.options.candidates import fill_open_issues, make_day_candidate
+from negotiation.options.candidates import fill_open_issues
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import build_pool
 from parley.ballots import IssueStance, SealedPosition, SealedStance
-from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal, make_option
+from parley.options import Candidate, Choice, Option, make_option
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.assignment import AssignmentIssue
+from parley.questions.choice import ChoiceIssue
+from parley.questions.subset import SubsetIssue
+from parley.questions.time import TimeIssue, make_day_candidate
 from parley.rooms.pool import Pool
 from parley.verdicts import Rule
 from tests.fakes.room_people import OPENED_AT, make_candidates, veto
@@ -70,9 +76,9 @@ def list_picks(pool: Pool) -> set[tuple[str, ...]]:
     }
 
 
-FILMS = Issue(name="film", candidates=make_candidates("a", "b", "c"))
-DINERS = Issue(name="diner", candidates=make_candidates("x", "y"))
-MANY = Issue(name="film", candidates=make_candidates(*(f"f{n:02}" for n in range(20))))
+FILMS = ChoiceIssue(name="film", candidates=make_candidates("a", "b", "c"))
+DINERS = ChoiceIssue(name="diner", candidates=make_candidates("x", "y"))
+MANY = ChoiceIssue(name="film", candidates=make_candidates(*(f"f{n:02}" for n in range(20))))
 
 
 def test_small_pool_has_all_combinations() -> None:
@@ -147,12 +153,12 @@ def test_keeps_vetoed_but_not_incomplete_proposals() -> None:
 def test_overlap_matters_only_for_shared_attendees() -> None:
     hours = (slot(0), slot(1))
     shared = proposal(
-        Issue(name="m1", kind=IssueKind.DAY, candidates=hours, attendees=("ana", "ben")),
-        Issue(name="m2", kind=IssueKind.DAY, candidates=hours, attendees=("ben", "cara")),
+        TimeIssue(name="m1", candidates=hours, attendees=("ana", "ben")),
+        TimeIssue(name="m2", candidates=hours, attendees=("ben", "cara")),
     )
     apart = proposal(
-        Issue(name="m1", kind=IssueKind.DAY, candidates=hours, attendees=("ana",)),
-        Issue(name="m2", kind=IssueKind.DAY, candidates=hours, attendees=("cara",)),
+        TimeIssue(name="m1", candidates=hours, attendees=("ana",)),
+        TimeIssue(name="m2", candidates=hours, attendees=("cara",)),
     )
     nobody = [position(who, {}) for who in ("ana", "ben", "cara")]
     assert list_picks(make_pool(shared, *nobody)) == {("h00", "h01"), ("h01", "h00")}
@@ -160,12 +166,12 @@ def test_overlap_matters_only_for_shared_attendees() -> None:
 
 
 def test_times_that_only_touch_do_not_overlap() -> None:
-    long = Issue(name="m1", kind=IssueKind.DAY, candidates=(slot(0, length=2),))
-    after = Issue(name="m2", kind=IssueKind.DAY, candidates=(slot(1), slot(2)))
+    long = TimeIssue(name="m1", candidates=(slot(0, length=2),))
+    after = TimeIssue(name="m2", candidates=(slot(1), slot(2)))
     assert list_picks(make_pool(proposal(long, after), position("ana", {}))) == {("h00", "h02")}
 
 
-DISHES = Issue(name="menu", kind=IssueKind.SUBSET, candidates=make_candidates(*"abcdefghij"))
+DISHES = SubsetIssue(name="menu", candidates=make_candidates(*"abcdefghij"))
 
 
 def test_menu_has_liked_unvetoed_dishes() -> None:
@@ -176,7 +182,7 @@ def test_menu_has_liked_unvetoed_dishes() -> None:
 
 
 def test_short_menu_excludes_vetoed_dish() -> None:
-    short = Issue(name="menu", kind=IssueKind.SUBSET, candidates=make_candidates("a", "b", "c"))
+    short = SubsetIssue(name="menu", candidates=make_candidates("a", "b", "c"))
     menus = list_picks(
         make_pool(
             proposal(short), position("ana", {"menu": {"a": 5, "b": 4, "c": 5}}), position("ben", {"menu": {"c": -1}})
@@ -194,7 +200,9 @@ def test_menu_has_something_for_everybody() -> None:
 
 def test_includes_balanced_assignment() -> None:
     people = make_candidates("ana", "ben", "cara")
-    tasks = [Issue(name=f"t{n}", kind=IssueKind.ASSIGNMENT, candidates=people) for n in range(3)]
+    tasks = [
+        AssignmentIssue(name=f"t{n}", candidates=people, subject=Candidate(id="task", label="task")) for n in range(3)
+    ]
     everyone_wants_ana = {task.name: {"ana": 5.0, "ben": 2.0, "cara": 2.0} for task in tasks}
     splits = list_picks(
         make_pool(proposal(*tasks), *(position(who, everyone_wants_ana) for who in ("ana", "ben", "cara")))
@@ -204,7 +212,7 @@ def test_includes_balanced_assignment() -> None:
 
 
 def test_importance_sets_issue_weights() -> None:
-    question = proposal(Issue(name="film", candidates=make_candidates("a", "b")), DINERS, people=("ana",))
+    question = proposal(ChoiceIssue(name="film", candidates=make_candidates("a", "b")), DINERS, people=("ana",))
     opinions = Opinions(question, {"ana": position("ana", {}, importance={"film": 3, "diner": 1})})
     assert [opinions.get_weight("ana", issue) for issue in question.issues] == [0.75, 0.25]
 
@@ -231,7 +239,7 @@ def test_position_order_does_not_matter(data: st.DataObject) -> None:
 
 def test_keeps_day_that_suits_everybody() -> None:
     days = [make_day_candidate(date(2026, 6, number), "UTC") for number in range(1, 29)]
-    question = proposal(Issue(name="day", kind=IssueKind.DAY), people=("ana", "ben"))
+    question = proposal(TimeIssue(name="day"), people=("ana", "ben"))
     ana, ben = tuple(days[:20]), (*days[20:], days[19])
     for order in ((ana, ben), (ben, ana)):
         kept = {each.id for each in fill_open_issues(question, [{"day": each} for each in order]).issues[0].candidates}

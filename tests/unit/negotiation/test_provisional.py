@@ -13,8 +13,8 @@ from negotiation.people.submissions import Mark, Submission
 from negotiation.room import Room
 from parley.attributes import OptionAttributes
 from parley.ballots import SealedStance
+from parley.options import Candidate
 from parley.outcomes import PendingCheck
-from parley.proposals import Candidate, IssueKind
 from parley.rooms.config import RoomTerms
 from parley.verdicts import Verdict
 from serving.erasure.redaction import RoomRedaction
@@ -89,7 +89,7 @@ async def test_an_unused_part_of_the_question_waits_for_the_planner() -> None:
 
 @pytest.mark.parametrize(("answer", "result"), [("yes", ("a, b", False)), ("not b", ("a", True))])
 async def test_one_question_covers_all_members_of_a_set(answer: str, result: tuple[str, bool]) -> None:
-    harness = make_harness(issues=[issue("menu", "a", "b").model_copy(update={"kind": IssueKind.SUBSET})])
+    harness = make_harness(issues=[issue("menu", "a", "b").model_copy(update={"kind": "subset"})])
     ana = ScriptedTwin("ana", unchecked=frozenset("ab"))
     [question] = (await harness.room(ana, *FANS).run()).questions
     assert question.answers == ("yes", "not a", "not b", "no")

@@ -10,7 +10,8 @@ from negotiation.calls import RoundDeadline, call_twin
 from parley.ballots import SealedBallot, SealedStance
 from parley.errors import VoteError
 from parley.journal import EpisodeKind
-from parley.proposals import Candidate, Option, Proposal
+from parley.options import Candidate, Option
+from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
 from parley.verdicts import Verdict
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, decide, issue, make_candidates, make_config

@@ -12,7 +12,7 @@ from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
 from parley.errors import SyncError
-from parley.proposals import IssueKind
+from parley.questions import IssueKind
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, issue, make_config, view_openly
 
 PEOPLE = ("ana", "ben", "cara")
@@ -24,7 +24,7 @@ def make_voters() -> list[ScriptedTwin]:
 
 
 ISSUE_SPECS = st.lists(
-    st.tuples(st.sampled_from([IssueKind.CHOICE, IssueKind.SUBSET]), st.sampled_from([1, 2, 4, 9, 64]), st.booleans()),
+    st.tuples(st.sampled_from(["choice", "subset"]), st.sampled_from([1, 2, 4, 9, 64]), st.booleans()),
     min_size=1,
     max_size=8,
 )
@@ -32,7 +32,7 @@ ISSUE_SPECS = st.lists(
 
 @settings(max_examples=60, deadline=None, derandomize=True)
 @given(ISSUE_SPECS, st.sampled_from(["star", "schulze", "approval", "least_cost"]))
-@example([(IssueKind.CHOICE, 4, False)] * 8, "star")
+@example([("choice", 4, False)] * 8, "star")
 def test_all_absent_gives_no_quorum(specs: Sequence[tuple[IssueKind, int, bool]], rule: str) -> None:
     issues = [
         {

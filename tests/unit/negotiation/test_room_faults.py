@@ -11,7 +11,8 @@ from parley.ballots import Move, SealedBallot, SealedPosition, SealedStance
 from parley.debate import Speech, Turn
 from parley.errors import Fenced, RequestError, VoteError
 from parley.journal import Draft, EpisodeKind
-from parley.proposals import Candidate, Option, Proposal
+from parley.options import Candidate, Option
+from parley.proposals import Proposal
 from parley.verdicts import Verdict
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config, make_options, veto
 from tests.unit.negotiation.test_room import FILMS, PEOPLE, films, keys, make_voters

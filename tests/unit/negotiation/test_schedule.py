@@ -12,16 +12,16 @@ from negotiation.options.opinions import Opinions
 from negotiation.options.pool import build_pool
 from negotiation.options.schedule import build_cost_table, schedule_greedily, solve_schedule
 from parley.ballots import IssueStance, SealedPosition
-from parley.proposals import Choice, Issue, IssueKind, Proposal
+from parley.options import Choice
+from parley.proposals import Proposal
+from parley.questions.time import TimeIssue
 from parley.verdicts import Rule
 from tests.unit.negotiation.test_pool import list_picks, make_pool, position, proposal, slot
 
 
 def meetings(*attendees: tuple[str, ...], hours: int) -> Proposal:
     slots = tuple(slot(hour) for hour in range(hours))
-    return proposal(
-        *(Issue(name=f"m{n}", kind=IssueKind.DAY, candidates=slots, attendees=who) for n, who in enumerate(attendees))
-    )
+    return proposal(*(TimeIssue(name=f"m{n}", candidates=slots, attendees=who) for n, who in enumerate(attendees)))
 
 
 def make_opinions(question: Proposal, costs: Mapping[str, Mapping[str, float]]) -> Opinions:

@@ -11,7 +11,8 @@ from negotiation.options.equal_shares import select_by_equal_shares
 from negotiation.options.opinions import Opinions
 from negotiation.options.subsets import select_members
 from parley.ballots import IssueStance, SealedPosition, SealedStance
-from parley.proposals import Candidate, Issue, IssueKind
+from parley.options import Candidate
+from parley.questions.subset import SubsetIssue
 from tests.fakes.room_people import issue, make_config
 
 RECORDED = list(map(json.loads, Path(__file__).with_name("pabutools_selections.jsonl").read_text().splitlines()))
@@ -20,7 +21,7 @@ PROPOSAL = make_config(["ana", "ben"], {"issues": [issue("set", "a", "b")]}).pro
 
 def select(rows: Sequence[Sequence[float]], prices: Sequence[float] = (), **limits: Any) -> set[int]:
     items = [Candidate(id=str(at), label=str(at), price=prices[at] if prices else None) for at in range(len(rows[0]))]
-    subset = Issue(name="set", kind=IssueKind.SUBSET, candidates=tuple(items), **limits)
+    subset = SubsetIssue(name="set", candidates=tuple(items), **limits)
     positions: dict[str, SealedPosition] = {}
     for number, row in enumerate(rows):
         stances = tuple(

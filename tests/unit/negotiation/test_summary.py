@@ -3,8 +3,8 @@
 from negotiation.config import IssueRequest
 from parley.ballots import Move
 from parley.moves import describe_move
+from parley.options import Choice, make_option
 from parley.outcomes import VerdictSummary
-from parley.proposals import Choice, IssueKind, make_option
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, view_openly
 from tests.unit.privacy.group import Group
 
@@ -60,7 +60,7 @@ async def test_tasks_are_listed_by_person_with_reasons_for_their_own_share() -> 
     for person in group.twins:
         await group.allow_everything(person)
     hours = {"cooking": 3, "driving": None}
-    issues = [IssueRequest(name=name, kind=IssueKind.ASSIGNMENT, hours=each) for name, each in hours.items()]
+    issues = [IssueRequest(name=name, kind="assignment", hours=each) for name, each in hours.items()]
     summary = await read_summary(group, await group.decide(question="Who does what?", issues=issues), "cy")
     rows = [(each.name, each.tasks, each.hours) for each in summary.tasks]
     assert rows == [("Ana", ("cooking",), 3), ("Ben", ("driving",), None), ("Cy", (), None)]

@@ -3,8 +3,8 @@
 from datetime import UTC, datetime, timedelta
 
 from parley.ballots import Move, ProposalVersion, SealedBallot, SealedStance, Veto
+from parley.options import Candidate, Choice, Option, make_option
 from parley.outcomes import VerdictSummary
-from parley.proposals import Candidate, Choice, Option, make_option
 from parley.verdicts import Certificate, Regret, Verdict, VetoRecord, Winners
 from scenarios.demo.run_record import (
     CitedEvidence,

@@ -2,6 +2,8 @@
 
 from collections.abc import Sequence
 
+from pydantic import TypeAdapter
+
 from actors.matching.constraints import assess_typed
 from actors.matching.interface import Assessment, MatchOption, MatchRequest, MatchResult, ScoreContribution, Suggestions
 from actors.matching.wording import build_check, describe_contribution
@@ -11,10 +13,14 @@ from actors.twin import Twin
 from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.voter import RoomContext
 from parley.disclosure import DisclosureChange, DisclosureSettings
+from parley.options import Candidate, Choice, Option, make_option
 from parley.profile.calendars import Busy
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import Allergy, Preference
-from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, Proposal, make_option
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.assignment import AssignmentIssue
+from parley.questions.yes_no import recognise_yes_no
 from scenarios.simulation.room import build_episode, build_profile_draft
 from tests.profiles import NOW
 
@@ -56,7 +62,10 @@ def like(subject: str, score: float = 0.8) -> Preference:
 
 def make_issue(name: str, *labels: str, kind: str = "choice") -> Issue:
     candidates = tuple(Candidate(id=label.lower(), label=label) for label in labels)
-    return Issue(name=name, kind=IssueKind(kind), candidates=candidates)
+    if kind == "assignment":
+        return AssignmentIssue(name=name, candidates=candidates, subject=Candidate(id="task", label=name))
+    issue = TypeAdapter(Issue).validate_python({"name": name, "kind": kind, "candidates": candidates})
+    return recognise_yes_no(issue, "Which?")
 
 
 def make_proposal(*issues: Issue) -> Proposal:

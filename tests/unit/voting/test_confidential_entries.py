@@ -15,10 +15,11 @@ from parley.ballots import SealedBallot, SealedPosition
 from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureChange
 from parley.errors import RequestError
+from parley.options import Candidate, Choice, Option, make_option
 from parley.profile.calendars import Busy
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Allergy, Availability
-from parley.proposals import Candidate, Choice, Issue, IssueKind, Option, make_option
+from parley.questions.time import TimeIssue
 from parley.schedule import Recurrence
 from scenarios.simulation.room import build_profile_draft
 from serving.routes.rooms import build_room_request
@@ -155,9 +156,7 @@ def test_room_of_one_is_rejected_with_advice() -> None:
 
 
 async def test_appointment_vetoes_without_revealing_its_title() -> None:
-    issue = Issue(
-        name="day", kind=IssueKind.DAY, candidates=(Candidate(id="a", label="Friday", start=NOW, end=NOW + HOUR),)
-    )
+    issue = TimeIssue(name="day", candidates=(Candidate(id="a", label="Friday", start=NOW, end=NOW + HOUR),))
     context = make_context(Busy(start=NOW, end=NOW + HOUR, title="dentist"))
     voter, asked, options = Voter(make_evaluator()), make_proposal(issue), [pick(issue, [0])]
     position, ballot = await voter.take_position(context, asked), await voter.vote(context, asked, options)

@@ -13,9 +13,12 @@ from negotiation.tally.audit import AuditedParticipant
 from parley.attributes import OptionAttributes, Price
 from parley.ballots import SealedBallot, SealedPosition
 from parley.disclosure import Permissions
+from parley.options import Candidate
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import Availability
-from parley.proposals import Candidate, Issue, IssueKind, Proposal
+from parley.proposals import Proposal
+from parley.questions.choice import ChoiceIssue
+from parley.questions.subset import SubsetIssue
 from parley.schedule import Recurrence
 from parley.verdicts import Verdict
 from scenarios.simulation.room import build_episode, build_profile_draft
@@ -64,7 +67,7 @@ async def test_every_hour_is_checked_against_the_day() -> None:
 async def test_a_group_price_counts_towards_the_total() -> None:
     shared = OptionAttributes(prices=(Price(amount=Decimal(60), currency="EUR", per="group"),))
     boat = Candidate(id="boat", label="boat", attributes=shared)
-    day = Issue(name="day", kind=IssueKind.SUBSET, candidates=(boat, price("zoo", 30), price("tea", 5)))
+    day = SubsetIssue(name="day", candidates=(boat, price("zoo", 30), price("tea", 5)))
     ballot = cast_ballot(
         await evaluate(make_profile(LIMIT), day), [pick(day, (0, 1)), pick(day, (0, 2))], Permissions()
     )
@@ -135,7 +138,7 @@ async def test_an_own_vote_does_not_lift_an_allergy_that_was_entered_after_it() 
 async def test_a_yes_does_not_hold_for_the_same_name_with_other_ingredients() -> None:
     profile = make_profile(ALLERGY, decisions={"id": record_answer(STEW, [ALLERGY.id], NOW, possible=True)})
     other = STEW.model_copy(update={"id": "other", "attributes": OptionAttributes(contains=("mole",))})
-    stances = await list_stances(profile, Issue(name="dish", candidates=(STEW, other)))
+    stances = await list_stances(profile, ChoiceIssue(name="dish", candidates=(STEW, other)))
     assert [each.status for each in stances] == ["met", "unknown"]
 
 
@@ -146,5 +149,7 @@ async def test_an_answer_about_a_weekday_lapses_after_a_week(days_ago: int, poss
     shift = make_entry(Availability(recurrences=(Recurrence(rrule=f"{TUESDAYS};INTERVAL=2"),)))
     day = Candidate(id="day", label="Tuesday", attributes=OptionAttributes(recurrence=Recurrence(rrule=TUESDAYS)))
     answer = record_answer(day, [shift.id], NOW - timedelta(days=days_ago), possible=possible)
-    [stance] = await list_stances(make_profile(shift, decisions={"id": answer}), Issue(name="day", candidates=(day,)))
+    [stance] = await list_stances(
+        make_profile(shift, decisions={"id": answer}), ChoiceIssue(name="day", candidates=(day,))
+    )
     assert stance.status == status

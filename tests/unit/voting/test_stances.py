@@ -18,9 +18,13 @@ from parley.ballots import Stance
 from parley.debate import Turn
 from parley.disclosure import Permissions
 from parley.fallback import Fallback
+from parley.options import Candidate
 from parley.profile.entries import Profile
 from parley.profile.values import Allergy, Availability, Capacity, PriceLimit, ProfileValue, TextConstraint
-from parley.proposals import Candidate, Issue, IssueKind
+from parley.questions import Issue
+from parley.questions.choice import ChoiceIssue
+from parley.questions.subset import SubsetIssue
+from parley.questions.time import TimeIssue
 from parley.schedule import Recurrence
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import build_profile_draft, simulate_room
@@ -102,7 +106,7 @@ async def test_a_task_is_vetoed_only_for_oneself_and_that_is_not_called_reluctan
 
 
 async def test_a_set_has_the_worst_status_of_its_members() -> None:
-    menu = DINNER.model_copy(update={"kind": IssueKind.SUBSET})
+    menu = SubsetIssue(name=DINNER.name, candidates=DINNER.candidates)
     ballot = cast_ballot(
         await evaluate(make_profile(PEANUT), menu), [pick(menu, range(at, 3)) for at in range(3)], Permissions()
     )
@@ -110,7 +114,7 @@ async def test_a_set_has_the_worst_status_of_its_members() -> None:
 
 
 async def test_parts_that_exceed_a_price_limit_only_together_are_asked_about() -> None:
-    day = Issue(name="day", kind=IssueKind.SUBSET, candidates=(price("zoo", 30), price("boat", 30), price("tea", 5)))
+    day = SubsetIssue(name="day", candidates=(price("zoo", 30), price("boat", 30), price("tea", 5)))
     ballot = cast_ballot(
         await evaluate(make_profile(LIMIT), day), [pick(day, (0, 1)), pick(day, (0, 2))], Permissions()
     )
@@ -128,7 +132,7 @@ async def test_a_position_proposes_the_best_possible_options_and_weighs_what_mat
 
 
 async def test_open_days_are_those_not_ruled_out_and_none_if_nothing_is_known() -> None:
-    proposal = make_proposal(Issue(name="day", kind=IssueKind.DAY, not_before=NOW, not_after=NOW + timedelta(days=4)))
+    proposal = make_proposal(TimeIssue(name="day", not_before=NOW, not_after=NOW + timedelta(days=4)))
     sundays = Availability(recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=SU"),))
     position = await propose_candidates(make_evaluator(), make_profile(sundays), proposal)
     assert [each.label for each in position.candidates["day"]] == [
@@ -182,7 +186,7 @@ async def test_an_answer_about_a_price_does_not_hold_for_another_price(amount: i
     profile = make_profile(
         LIMIT, decisions={"id": record_answer(price("zoo", 30, "GBP"), [LIMIT.id], NOW, possible=True)}
     )
-    [stance] = await list_stances(profile, Issue(name="day", candidates=(price("zoo", amount, "GBP"),)))
+    [stance] = await list_stances(profile, ChoiceIssue(name="day", candidates=(price("zoo", amount, "GBP"),)))
     assert stance.status == status
 
 

@@ -1,0 +1,108 @@
+"""The answers to a question: an option has one choice per issue, and a choice holds candidates."""
+
+from collections.abc import Iterable
+from datetime import datetime
+from typing import Literal, Self
+from zoneinfo import ZoneInfo
+
+from pydantic import AwareDatetime, Field
+
+from parley.attributes import OptionAttributes
+from parley.identity import derive_id
+from parley.records import Value
+from parley.schedule import Interval, Recurrence, list_occurrences
+
+NO_OPINION = 2.5
+"""The middle of the scale from 0 to 5 on which candidates and options are scored."""
+
+SubjectKind = Literal["option", "time", "task"]
+"""What a twin is asked to judge, which decides the parts of a profile that apply."""
+
+
+class Candidate(Value):
+    """One possible answer to an issue.
+
+    Attributes:
+        start: The start of its time range [start, end), if it has one.
+        facts: Details beyond the label, such as "outdoors" or "from €55".
+        price: The amount that counts towards a budget.
+        ceiling: The limit on the total price, if this candidate is itself a budget to choose.
+        fallback: It is a second choice, all else being equal.
+    """
+
+    id: str = Field(min_length=1, max_length=128)
+    label: str = Field(min_length=1, max_length=300)
+    start: AwareDatetime | None = None
+    end: AwareDatetime | None = None
+    facts: tuple[str, ...] = Field(default=(), exclude_if=lambda facts: not facts)
+    price: float | None = Field(default=None, exclude_if=lambda price: price is None)
+    ceiling: float | None = Field(default=None, exclude_if=lambda ceiling: ceiling is None)
+    fallback: bool = Field(default=False, exclude_if=lambda fallback: not fallback)
+    attributes: OptionAttributes = Field(default=OptionAttributes(), exclude_if=lambda each: each == OptionAttributes())
+
+    @property
+    def description(self) -> str:
+        """The label and facts as one text, which preferences and constraints are matched against."""
+        return ", ".join((self.label, *self.facts))
+
+    @property
+    def fingerprint(self) -> str:
+        """A hash of the description that ignores case and punctuation and is stable across rooms."""
+        return derive_id("candidate", "".join(filter(str.isalnum, self.description.casefold())) or self.description).hex
+
+    @property
+    def series(self) -> Recurrence | None:
+        """Its recurrence if that has dates, unlike a mere "in the evening"."""
+        recurrence = self.attributes.recurrence
+        return recurrence if recurrence and recurrence.first_day and not self.start else None
+
+    def with_attributes(self, **changes: object) -> Self:
+        """Return the candidate with these fields of its `attributes` changed."""
+        return self.replace(attributes=self.attributes.replace(**changes))
+
+    def list_times(self, zone: ZoneInfo, after: datetime | None = None) -> list[Interval]:
+        """Return its one time, or the occurrences of its series from `after` on. `zone` is the room's."""
+        if self.start and self.end and self.start < self.end:
+            return [Interval(start=self.start, end=self.end)]
+        return list_occurrences(self.series, after, zone) if self.series else []
+
+
+class Choice(Value):
+    """The candidates chosen for one issue. Most kinds of issue choose exactly one."""
+
+    issue: str
+    candidates: tuple[Candidate, ...]
+
+    @property
+    def label(self) -> str:
+        """The candidates' labels, separated by commas."""
+        return ", ".join([candidate.label for candidate in self.candidates])
+
+
+class Option(Value):
+    """A complete answer to a proposal: one choice per issue. Equal choices give an equal `id`."""
+
+    id: str
+    choices: tuple[Choice, ...]
+
+    @property
+    def label(self) -> str:
+        """The choices' labels, such as "Friday · pizza, salad"."""
+        return " · ".join([choice.label for choice in self.choices])
+
+    @property
+    def parts(self) -> frozenset[tuple[str, str]]:
+        """The issue name and the ID of each chosen candidate."""
+        return frozenset((choice.issue, each.id) for choice in self.choices for each in choice.candidates)
+
+
+def derive_option_id(choices: Iterable[Choice]) -> str:
+    """Hash choices into an option ID that is independent of the order of choices and candidates."""
+    settled = (f"{choice.issue}={','.join(sorted(each.id for each in choice.candidates))}" for choice in choices)
+    return derive_id("option", *sorted(settled)).hex
+
+
+def make_option(choices: Iterable[Choice]) -> Option:
+    """Build an option from one choice per issue, deriving its ID from them."""
+    settled = tuple(choices)
+    return Option(id=derive_option_id(settled), choices=settled)

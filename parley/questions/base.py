@@ -1,0 +1,263 @@
+"""What every kind of question has, and its two families.
+
+A candidate is what can win, and a subject is what a twin judges. In a `ListIssue` they are the same: pizza, or Friday.
+A `SubjectIssue` has one subject, such as a task, and its candidates mean nothing without it: Ana, or "yes".
+"""
+
+from collections.abc import Callable, Collection, Iterable, Sequence
+from datetime import datetime
+from statistics import fmean
+from typing import ClassVar, Self, override
+from zoneinfo import ZoneInfo
+
+from pydantic import Field
+
+from parley.attributes import RoomRules
+from parley.errors import RequestError
+from parley.identity import PersonId
+from parley.options import NO_OPINION, Candidate, Choice, SubjectKind
+from parley.questions.wording import describe_candidates, describe_interval
+from parley.records import Value
+from parley.schedule import Interval, Recurrence
+from parley.text.words import find_duplicate
+
+MAX_CANDIDATES = 64
+OWN_ROW = "me"
+"""The ID of the only row that a `SubjectIssue` has on a person's ballot."""
+
+_MAX_FAVOURITES = 3
+
+
+class BaseIssue(Value):
+    """The behaviour of a choice of one candidate. A kind overrides what differs.
+
+    Attributes:
+        candidates: The possible answers. If empty, the issue is open and twins propose them.
+        attendees: The people concerned. Empty means all participants.
+    """
+
+    subject_kind: ClassVar[SubjectKind] = "option"
+    judges_candidates: ClassVar[bool] = True
+    """Each candidate is its own subject, so its label makes sense alone."""
+    picks_several: ClassVar[bool] = False
+    """A choice holds several candidates, so choosing one says nothing against the others."""
+    is_swappable: ClassVar[bool] = True
+    """Any candidate can take the winner's place without affecting anything else."""
+    takes_ideas: ClassVar[bool] = False
+    """A label is enough to propose a new candidate."""
+    reports_ties: ClassVar[bool] = True
+    """A draw is reported even among candidates that each voter scores equally."""
+    max_suggestions: ClassVar[int] = 0
+    """How many candidates one twin may propose."""
+    counting_note: ClassVar[str] = ""
+    """How the result comes about, if not by a vote between whole options."""
+
+    name: str = Field(min_length=1, max_length=200)
+    candidates: tuple[Candidate, ...] = ()
+    attendees: tuple[PersonId, ...] = ()
+
+    # Who takes part
+
+    def concerns(self, person: str) -> bool:
+        """Return whether the person votes on this issue. Everybody does if it lists no attendees."""
+        return not self.attendees or person in self.attendees
+
+    def commits(self, person: str, candidate: Candidate) -> bool:
+        """Return whether a candidate asks anything of the person, so that their constraints apply to it."""
+        return not self.declines(candidate)
+
+    def declines(self, candidate: Candidate) -> bool:
+        """Return whether the candidate stands for doing nothing."""
+        return False
+
+    def check(self, participants: Collection[str]) -> None:
+        """Raise RequestError (400) unless the issue can be put to the people with these IDs."""
+        if len(self.candidates) > MAX_CANDIDATES:
+            raise RequestError(
+                f"{self.name!r} has {len(self.candidates)} options", what_to_do=f"give at most {MAX_CANDIDATES}"
+            )
+        duplicate = find_duplicate([candidate.id for candidate in self.candidates])
+        if duplicate:
+            raise RequestError(
+                f"two options of {self.name!r} have the id {duplicate!r}", what_to_do="give every option its own id"
+            )
+        outsiders = set(self.attendees).difference(participants)
+        if outsiders:
+            raise RequestError(
+                f"{min(outsiders)} attends {self.name!r} but is not a participant",
+                what_to_do="name attendees among the participants",
+            )
+
+    # What is judged
+
+    def list_subjects(self) -> tuple[Candidate, ...]:
+        """Return everything that a twin judges, once each."""
+        return self.candidates
+
+    def find_subject(self, candidate: Candidate) -> Candidate:
+        """Return what a stance on the candidate is about."""
+        return candidate
+
+    def list_checked(self, candidate: Candidate) -> tuple[Candidate, ...]:
+        """Return the subjects that a veto of the candidate can be about."""
+        return (self.find_subject(candidate),)
+
+    def find_outcome(self, candidate: Candidate) -> Candidate:
+        """Return what the group settles on if the candidate wins, which the project's context must allow."""
+        return candidate
+
+    def list_ballot_rows(self, person: str, participants: Collection[str]) -> dict[str, Candidate]:
+        """Return what each row of the person's own ballot shows, by the ID of the candidate that it scores."""
+        return {candidate.id: candidate for candidate in self.candidates}
+
+    @property
+    def has_avoidable_items(self) -> bool:
+        """Whether a person can skip a chosen candidate at no loss, like one dish of a buffet."""
+        return False
+
+    @property
+    def time_factor(self) -> int:
+        """How many times the usual time a twin gets to judge it."""
+        return 1
+
+    # Scores
+
+    def combine_scores(self, scores: Sequence[float]) -> float:
+        """Combine one person's scores (0-5) for the candidates of a choice, in its order, into one score (0-5)."""
+        return fmean(scores) if scores else NO_OPINION
+
+    def group_favourites(self, ranked: Sequence[Candidate], liked: Sequence[Candidate]) -> list[Choice]:
+        """Return the choices that one person would put forward, best first.
+
+        Args:
+            ranked: The candidates that they do not veto, best first.
+            liked: Those of them that they score above neutral.
+        """
+        return [self.choose(candidate) for candidate in ranked[:_MAX_FAVOURITES]]
+
+    def choose(self, *candidates: Candidate) -> Choice:
+        """Return the choice of these candidates."""
+        return Choice(issue=self.name, candidates=candidates)
+
+    # Time
+
+    @property
+    def decides_time(self) -> bool:
+        """Whether it settles when or whether something happens, rather than a detail of a fixed occasion."""
+        times = {(each.start, each.end, each.series) for each in self.candidates}
+        return len(times) > 1 or any(each.attributes.categories == ("time",) for each in self.candidates)
+
+    @property
+    def may_share_time(self) -> bool:
+        """Whether it can be about an occasion that is already booked, instead of competing with it."""
+        return not self.decides_time
+
+    def find_booked(self, candidate: Candidate) -> Candidate:
+        """Return the subject whose time is booked if the candidate wins."""
+        return self.find_subject(candidate)
+
+    # Changing the candidates
+
+    def is_open(self, rules: RoomRules) -> bool:
+        """Return whether twins propose candidates before the vote."""
+        return not self.candidates or (self.takes_ideas and rules.other_options_welcome)
+
+    def with_candidates(self, candidates: Iterable[Candidate]) -> Self:
+        """Return the issue with these candidates instead."""
+        return self.replace(candidates=tuple(candidates))
+
+    def extend(self, proposed: Iterable[Candidate]) -> Self:
+        """Add candidates after the listed ones, which none of them can replace, up to `MAX_CANDIDATES`."""
+        taken = set[str]()
+        for listed in self.candidates:
+            taken |= {listed.id.casefold(), listed.label.casefold()}
+        new = [each for each in proposed if taken.isdisjoint((each.id.casefold(), each.label.casefold()))]
+        space = max(0, MAX_CANDIDATES - len(self.candidates))
+        return self.with_candidates([*self.candidates, *new[:space]])
+
+    def normalise(self, proposed: Candidate, timezone: str) -> Candidate | None:
+        """Return the canonical form of a proposed candidate, or None if it cannot answer this issue."""
+        return proposed
+
+    def revise(self, change: Callable[[Candidate], Candidate]) -> Self:
+        """Return the issue with `change` applied to every candidate and subject."""
+        return self.with_candidates(map(change, self.candidates))
+
+    # Wording
+
+    def describe(self, zone: ZoneInfo) -> str:
+        """Say what is to be decided, with times in `zone`: "one of pizza; sushi"."""
+        return f"one of {describe_candidates(self.candidates, zone)}"
+
+    def describe_choice(self, choice: Choice) -> str:
+        """Name a choice within the label of an option."""
+        return choice.label
+
+    def list_answers(self) -> tuple[str, ...]:
+        """Return the answers to offer a person who is asked directly."""
+        return tuple(candidate.label for candidate in self.candidates)
+
+    def list_warnings(self, now: datetime) -> list[str]:
+        """Return what the planner should check about the issue as a whole."""
+        return []
+
+
+class ListIssue(BaseIssue):
+    """An issue whose candidates are judged one by one, and to which more can be added.
+
+    Attributes:
+        budget: The limit on the total `Candidate.price` of a choice.
+        occasion: The fixed time at which any candidate takes place. Candidates proposed in the room inherit it.
+    """
+
+    takes_ideas = True
+    max_suggestions = 5
+    max_proposed: ClassVar[int] = MAX_CANDIDATES
+    """How many of all proposed candidates the room keeps."""
+
+    budget: float | None = None
+    occasion: Interval | Recurrence | None = None
+
+    @property
+    def is_priced(self) -> bool:
+        """Whether it has candidates, and each of them states a price."""
+        return bool(self.candidates) and all(each.attributes.prices for each in self.candidates)
+
+    @property
+    def needs_prices(self) -> bool:
+        """Whether a new candidate could not be compared without a price."""
+        return self.is_priced or self.budget is not None
+
+    def is_affordable(self, candidate: Candidate) -> bool:
+        """Return whether the candidate alone keeps the budget."""
+        return self.budget is None or (candidate.price or 0) <= self.budget
+
+
+class SubjectIssue(BaseIssue):
+    """An issue with fixed candidates, all of which are scored by one judgement of `subject`."""
+
+    judges_candidates = False
+
+    subject: Candidate
+
+    @override
+    def list_subjects(self) -> tuple[Candidate, ...]:
+        return (self.subject,)
+
+    @override
+    def find_subject(self, candidate: Candidate) -> Candidate:
+        return self.subject
+
+    @override
+    def revise(self, change: Callable[[Candidate], Candidate]) -> Self:
+        return super().revise(change).replace(subject=change(self.subject))
+
+    @override
+    def describe(self, zone: ZoneInfo) -> str:
+        answers, details = super().describe(zone), self._list_details(zone)
+        return f"{answers} ({', '.join(details)})" if details else answers
+
+    def _list_details(self, zone: ZoneInfo) -> list[str]:
+        if self.subject.start and self.subject.end:
+            return [describe_interval(self.subject.start, self.subject.end, zone)]
+        return []
