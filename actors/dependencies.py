@@ -97,7 +97,7 @@ class PeopleLookup(Protocol):
 
 @dataclass(frozen=True)
 class TwinDependencies:
-    """Everything that a twin needs. `model` selects the entries of a brief, and is None in offline mode."""
+    """Everything that a twin needs. `model` is for `Job.run`, and is None in offline mode."""
 
     journal: ChatJournal
     leases: Leases

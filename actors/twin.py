@@ -16,7 +16,7 @@ from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Principal, TwinDependencies
 from actors.mailbox import Mailbox
-from actors.matching.fallback import build_matcher
+from actors.matching.job import build_matcher
 from actors.matching.similarity import SimilarityService
 from actors.prediction.predictor import Predictor
 from actors.prediction.questions import Question

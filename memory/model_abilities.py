@@ -3,8 +3,7 @@
 from hashlib import sha256
 
 from memory.postgres import Postgres
-from parley.fallback import LanguageJob
-from parley.llm.jobs import AbilityResults
+from parley.llm.gate import AbilityResults
 from parley.settings import Settings
 
 
@@ -19,6 +18,6 @@ class ModelAbilities:
         """Return whether the model passed each job that was tested."""
         return {row[0]: row[1] for row in await self._postgres.fetch_all("model_abilities", model=self._model)}
 
-    async def save(self, job: LanguageJob, *, passed: bool) -> None:
+    async def save(self, job: str, passed: bool) -> None:
         """Replace a job's result. A running server uses it from its next request."""
         await self._postgres.execute("save_model_ability", model=self._model, job=job, passed=passed)

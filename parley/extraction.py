@@ -67,6 +67,7 @@ class Extraction(Value):
     statements: tuple[ExtractedStatement, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
     fallback: Fallback | None = None
+    cost: Cost = Cost()
 
 
 class ProfileUpdate(Value):

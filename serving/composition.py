@@ -9,17 +9,17 @@ from functools import cached_property, partial
 from importlib import import_module
 from typing import TYPE_CHECKING
 
-from actors.chat.fallback import build_answerer
+from actors.chat.job import build_answerer
 from actors.chat.workspace import Workspace
 from actors.dependencies import Principal, TwinDependencies
 from actors.directory import Directory, get_twin_hosts, list_host_names
-from actors.matching.fallback import build_matcher
-from actors.moves.fallback import build_policy
+from actors.matching.job import build_matcher
+from actors.moves.job import build_policy
 from actors.stores_host import Stores
 from actors.tracing import start_tracing
 from actors.twin import Twin
 from graph import embedded_falkordb
-from ingestion.extraction.fallback import build_extractor
+from ingestion.extraction.job import build_extractor
 from memory.encoders.caching import CachingEmbedder
 from memory.feedback import FeedbackStore
 from memory.files.bucket import S3Store
@@ -39,9 +39,8 @@ from memory.postgres import Postgres
 from memory.streams import RedisStreams
 from negotiation.voting.registry import load_server_rules
 from parley.errors import Fenced
-from parley.fallback import LanguageJob
 from parley.liveness import AsyncLazy
-from parley.llm.jobs import JobModel
+from parley.llm.gate import GatedModel
 from parley.llm.metered import CachedModel
 from parley.log import configure
 from parley.ports import ChatModel, Clock, Embedder
@@ -84,15 +83,13 @@ class Adapters:
         """The stored results of the LLM's ability tests."""
         return ModelAbilities(self.postgres, self.llm.settings)
 
-    def model_for(self, job: LanguageJob, *, cached: bool = True) -> ChatModel | None:
-        """Return the model for a job, or None offline. It refuses a job whose ability test it failed.
-
-        With `cached`, a repeated request gets the stored response.
-        """
-        if (model := self.llm.model) is None:
+    @property
+    def model(self) -> ChatModel | None:
+        """The model to pass to `Job.run`, or None offline."""
+        model = self.llm.model
+        if model is None:
             return None
-        model = CachedModel(model, self.ledger, self.llm.settings.model.name) if cached else model
-        return JobModel(model, job, self.abilities.load)
+        return GatedModel(model, CachedModel(model, self.ledger, self.llm.settings.model.name), self.abilities.load)
 
     async def close(self) -> None:
         """Close the connections to Redis and Postgres."""
@@ -247,13 +244,13 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         people=adapters.registry,
         clock=adapters.clock,
         publish=adapters.streams.publish,
-        extractor=build_extractor(adapters.model_for("extract")),
-        matcher=build_matcher(adapters.model_for("match"), stores.embedder),
+        extractor=build_extractor(adapters.model),
+        matcher=build_matcher(adapters.model, stores.embedder),
         is_importing=adapters.documents.has_unfinished_import,
         shared_votes=FeedbackStore(adapters.postgres).list_shared_votes,
-        model=adapters.model_for("answer", cached=False),
-        move_policy=build_policy(adapters.model_for("debate", cached=False)),  # Moves can name other people.
-        answerer=build_answerer(adapters.model_for("answer"), stores.embedder, settings.model.evidence_tokens),
+        model=adapters.model,
+        move_policy=build_policy(adapters.model),
+        answerer=build_answerer(adapters.model, stores.embedder, settings.model.evidence_tokens),
         open_workspace=AsyncLazy(partial(_open_workspace, adapters)),
         match_timeout_s=settings.room.answer_s * 2 / 3,
     )

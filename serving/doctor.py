@@ -19,6 +19,7 @@ from memory.model_abilities import ModelAbilities
 from memory.postgres import Postgres
 from parley.errors import LlmError, LlmTruncated, RequestError, SyncError
 from parley.extras import EXTRAS, format_install_hint, has_extra
+from parley.llm.abilities import check_abilities
 from parley.ports import ChatMessage
 from parley.processes import ServerFailed, make_private
 from parley.settings import Settings
@@ -210,15 +211,21 @@ async def _check_protocol(settings: Settings) -> AsyncIterator[_Check]:
 
 
 async def _check_abilities(settings: Settings, postgres: Postgres) -> AsyncIterator[_Check]:
+    # These imports are slow, and only a configured LLM needs them.
+    from actors.chat.job import ANSWER
+    from actors.matching.job import MATCH
+    from actors.moves.job import DEBATE
+    from ingestion.extraction.job import EXTRACT
+    from negotiation.parsing.job import PARSE
     from parley.llm.openai_model import OpenAIModel
-    from serving.abilities import check_abilities
 
+    jobs = (EXTRACT, MATCH, PARSE, ANSWER, DEBATE)
     async with AsyncExitStack() as stack:
         # An open circuit breaker would make a slow model look like an outage.
         main_model = settings.model.model_copy(update={"smaller": None, "breaker_failures": sys.maxsize})
         model = OpenAIModel.from_settings(settings.model_copy(update={"model": main_model}))
         stack.push_async_callback(model.close)
-        async for check in check_abilities(model, ModelAbilities(postgres, settings)):
+        async for check in check_abilities(jobs, model, ModelAbilities(postgres, settings).save):
             yield check
 
 

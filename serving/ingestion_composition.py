@@ -8,7 +8,7 @@ from actors.profile.fold import ProfileFold
 from ingestion.connectors.base import Connector
 from ingestion.connectors.missing import MissingConnector
 from ingestion.events.mentions import ExtractEntities
-from ingestion.extraction.fallback import build_extractor
+from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionStores
 from memory.backlog.store import BacklogStore
 from memory.encoders.bpe import count_tokens

@@ -26,7 +26,7 @@ class ProjectContextService:
     def __init__(self, adapters: Adapters) -> None:
         self._journal, self.store = adapters.journal, ContextStore(adapters.postgres)
         # A person's response cache would keep the text of erased entries.
-        self.reader = ContextReader(adapters.model_for("parse", cached=False), adapters.settings.room.answer_s)
+        self.reader = ContextReader(adapters.model, adapters.settings.room.answer_s)
 
     async def list_entries(self, project: str) -> list[ProjectNote]:
         """List a project's current entries, oldest first."""

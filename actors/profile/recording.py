@@ -13,7 +13,7 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.validity import contradicts, find_protected
-from parley.cost import Cost, collect_costs
+from parley.cost import Cost
 from parley.extraction import Author, Extraction, ProfileUpdate, SourceText
 from parley.fallback import Fallback
 from parley.identity import derive_id, twin_address
@@ -63,9 +63,8 @@ class Recorder:
             return []
         person, known = self._person, drop_credential_entries(self._fold.profile).current
         author = Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
-        with collect_costs(costs := list[Cost]()):
-            extraction = await self._extractor.extract([await self._build_source(event)], author, known)
-        drafts = _build_drafts(event, extraction, known, sum(costs, Cost()))
+        extraction = await self._extractor.extract([await self._build_source(event)], author, known)
+        drafts = _build_drafts(event, extraction, known)
         written = await self._journal.append(drafts, event.transaction_id, fence=fence)
         self._last_report = written[-1]
         return written
@@ -122,7 +121,7 @@ def _find_open_question(turns: Sequence[Episode]) -> str:
     return ""
 
 
-def _build_drafts(event: Episode, extraction: Extraction, known: Sequence[ProfileEntry], cost: Cost) -> list[Draft]:
+def _build_drafts(event: Episode, extraction: Extraction, known: Sequence[ProfileEntry]) -> list[Draft]:
     event_id = str(event.id)
     statements = [_inherit_privacy(found.statement, known) for found in extraction.statements]
     # A reason is erased with its choice. A message can be forgotten in part, so its statements do not cite it.
@@ -132,7 +131,7 @@ def _build_drafts(event: Episode, extraction: Extraction, known: Sequence[Profil
         statements=len(statements),
         rejected=extraction.rejected,
         fallback=extraction.fallback,
-        cost=cost,
+        cost=extraction.cost,
     )
     contents = [
         (EpisodeKind.PREFERENCE, _make_statement_key(event_id, number), statement.model_dump(mode="json") | citation)

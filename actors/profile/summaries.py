@@ -5,7 +5,6 @@ come from that memory already, and private text must reach neither a summary nor
 """
 
 import json
-import logging
 import math
 import re
 from collections import Counter
@@ -18,6 +17,7 @@ from pydantic import AwareDatetime, Field, ValidationError
 from actors.profile.sentence_types import keep_statements
 from parley.errors import LlmError
 from parley.journal import Episode
+from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from parley.style import find_own_sentences
@@ -35,7 +35,6 @@ _MIN_RELATIVE_SCORE = 0.6  # of the best sentence's score
 _GERMAN_STOP_WORDS = (*get_locale("de").detect.words.split(), "da", "wo", "zusammen")
 _FILLER_WORDS = frozenset(fold_text(word) for word in (*_GERMAN_STOP_WORDS, *PERSONAL, *SLANG))
 
-log = logging.getLogger(__name__)
 
 MIN_TURNS = 4
 """A session needs this many turns of at least `MIN_TURN_WORDS` words, by any speaker."""
@@ -146,11 +145,10 @@ async def summarise_session(
     sentences = list_public_sentences(ordered, private)
     if _count_substantial_turns(ordered, sentences) < MIN_TURNS:
         return None
-    chosen = select_key_sentences(sentences)
-    if not chosen:
+    if not select_key_sentences(sentences):
         return None
-    generated = await _generate_summary(sentences, person_name, model) if model is not None else None
-    return generated or _quote_sentences(chosen, person_name)
+    result = await SUMMARISE.run(model, sentences, person_name)
+    return result.value
 
 
 def list_public_sentences(turns: Sequence[Episode], private: FindPrivateSpans) -> list[TurnSentence]:
@@ -196,8 +194,9 @@ def _count_substantial_turns(turns: Sequence[Episode], sentences: Sequence[TurnS
 # --- extractive summaries
 
 
-def _quote_sentences(chosen: Sequence[TurnSentence], name: str) -> Summary:
+async def _quote_key_sentences(sentences: Sequence[TurnSentence], name: str) -> Summary:
     """Format a summary such as `On 3 May 2026 Ana said: "We book the hut."`."""
+    chosen = select_key_sentences(sentences)
     parts: list[str] = []
     for (day, verb), group in groupby(
         chosen, key=lambda each: (_format_day(each.at), "asked" if each.is_question else "said")
@@ -245,15 +244,13 @@ def _build_prompt(sentences: Sequence[TurnSentence], name: str) -> list[ChatMess
     ]
 
 
-async def _generate_summary(sentences: Sequence[TurnSentence], name: str, model: ChatModel) -> Summary | None:
-    """Ask the LLM for a summary. Return None if the call or the validation fails."""
+async def _generate_summary(model: ChatModel, sentences: Sequence[TurnSentence], name: str) -> Summary:
     shown = _take_latest(sentences)
-    try:
-        answer = await model.complete(_build_prompt(shown, name), schema=WrittenSummary)
-    except LlmError as error:
-        log.warning("LLM summary failed; quoting instead: %s", error.code)
-        return None
-    return _validate_summary(answer, shown, name)
+    answer = await model.complete(_build_prompt(shown, name), schema=WrittenSummary)
+    summary = _validate_summary(answer, shown, name)
+    if summary is None:
+        raise LlmError("the summary does not follow from what was said")
+    return summary
 
 
 def _take_latest(sentences: Sequence[TurnSentence]) -> list[TurnSentence]:
@@ -283,3 +280,6 @@ def _validate_summary(answer: str, sentences: Sequence[TurnSentence], name: str)
     first, last = _format_day(cited[0].at), _format_day(cited[-1].at)
     when = f"on {first}" if first == last else f"between {first} and {last}"
     return Summary(text=f"From what {name} said {when}: {text}", evidence=_list_turn_ids(cited))
+
+
+SUMMARISE = Job("answer", llm=_generate_summary, offline=_quote_key_sentences)

@@ -7,8 +7,8 @@ from pydantic import AwareDatetime
 
 from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
-from parley.errors import LlmError
 from parley.fallback import Fallback
+from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.description import describe_value
 from parley.profile.values import ProfileValue
@@ -68,7 +68,7 @@ async def write_brief(
     Raises:
         RetrievalError: The embedder is unavailable.
     """
-    profile, fallback = policy.profile, None
+    profile = policy.profile
     described = {describe_value(each.value, profile.timezone): each for each in policy.list_attributable()}
     entries = [
         BriefEntry(id=each.id, description=text, value=each.value, valid_until=each.valid_until)
@@ -77,17 +77,20 @@ async def write_brief(
     soft = [each for each in entries if not each.value.is_hard]
     scores = (await similarity.compare([topic], [each.description for each in soft]))[0]
     wants = [soft[index] for index in (-scores).argsort(kind="stable")[:_MAX_PROMPT_ENTRIES]]
-    try:
-        wants = await _select_relevant(model, topic, wants) if model and wants else wants
-    except LlmError as error:
-        fallback = Fallback(job="answer", reason=str(error))
+    selected = await SELECT_WANTS.run(model, topic, wants)
     needs = tuple(each for each in entries if each.value.is_hard)
     return MemberBrief(
-        person=profile.person, name=profile.name, needs=needs, wants=tuple(wants[:MAX_WANTS]), fallback=fallback
+        person=profile.person,
+        name=profile.name,
+        needs=needs,
+        wants=tuple(selected.value[:MAX_WANTS]),
+        fallback=selected.fallback,
     )
 
 
 async def _select_relevant(model: ChatModel, topic: str, entries: Sequence[BriefEntry]) -> list[BriefEntry]:
+    if not entries:
+        return []
     numbered = dict(enumerate(entries, 1))
     data = {"topic": topic, "entries": {number: each.description for number, each in numbered.items()}}
     messages = [
@@ -96,3 +99,10 @@ async def _select_relevant(model: ChatModel, topic: str, entries: Sequence[Brief
     ]
     answer = RelevantEntries.model_validate_json(await model.complete(messages, schema=RelevantEntries))
     return [numbered[number] for number in dict.fromkeys(answer.entries) if number in numbered]
+
+
+async def _keep_all(topic: str, entries: Sequence[BriefEntry]) -> list[BriefEntry]:
+    return list(entries)
+
+
+SELECT_WANTS = Job("answer", llm=_select_relevant, offline=_keep_all, cached=False)

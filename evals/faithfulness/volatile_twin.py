@@ -6,16 +6,16 @@ from typing import Any, cast, override
 
 import numpy as np
 
-from actors.chat.fallback import build_answerer
+from actors.chat.job import build_answerer
 from actors.chat.retrieval import Retrieval, RetrievalRequest, as_stored
 from actors.dependencies import Principal, TwinDependencies
-from actors.matching.fallback import build_matcher
+from actors.matching.job import build_matcher
 from actors.matching.similarity import Vector
 from actors.profile.golden import GoldenFact
 from actors.twin import Twin
 from actors.voting.recommendation import RecommendationRecord, RecommendationRequest, record_choice
 from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
-from ingestion.extraction.fallback import build_extractor
+from ingestion.extraction.job import build_extractor
 from memory.encoders.embedding import LocalEmbedder, QuantisedEmbedder
 from memory.retrieval.mem0_recall import plan_rows
 from memory.retrieval.windows import unpack_hits, unpack_rows

@@ -14,8 +14,8 @@ import yaml
 
 from evals.bench import Bench, compute_ratio
 from negotiation.parsing.budget import apply_budget
-from negotiation.parsing.fallback import build_parser
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.parsing.job import build_parser
 from parley.errors import RequestError
 from parley.llm.openai_model import OpenAIModel
 from parley.options import Candidate

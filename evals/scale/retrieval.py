@@ -24,15 +24,15 @@ from typing import Any, override
 import numpy as np
 from pydantic_core import to_json
 
-from actors.chat.fallback import build_answerer
+from actors.chat.job import build_answerer
 from actors.chat.retrieval import Retrieval, RetrievalRequest
 from actors.dependencies import Principal, TwinDependencies
-from actors.matching.fallback import build_matcher
+from actors.matching.job import build_matcher
 from evals.prose import ProseGenerator
 from graph import embedded_falkordb
 from graph.graphiti_graph import GraphitiGraph
 from graph.ontology import Relation, document, named_entity, topic, twin
-from ingestion.extraction.fallback import build_extractor
+from ingestion.extraction.job import build_extractor
 from memory import embedded_postgres
 from memory.encoders.batching import normalise_rows
 from memory.encoders.caching import CachingEmbedder

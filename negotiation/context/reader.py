@@ -1,6 +1,5 @@
 """Read a project's context for one question: typed entries always, free text with an LLM."""
 
-import asyncio
 import json
 from collections import Counter
 from collections.abc import Sequence
@@ -11,9 +10,9 @@ from negotiation.context.scope import binds_everything, find_issues
 from negotiation.context.verification import list_judgements, list_options, verify_rule
 from negotiation.parsing.context_draft import CONTEXT_PROMPT, ContextDraft, DraftRule, write_sources
 from parley.context import ContextCitation, ContextRule, ContextSource, ProjectBudget, ProjectContext
-from parley.errors import LlmError
 from parley.fallback import Fallback
 from parley.identity import derive_id
+from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.proposals import Proposal
 from parley.text.words import collect_name_stems
@@ -34,12 +33,10 @@ class ContextReader:
 
     async def read(self, proposal: Proposal, sources: Sequence[ContextSource]) -> ProjectContext:
         """Find the rules that bind a proposal. `sources` are oldest first."""
-        if self.model is None or not sources:
+        if not sources:
             return build_context(proposal, sources, None)
-        try:
-            return build_context(proposal, sources, await self._ask(self.model, proposal, fit_prompt(sources)))
-        except LlmError as error:
-            return _report(build_context(proposal, sources, None), error)
+        result = await READ_CONTEXT.within(self.timeout_s).run(self.model, proposal, fit_prompt(sources))
+        return _report(build_context(proposal, sources, result.value), result.fallback)
 
     async def judge_new_options(self, proposal: Proposal) -> ProjectContext:
         """Return the proposal's context with judgements on the options that were added since it was read."""
@@ -49,10 +46,10 @@ class ContextReader:
         if self.model is None or context.judged is None or not asked:
             return context
         context = context.model_copy(update={"judged": (*context.judged, *new.values())})
-        try:
-            drafts = await self._ask(self.model, proposal, asked)
-        except LlmError as error:
-            return _report(context, error)
+        result = await READ_CONTEXT.within(self.timeout_s).run(self.model, proposal, asked)
+        if result.value is None:
+            return _report(context, result.fallback)
+        drafts = result.value
 
         def extend(rule: ContextRule) -> ContextRule:
             own = (draft for draft in drafts if rule in asked and draft.source == asked.index(rule) + 1)
@@ -61,16 +58,22 @@ class ContextReader:
 
         return context.model_copy(update={"rules": tuple(map(extend, context.rules))})
 
-    async def _ask(self, model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource]) -> Sequence[DraftRule]:
-        messages = [
-            ChatMessage(role="system", content=f"A group will vote on the issues of a question. {CONTEXT_PROMPT}"),
-            ChatMessage(role="user", content=_write_input(proposal, sources)),
-        ]
-        try:
-            async with asyncio.timeout(self.timeout_s):
-                return ContextDraft.model_validate_json(await model.complete(messages, schema=ContextDraft)).context
-        except TimeoutError as cause:
-            raise LlmError("the model did not answer in time") from cause
+
+async def _draft_rules(
+    model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource]
+) -> Sequence[DraftRule] | None:
+    messages = [
+        ChatMessage(role="system", content=f"A group will vote on the issues of a question. {CONTEXT_PROMPT}"),
+        ChatMessage(role="user", content=_write_input(proposal, sources)),
+    ]
+    return ContextDraft.model_validate_json(await model.complete(messages, schema=ContextDraft)).context
+
+
+async def _leave_unread(proposal: Proposal, sources: Sequence[ContextSource]) -> None:
+    """Only an LLM finds rules in free text."""
+
+
+READ_CONTEXT = Job("parse", llm=_draft_rules, offline=_leave_unread, cached=False)
 
 
 def fit_prompt(sources: Sequence[ContextSource]) -> tuple[ContextSource, ...]:
@@ -152,8 +155,10 @@ def _hash_labels(proposal: Proposal) -> dict[str, str]:
     return {label: derive_id("label", label).hex[:12] for label in labels}
 
 
-def _report(context: ProjectContext, error: LlmError) -> ProjectContext:
-    return context.model_copy(update={"fallback": Fallback(job="parse", reason=f"project context: {error}")})
+def _report(context: ProjectContext, fallback: Fallback | None) -> ProjectContext:
+    if fallback is None:
+        return context
+    return context.replace(fallback=Fallback(job=fallback.job, reason=f"project context: {fallback.reason}"))
 
 
 def _write_input(proposal: Proposal, sources: Sequence[ContextSource]) -> str:

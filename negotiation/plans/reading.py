@@ -5,17 +5,17 @@ from collections import Counter
 from collections.abc import Sequence
 from decimal import Decimal
 
-from negotiation.parsing.fallback import build_parser
 from negotiation.parsing.given import check_time
 from negotiation.parsing.interface import IssueRequest, ParsedQuestion, ParseRequest
 from negotiation.parsing.issues import derive_subject_id
+from negotiation.parsing.job import build_parser
 from negotiation.parsing.verification import restore_written_values
 from negotiation.plans.interface import PlanReading, PlanRequest
 from negotiation.plans.llm import read_with_llm
 from negotiation.plans.offline import read_offline
 from parley.attributes import OptionAttributes, Price
-from parley.errors import LlmError, RequestError
-from parley.fallback import Fallback
+from parley.errors import RequestError
+from parley.llm.job import Job
 from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.profile.description import describe_times
@@ -44,7 +44,8 @@ async def parse_plan(
     check_time(given.title, given.start, given.end)
     request = request.model_copy(update={"question": given.text, "issues": ()})
     earlier, dates = previous.plan if previous else None, _make_dates(given, request.timezone)
-    reading, fallback = await _read_text(request, model, earlier, dates.label if dates else "")
+    result = await READ_PLAN.run(model, request, earlier, dates.label if dates else "")
+    reading, fallback = result.value, result.fallback
     items, rejected = list(reading.items), Counter(reading.rejected)
     if given.items:
         issues = (IssueRequest(name="plan", options=given.items),)
@@ -73,17 +74,18 @@ async def parse_plan(
     )
 
 
-async def _read_text(
-    request: ParseRequest, model: ChatModel | None, previous: Plan | None, dates: str
-) -> tuple[PlanReading, Fallback | None]:
-    fallback = None
-    if model and request.question:
-        try:
-            reading = await read_with_llm(model, request, previous)
-            return await asyncio.to_thread(_verify, reading, request, previous or Plan()), None
-        except LlmError as error:
-            fallback = Fallback(job="parse", reason=str(error))
-    return await asyncio.to_thread(read_offline, request, previous, dates), fallback
+async def _read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan | None, dates: str) -> PlanReading:
+    if not request.question:
+        return await _read_offline(request, previous, dates)
+    reading = await read_with_llm(model, request, previous)
+    return await asyncio.to_thread(_verify, reading, request, previous or Plan())
+
+
+async def _read_offline(request: ParseRequest, previous: Plan | None, dates: str) -> PlanReading:
+    return await asyncio.to_thread(read_offline, request, previous, dates)
+
+
+READ_PLAN = Job("parse", llm=_read_with_llm, offline=_read_offline)
 
 
 def _verify(reading: PlanReading, request: ParseRequest, previous: Plan) -> PlanReading:

@@ -10,10 +10,10 @@ from hashlib import sha256
 from typing import cast
 
 from actors.chat.retrieval import as_stored
-from actors.matching.fallback import build_matcher
 from actors.matching.interface import OptionMatcher
-from actors.moves.fallback import build_policy
+from actors.matching.job import build_matcher
 from actors.moves.interface import MovePolicy
+from actors.moves.job import build_policy
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import build_memories

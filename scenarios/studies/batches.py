@@ -5,7 +5,7 @@ from contextlib import AsyncExitStack
 from random import Random
 from typing import Any, NamedTuple
 
-from negotiation.mediation.fallback import build_mediator
+from negotiation.mediation.job import build_mediator
 from parley.errors import RequestError
 from parley.ports import ChatModel
 from parley.settings import Settings

@@ -16,8 +16,8 @@ from memory.accounts.links import LinkStore
 from memory.accounts.sessions import SessionStore
 from memory.feedback import FeedbackStore
 from memory.quotas import Quotas
-from negotiation.parsing.fallback import build_parser
 from negotiation.parsing.interface import QuestionParser
+from negotiation.parsing.job import build_parser
 from parley.errors import RequestError, SyncError
 from parley.identity import UID_PATTERN
 from parley.journal import Draft
@@ -66,7 +66,7 @@ class Replica:
     @property
     def parser(self) -> QuestionParser:
         """The question parser: LLM-backed if an LLM is configured, otherwise offline."""
-        return build_parser(self.adapters.model_for("parse"))
+        return build_parser(self.adapters.model)
 
     @property
     def context(self) -> ProjectContextService:

@@ -44,9 +44,7 @@ async def configure_plan(
         previous: The proposal of the plan that this one revises, if any.
     """
     environment = await _load_environment(room, request, replica)
-    parsed = await parse_plan(
-        plan, make_parse_request(request, environment), replica.adapters.model_for("parse"), previous
-    )
+    parsed = await parse_plan(plan, make_parse_request(request, environment), replica.adapters.model, previous)
     return _build_review_config(request, environment, parsed)
 
 

@@ -11,9 +11,10 @@ from functools import partial
 
 from actors.profile.fold import ProfileFold
 from ingestion.events.drafts import UploadContext, build_preference_draft
-from ingestion.extraction.fallback import IsolatedExtractor, build_extractor
+from ingestion.extraction.job import build_extractor
 from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS
 from ingestion.extraction.offline.extractor import OfflineExtractor
+from ingestion.extraction.safeguards import IsolatedExtractor
 from ingestion.extraction.triage import score_messages, trim_context
 from memory.backlog.store import BacklogFile, BacklogStore, ReadingOutcome
 from parley.errors import SyncError

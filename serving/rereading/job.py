@@ -7,7 +7,7 @@ from actors.profile.corrections import fingerprint_statements
 from actors.profile.fold import ProfileFold
 from ingestion.events.drafts import UploadContext, build_draft, build_preference_draft
 from ingestion.events.versions import hash_parts
-from ingestion.extraction.fallback import build_extractor
+from ingestion.extraction.job import build_extractor
 from memory.backlog.store import BacklogStore
 from memory.llm.rereading import QueuedFile, RereadingStore
 from parley.errors import LlmError, SyncError

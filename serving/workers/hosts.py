@@ -21,7 +21,7 @@ from actors.voting.evaluation import may_rule_out
 from memory.journal.registry import Person
 from negotiation.config import parse_config, read_config
 from negotiation.journal import RoomJournal
-from negotiation.mediation.fallback import build_mediator
+from negotiation.mediation.job import build_mediator
 from negotiation.room import FailingRoom, Room, is_transient
 from negotiation.room_actor import RoomHost
 from negotiation.tally.audit import AuditedParticipant
@@ -199,7 +199,7 @@ async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, 
         config,
         await load_twins(config),
         journal,
-        mediator=build_mediator(adapters.model_for("debate", cached=False)),
+        mediator=build_mediator(adapters.model),
         project=ProjectContextService(adapters),
         load_twins=load_twins,
     )

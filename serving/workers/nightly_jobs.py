@@ -30,7 +30,7 @@ class SessionSummariser:
 
     def __init__(self, adapters: Adapters) -> None:
         self._journal, self._registry, self._clock = adapters.journal, adapters.registry, adapters.clock
-        self._model = adapters.model_for("answer")
+        self._model = adapters.model
 
     async def summarise(self, transaction_id: str) -> int:
         """Summarise every session that has new turns, and return the number of summaries written."""

@@ -13,6 +13,7 @@ from typing import Any, ClassVar
 from actors.ray_calls import ActorUnavailable
 from actors.stores_host import Stores
 from ingestion.events.mentions import MentionTagger
+from ingestion.extraction.job import EXTRACT
 from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from ingestion.pipeline import DONE, IngestionPipeline, JobOutcome, preview_file
@@ -130,23 +131,24 @@ class _WorkerContext:
 
 
 async def _read_file(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
-    file, model = FileKey.model_validate(args), adapters.model_for("extract")
+    file, model = FileKey.model_validate(args), adapters.model
     await RereadingStore(adapters.postgres).record_import_mode(file, had_llm=model is not None)
     return await IngestionPipeline(build_ingestion_stores(adapters, model)).import_file(file)
 
 
 async def _extract_backlog(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
-    await work_on_backlog(adapters, args["person"], adapters.model_for("extract"))
+    await work_on_backlog(adapters, args["person"], adapters.model)
     return DONE
 
 
 async def _reread(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
-    await reread_next(adapters, args["person"], adapters.model_for("extract"))
+    await reread_next(adapters, args["person"], adapters.model)
     return DONE
 
 
 async def _find_names(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
-    extract = extractor(adapters.settings, None if adapters.settings.has_gemini else adapters.model_for("extract"))
+    model = None if adapters.settings.has_gemini else adapters.model
+    extract = extractor(adapters.settings, model and EXTRACT.bind(model))
     if extract is None:
         return DONE
     if (person := args.get("person")) is None:

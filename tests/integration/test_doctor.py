@@ -1,9 +1,7 @@
 """The doctor's ability tests decide which jobs use the model. The model's answers are scripted."""
 
 from collections.abc import AsyncIterator, Sequence
-from contextlib import nullcontext
 from pathlib import Path
-from typing import get_args
 from uuid import uuid4
 
 import pytest
@@ -11,17 +9,33 @@ import pytest
 from memory.model_abilities import ModelAbilities
 from memory.postgres import Postgres
 from parley.errors import LlmError, LlmUnavailable
-from parley.fallback import LanguageJob
-from parley.llm.jobs import JobModel
+from parley.llm.abilities import check_abilities
+from parley.llm.gate import GatedModel
+from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.settings import Settings
-from serving import abilities
-from serving.abilities import check_abilities
 from serving.composition import open_adapters
 from serving.doctor import run_checks
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
 
 HELLO = [ChatMessage(role="user", content="Hello")]
+
+
+def make_job(name: str) -> Job[[], list[str]]:
+    async def greet(model: ChatModel) -> list[str]:
+        await model.complete(HELLO)
+        return []
+
+    async def stay_silent() -> list[str]:
+        return []
+
+    return Job(name, llm=greet, offline=stay_silent, test=greet)
+
+
+async def uses_model(name: str, model: ChatModel | None) -> bool:
+    fallback = (await make_job(name).run(model)).fallback
+    assert fallback is None or "failed the ability test" in fallback.reason
+    return fallback is None
 
 
 async def test_a_model_that_speaks_the_protocol_but_fails_the_cases_is_not_used(
@@ -31,16 +45,15 @@ async def test_a_model_that_speaks_the_protocol_but_fails_the_cases_is_not_used(
         given = {"state": tmp_path, "openai_base_url": endpoint.base_url, "stores": {"postgres_url": fresh_database}}
         settings = Settings.model_validate(given | {"model": {"retries": 0}})
         adapters = await open_adapters(settings)
-        assert await adapters.model_for("match").complete(HELLO)
+        assert await uses_model("match", adapters.model)
 
         assert {finding.status for finding in await run_checks(settings)} == {"ok", "weak"}
         assert capsys.readouterr().out.count("this job stays offline") == 5
-        for job in get_args(LanguageJob):
-            with pytest.raises(LlmError, match="failed the ability test"):
-                await adapters.model_for(job).complete(HELLO)
+        for job in ("extract", "match", "parse", "answer", "debate"):
+            assert not await uses_model(job, adapters.model)
 
         await adapters.abilities.save("match", passed=True)
-        assert await adapters.model_for("match").complete(HELLO)
+        assert await uses_model("match", adapters.model)
 
     other_model = Settings.model_validate(given | {"model": {"name": "another"}})
     assert await ModelAbilities(adapters.postgres, other_model).load() == {}
@@ -51,7 +64,9 @@ async def test_an_outage_is_not_recorded_as_inability(tmp_path: Path, fresh_data
     with ModelEndpoint([]) as endpoint:
         given = {"state": tmp_path, "openai_base_url": endpoint.base_url, "stores": {"postgres_url": fresh_database}}
     adapters = await open_adapters(Settings.model_validate(given | {"model": {"retries": 0}}))
-    assert [ran async for ran, _, _ in check_abilities(adapters.llm.model, adapters.abilities)] == [False] * 5
+    assert [
+        ran async for ran, _, _ in check_abilities([make_job("match")], adapters.llm.model, adapters.abilities.save)
+    ] == [False]
     assert await adapters.abilities.load() == {}
     await adapters.close()
 
@@ -87,22 +102,16 @@ TIMEOUT = LlmUnavailable("the model took too long", retryable=True)
 )
 async def test_timeout_disables_a_job_only_if_the_endpoint_is_healthy(
     postgres: Postgres,
-    monkeypatch: pytest.MonkeyPatch,
     passed_before: bool | None,
     script: list[str | LlmError],
     is_used: bool,
 ) -> None:
-    async def check(model: ChatModel) -> list[str]:
-        await model.complete(HELLO)
-        return []
-
-    monkeypatch.setattr(abilities, "_CHECKS", {"extract": check})
     results = ModelAbilities(postgres, Settings.model_validate({"model": {"name": uuid4().hex}}))
     if passed_before is not None:
         await results.save("extract", passed=passed_before)
     model = ScriptedModel(script)
 
-    assert [each async for each in check_abilities(model, results)]
+    assert [each async for each in check_abilities([make_job("extract")], model, results.save)]
     assert model.script == []
-    with nullcontext() if is_used else pytest.raises(LlmError, match="failed the ability test"):
-        await JobModel(ScriptedModel(["answer"]), "extract", results.load).complete(HELLO)
+    model.script.append("answer")
+    assert await uses_model("extract", GatedModel(model, model, results.load)) == is_used

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ingestion.extraction.fallback import build_extractor
+from ingestion.extraction.job import build_extractor
 from parley.extraction import Author, Extraction, SourceText
 from parley.llm.openai_model import OpenAIModel
 from parley.settings import ModelSettings, Settings

@@ -14,7 +14,7 @@ from pydantic import Field
 from memory.encoders.remote_embedding import OpenAIEmbedder
 from parley.cost import Cost, collect_costs
 from parley.errors import LlmError, LlmTruncated
-from parley.llm.jobs import JobModel
+from parley.llm.gate import GatedModel
 from parley.llm.openai_model import OpenAIModel
 from parley.llm.structured import strict_schema
 from parley.llm.tool_calling import build_tool_result, call_tools, parse_call
@@ -141,7 +141,7 @@ async def test_truncated_json_is_reported_without_a_retry() -> None:
 async def test_a_fallback_reason_does_not_repeat_the_providers_message() -> None:
     async with connect(lambda _: answer_unless(True, "Invalid input: my secret")) as (model, _):
         with pytest.raises(LlmError, match="HTTP 400") as caught:
-            await JobModel(model, "match", lambda: asyncio.sleep(0, {})).complete(MESSAGES)
+            await GatedModel(model, model, lambda: asyncio.sleep(0, {})).complete(MESSAGES)
     assert "secret" not in str(caught.value)
 
 

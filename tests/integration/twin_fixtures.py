@@ -7,13 +7,13 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from actors.chat.fallback import build_answerer
+from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
-from actors.matching.fallback import build_matcher
+from actors.matching.job import build_matcher
 from actors.twin import Twin
 from graph.graphiti_graph import GraphitiGraph
 from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
-from ingestion.extraction.fallback import build_extractor
+from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.registry import Person as Registered
 from memory.journal.registry import Project

@@ -5,15 +5,15 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any, cast
 
-from actors.chat.fallback import build_answerer
+from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
-from actors.matching.fallback import build_matcher
+from actors.matching.job import build_matcher
 from actors.twin import Twin
 from graph.projection import build_project_facts
 from ingestion.events.drafts import UploadContext
 from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
 from ingestion.events.shared_context import build_shared_drafts
-from ingestion.extraction.fallback import build_extractor
+from ingestion.extraction.job import build_extractor
 from ingestion.parsers.registry import parse_file
 from memory.encoders.caching import CachingEmbedder
 from memory.retrieval.mem0_recall import build_metadata, derive_memory_id

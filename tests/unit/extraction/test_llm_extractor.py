@@ -11,10 +11,10 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from actors.profile.validity import resolve_entries
-from ingestion.extraction.ability import check_ability
-from ingestion.extraction.fallback import IsolatedExtractor, build_extractor
 from ingestion.extraction.grounding import GroundedBatch, IndexedText, Segment
+from ingestion.extraction.job import build_extractor, check_ability
 from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_KNOWN_ENTRIES, LlmExtractor
+from ingestion.extraction.safeguards import IsolatedExtractor
 from parley.errors import LlmError, LlmTruncated
 from parley.extraction import Author, Extraction, SourceText
 from parley.fallback import Fallback

@@ -7,7 +7,7 @@ import pytest
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
 from ingestion.events.statements import collect_sources
-from ingestion.extraction.fallback import build_extractor
+from ingestion.extraction.job import build_extractor
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from parley.extraction import Author, SourceText
 from tests.fakes.extraction import ScriptedExtraction, claim

@@ -9,9 +9,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from actors.matching.ability import check_ability
-from actors.matching.fallback import build_matcher
 from actors.matching.interface import MatchRequest, MatchResult
+from actors.matching.job import build_matcher, check_ability
 from parley.errors import LlmError, LlmTruncated
 from parley.profile.values import (
     AccessNeed,

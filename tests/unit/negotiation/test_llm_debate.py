@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from actors.moves.ability import check_ability
+from actors.moves.job import check_ability
 from evals.negotiation.written import ROOMS, read_rooms
-from negotiation.mediation.fallback import build_mediator
+from negotiation.mediation.job import build_mediator
 from parley.debate import MEDIATOR
 from parley.disclosure import DisclosureSettings
 from parley.errors import LlmError

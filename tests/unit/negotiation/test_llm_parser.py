@@ -7,9 +7,8 @@ from datetime import UTC, datetime
 import pytest
 
 from actors.matching.constraints import check_price
-from negotiation.parsing.ability import check_ability
-from negotiation.parsing.fallback import build_parser
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.parsing.job import build_parser, check_ability
 from parley.errors import LlmError, LlmTruncated
 from parley.llm.structured import validate_output
 from parley.ports import ChatMessage

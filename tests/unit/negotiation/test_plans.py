@@ -6,7 +6,7 @@ from uuid import uuid4
 
 import pytest
 
-from actors.matching.fallback import build_matcher
+from actors.matching.job import build_matcher
 from actors.matching.similarity import SimilarityService
 from actors.profile.forms import Form
 from actors.voting.brief import write_brief

@@ -5,8 +5,8 @@ from collections.abc import Sequence
 import pytest
 
 from negotiation.context.reader import ContextReader, build_context
-from negotiation.parsing.fallback import build_parser
 from negotiation.parsing.interface import ParseRequest
+from negotiation.parsing.job import build_parser
 from negotiation.people.submissions import Submission
 from negotiation.tally.turn_taking import count_concessions
 from parley.context import ContextSource

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from actors.matching.fallback import build_matcher
+from actors.matching.job import build_matcher
 from tests.fakes.room_people import issue, make_config
 from tests.unit.actors.world import PROJECT
 from tests.unit.negotiation.test_llm_parser import ScriptedModel

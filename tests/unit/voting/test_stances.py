@@ -8,8 +8,8 @@ from typing import Any, cast
 
 import pytest
 
-from actors.matching.fallback import FallbackMatcher
 from actors.matching.interface import Assessment, MatchRequest, MatchResult
+from actors.matching.job import build_matcher
 from actors.voting.answers import record_answer
 from actors.voting.evaluation import StanceBuilder
 from actors.voting.voter import Voter, build_position, cast_ballot, propose_candidates
@@ -29,6 +29,7 @@ from parley.schedule import Recurrence
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import build_profile_draft, simulate_room
 from tests.profiles import NOW, make_entry, make_profile
+from tests.unit.matching.requests import NullEmbedder
 from tests.unit.voting.fixtures import (
     PEANUT,
     LiteralMatcher,
@@ -154,10 +155,10 @@ async def test_a_ballot_reuses_the_match_of_its_position_unless_the_profile_chan
 
 async def test_a_matcher_that_hangs_gives_way_visibly_and_costs_no_veto() -> None:
     class Hanging:
-        async def match(self, _: object) -> None:
+        async def complete(self, *_: object, **__: object) -> None:
             await asyncio.Event().wait()
 
-    evaluator = replace(make_evaluator(), matcher=FallbackMatcher(cast(Any, Hanging()), LiteralMatcher()), timeout_s=0)
+    evaluator = replace(make_evaluator(), matcher=build_matcher(cast(Any, Hanging()), NullEmbedder()), timeout_s=0)
     position, _ = await Voter(evaluator).take_position(make_context(make_entry(PEANUT)), make_proposal(DINNER))
     assert position.fallback and position.stances[0].stances[0].veto
 

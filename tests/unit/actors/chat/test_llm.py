@@ -7,9 +7,8 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.chat.ability import check_ability
-from actors.chat.fallback import build_answerer
 from actors.chat.interface import AnswerRequest, Command, CommandTarget, discard_text
+from actors.chat.job import build_answerer, check_ability
 from actors.chat.llm import LlmAnswerGenerator
 from actors.chat.prompt import build_messages, select_evidence
 from parley.errors import LlmError

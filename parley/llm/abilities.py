@@ -1,50 +1,43 @@
 """Test the configured model on a few known cases per language job. A job that it fails runs offline."""
 
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable
 from contextlib import suppress
+from typing import Any
 
-from actors.chat import ability as answering
-from actors.matching import ability as matching
-from actors.moves import ability as debating
-from ingestion.extraction import ability as extraction
-from memory.model_abilities import ModelAbilities
-from negotiation.parsing import ability as parsing
 from parley.errors import LlmError, LlmTruncated, LlmUnavailable
-from parley.fallback import LanguageJob
+from parley.llm.job import AbilityTest, Job
 from parley.ports import ChatMessage, ChatModel
 
-type _Check = Callable[[ChatModel], Awaitable[list[str]]]
-
 _PROBE = [ChatMessage(role="user", content="Reply with the word OK.")]
-_CHECKS: dict[LanguageJob, _Check] = {
-    "extract": extraction.check_ability,
-    "match": matching.check_ability,
-    "parse": parsing.check_ability,
-    "answer": answering.check_ability,
-    "debate": debating.check_ability,
-}
 
 
-async def check_abilities(model: ChatModel, results: ModelAbilities) -> AsyncIterator[tuple[bool, str, str]]:
-    """Run and store each job's test. An outage says nothing about ability, so it keeps the earlier result.
+async def check_abilities(
+    jobs: Iterable[Job[..., Any]], model: ChatModel, save: Callable[[str, bool], Awaitable[None]]
+) -> AsyncIterator[tuple[bool, str, str]]:
+    """Run the jobs' tests. An outage says nothing about ability, so it keeps the earlier result.
+
+    Args:
+        save: Stores a job's name and whether the model passed.
 
     Yields:
-        For each job: whether the test could run, its title, and the result in words.
+        For each test: whether it could run, its title, and the result in words.
     """
-    for job, check in _CHECKS.items():
-        title = f"model, {job}"
+    for job in jobs:
+        if job.test is None:
+            continue
+        title = f"model, {job.name}"
         try:
-            failures = await _run_check(check, model)
+            failures = await _run_check(job.test, model)
         except LlmUnavailable as error:
             yield False, title, f"not tested: {error}"
             continue
         except LlmError:
             failures = ["its output was not in the requested format"]
-        await results.save(job, passed=not failures)
+        await save(job.name, not failures)
         yield True, title, f"weak: this job stays offline. Failed: {'; '.join(failures)}" if failures else "passed"
 
 
-async def _run_check(check: _Check, model: ChatModel, retries: int = 1) -> list[str]:
+async def _run_check(check: AbilityTest, model: ChatModel, retries: int = 1) -> list[str]:
     """Return the cases that the model failed.
 
     A timeout can be an outage, or a model that is too slow or never stops writing. It counts against the model only

@@ -1,17 +1,61 @@
-"""Test whether a model is able to match options, on known cases and without help from the tables."""
+"""The `match` jobs: assess options for a person, and suggest new ones."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import UTC, datetime
 
-from actors.matching.interface import MatchOption, MatchRequest, Passage, Screening
+from actors.matching.interface import (
+    MatchOption,
+    MatchRequest,
+    MatchResult,
+    OptionMatcher,
+    Passage,
+    Screening,
+    Suggestions,
+)
 from actors.matching.llm import LlmMatcher
+from actors.matching.offline.checks import screen_option
+from actors.matching.offline.matcher import OfflineMatcher
 from actors.matching.wording import build_check
+from parley.llm.job import Job
 from parley.options import Candidate
-from parley.ports import ChatModel
+from parley.ports import ChatModel, Embedder
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import Allergy, Diet, Preference, ProfileValue, TextConstraint
 from parley.records import Evidence
+
+
+def build_matcher(model: ChatModel | None, embedder: Embedder) -> OptionMatcher:
+    """Return a matcher that uses the model, if there is one, and reports a fallback in its results."""
+    return _Matcher(model, OfflineMatcher(embedder))
+
+
+@dataclass(frozen=True)
+class _Matcher:
+    model: ChatModel | None
+    offline: OfflineMatcher
+
+    async def match(self, request: MatchRequest) -> MatchResult:
+        result = await MATCH.within(request.timeout_s).run(self.model, self.offline, request)
+        return result.value.replace(fallback=result.fallback)
+
+    async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
+        result = await SUGGEST.within(request.timeout_s).run(self.model, self.offline, request, issue, limit)
+        return Suggestions(candidates=result.value.candidates, fallback=result.fallback)
+
+
+async def _match_with_llm(model: ChatModel, _: OfflineMatcher, /, request: MatchRequest) -> MatchResult:
+    return await LlmMatcher(model, screen_option).match(request)
+
+
+async def _suggest_with_llm(
+    model: ChatModel, _: OfflineMatcher, /, request: MatchRequest, issue: str, limit: int
+) -> Suggestions:
+    return await LlmMatcher(model, screen_option).suggest(request, issue, limit)
+
+
+# --- the ability test
 
 _NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
 _OPTIONS = ("Coq au vin", "Fly fishing at the village pond")
@@ -61,3 +105,7 @@ def _build_request() -> MatchRequest:
 
 def _skip_screening(_: MatchRequest, option: MatchOption, entries: Sequence[ProfileEntry]) -> Screening:
     return Screening(checks=tuple(build_check(entry, option.candidate, "unknown") for entry in entries))
+
+
+MATCH = Job("match", llm=_match_with_llm, offline=OfflineMatcher.match, test=check_ability)
+SUGGEST = Job("match", llm=_suggest_with_llm, offline=OfflineMatcher.suggest)

@@ -1,10 +1,39 @@
-"""Test whether a model can parse questions, on cases with one right answer."""
+"""The `parse` job: turn a question into issues."""
 
+import asyncio
+from dataclasses import dataclass
 from datetime import UTC, datetime
+from typing import override
 
-from negotiation.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.llm import LlmQuestionParser
+from negotiation.parsing.offline.parser import OfflineQuestionParser
+from negotiation.parsing.verification import restore_written_values
+from parley.llm.job import Job
 from parley.ports import ChatModel
+
+
+def build_parser(model: ChatModel | None) -> QuestionParser:
+    """Return a parser that uses the model, if there is one, and reports a fallback in its result."""
+    return _Parser(model)
+
+
+@dataclass(frozen=True)
+class _Parser(QuestionParser):
+    model: ChatModel | None
+
+    @override
+    async def parse(self, request: ParseRequest) -> ParsedQuestion:
+        result = await PARSE.run(self.model, request)
+        return result.value.replace(fallback=result.fallback)
+
+
+async def _parse_with_llm(model: ChatModel, request: ParseRequest) -> ParsedQuestion:
+    parsed = await LlmQuestionParser(model).parse(request)
+    return await asyncio.to_thread(restore_written_values, parsed, request)
+
+
+# --- the ability test
 
 DINNER = (
     "Hi all! Team dinner is the day after tomorrow at 7pm. We went to Roma last time, so not there. Casa Verde is "
@@ -48,3 +77,6 @@ def _check_tasks(parsed: ParsedQuestion) -> dict[str, bool]:
         "missed the limit of one task each": parsed.rules.max_tasks_each == 1,
         "ignored who must not do a task": painters == {"ana", "cleo"} or bool(parsed.unused),
     }
+
+
+PARSE = Job("parse", llm=_parse_with_llm, offline=OfflineQuestionParser().parse, test=check_ability)

@@ -1,73 +1,20 @@
-"""Build the extractor: the LLM with the offline extractor behind it, or the offline extractor alone."""
+"""Keep an extractor's bug from losing a text, and an LLM's oversight from losing an allergy."""
 
-import asyncio
 import logging
 import traceback
 from collections import Counter
 from collections.abc import Generator, Sequence
 from contextlib import contextmanager
 
-from ingestion.extraction.grounding import ByteRange, GroundedBatch
-from ingestion.extraction.llm import LlmExtractor, merge_batches
-from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
-from parley.errors import LlmError, TwinError
+from ingestion.extraction.grounding import ByteRange
+from parley.errors import TwinError
 from parley.extraction import Author, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
-from parley.fallback import Fallback
-from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Allergy
 from parley.text.foods import translate_food
 from parley.text.tables import find_section
 
 log = logging.getLogger(__name__)
-
-
-def build_extractor(model: ChatModel | None) -> PreferenceExtractor:
-    """Build an LLM extractor with an offline fallback, or the offline one alone if `model` is None.
-
-    It never raises `LlmError`, and its bugs never prevent a text from being stored.
-    """
-    offline = IsolatedExtractor(OfflineExtractor())
-    return offline if model is None else FallbackExtractor(LlmExtractor(model), offline)
-
-
-class FallbackExtractor:
-    """Use the LLM. If it fails, keep what it has found and extract the remaining text offline."""
-
-    def __init__(self, llm: LlmExtractor, offline: PreferenceExtractor) -> None:
-        self._llm, self._offline = llm, offline
-
-    async def extract(
-        self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
-    ) -> Extraction:
-        """Extract statements in text order, adding plainly stated allergies that the LLM missed.
-
-        If the LLM fails, the result's `fallback` gives the reason.
-        """
-        batches: list[GroundedBatch] = []
-        fallback = Fallback(job="extract", reason="an internal error occurred; see the server log")
-        with _isolate_bugs():
-            try:
-                async for batch in self._llm.extract_batches(texts, author, known):
-                    batches.append(batch)  # noqa: PERF401  a comprehension would lose them on an error
-                fallback = None
-            except LlmError as error:
-                fallback = Fallback(job="extract", reason=str(error))
-        result = merge_batches(batches)
-        statements, rejected = list(result.statements), result.rejected
-        if fallback is not None:
-            log.warning("the LLM failed; extracting offline", extra={"completed_requests": len(batches)})
-            last = batches[-1].segments[-1].byte_range if batches else ByteRange(0, 0, 0)
-            offline = await self._offline.extract(texts, author, known)
-            statements += [each for each in offline.statements if (each.source, each.end) > (last.source, last.end)]
-            rejected = rejected | offline.rejected
-        if rejected:
-            log.warning("extractions were rejected", extra={"rejected": rejected})
-        with _isolate_bugs():
-            allergies = await asyncio.to_thread(find_plain_allergies, texts, author) if batches else []
-            statements += _select_missed(allergies, statements, [span for each in batches for span in each.dismissed])
-        statements.sort(key=lambda each: (each.source, each.start))
-        return Extraction(statements=tuple(statements), rejected=rejected, fallback=fallback)
 
 
 class IsolatedExtractor:
@@ -80,14 +27,14 @@ class IsolatedExtractor:
         self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
     ) -> Extraction:
         """Extract from all texts, retrying them one by one after an unexpected exception."""
-        with _isolate_bugs():
+        with isolate_bugs():
             return await self._extractor.extract(texts, author, known)
         if len(texts) <= 1:
             return Extraction(rejected={"extractor_error": 1})
         results = [await self.extract([text], author, known) for text in texts]
         return Extraction(
             statements=tuple(
-                statement.model_copy(update={"source": index})
+                statement.replace(source=index)
                 for index, result in enumerate(results)
                 for statement in result.statements
             ),
@@ -95,7 +42,7 @@ class IsolatedExtractor:
         )
 
 
-def _select_missed(
+def select_missed_allergies(
     allergies: Sequence[ExtractedStatement], found: Sequence[ExtractedStatement], dismissed: Sequence[ByteRange]
 ) -> list[ExtractedStatement]:
     """Return the plainly stated allergies that the LLM neither extracted nor explicitly dismissed.
@@ -123,8 +70,8 @@ def _inherit_privacy(allergy: ExtractedStatement, found: Sequence[ExtractedState
     private = [each.statement for each in found if each.statement.private and _overlap(allergy, each)]
     if not private:
         return allergy
-    marks = {"private": True, "confided": any(each.confided for each in (allergy.statement, *private))}
-    return allergy.model_copy(update={"statement": allergy.statement.model_copy(update=marks)})
+    confided = any(each.confided for each in (allergy.statement, *private))
+    return allergy.replace(statement=allergy.statement.replace(private=True, confided=confided))
 
 
 def _overlap(one: ExtractedStatement, other: ExtractedStatement | ByteRange) -> bool:
@@ -137,7 +84,7 @@ def _identify_allergen(extracted: ExtractedStatement) -> str:
 
 
 @contextmanager
-def _isolate_bugs() -> Generator[None]:
+def isolate_bugs() -> Generator[None]:
     """Log and suppress unexpected exceptions. Outages and lack of resources propagate, so that the caller retries."""
     try:
         yield

@@ -2,40 +2,50 @@
 
 from collections.abc import AsyncIterator, Awaitable, Callable, Generator, Mapping, Sequence
 from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from typing import Self
 
 from parley.errors import LlmError
-from parley.fallback import LanguageJob
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 
-type AbilityResults = Mapping[LanguageJob, bool]
+type AbilityResults = Mapping[str, bool]
 """Whether the model passed each job's test. A job that was never tested is missing, and uses the model."""
 
 
-class JobModel:
-    """A `ChatModel` for one job. The messages of its `LlmError`s are safe to show to any user."""
+@dataclass(frozen=True)
+class GatedModel:
+    """A server's `ChatModel`. The messages of its `LlmError`s are safe to show to any user.
 
-    def __init__(
-        self, model: ChatModel, job: LanguageJob, load_results: Callable[[], Awaitable[AbilityResults]]
-    ) -> None:
-        self._model, self._load_results = model, load_results
-        self._job: LanguageJob = job
+    Attributes:
+        cached_model: `model` behind the response cache.
+        job: The name of the job that uses it, set by `for_job`.
+    """
+
+    model: ChatModel
+    cached_model: ChatModel
+    load_results: Callable[[], Awaitable[AbilityResults]]
+    job: str = ""
+
+    def for_job(self, job: str, *, cached: bool) -> Self:
+        """Return the model for the job of this name. With `cached`, a repeated request gets the stored response."""
+        return replace(self, job=job, model=self.cached_model if cached else self.model)
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         """Return the model's response, or raise `LlmError` if it failed this job's ability test."""
         await self._require_ability()
         with _hide_provider_text():
-            return await self._model.complete(messages, schema=schema)
+            return await self.model.complete(messages, schema=schema)
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
         """Stream the model's response, or raise `LlmError` if it failed this job's ability test."""
         await self._require_ability()
         with _hide_provider_text():
-            async for piece in self._model.stream(messages):
+            async for piece in self.model.stream(messages):
                 yield piece
 
     async def _require_ability(self) -> None:
-        if (await self._load_results()).get(self._job) is False:
+        if (await self.load_results()).get(self.job) is False:
             raise LlmError("the model failed the ability test for this job (see `parley doctor`)")
 
 

@@ -1,12 +1,15 @@
-"""Test whether a model is able to choose debate moves, on one turn with known answers."""
+"""A twin's `debate` job: choose the moves of one turn."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
-from actors.moves.interface import MoveRequest
-from actors.moves.llm import LlmPolicy
+from actors.moves.interface import MovePolicy, MoveRequest
+from actors.moves.llm import LlmPolicy, select_entries
+from actors.moves.offline import OfflinePolicy, list_term_moves
 from parley.ballots import Move, SealedBallot
-from parley.debate import Turn
+from parley.debate import Speech, Turn
+from parley.llm.job import Job
 from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
@@ -15,6 +18,31 @@ from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.choice import ChoiceIssue
 from parley.terms import Need
+
+
+def build_policy(model: ChatModel | None) -> MovePolicy:
+    """Return a policy that uses the model, if there is one, and reports a fallback in its speech."""
+    return _Policy(model)
+
+
+@dataclass(frozen=True)
+class _Policy:
+    model: ChatModel | None
+
+    async def choose(self, request: MoveRequest) -> Speech:
+        result = await DEBATE.within(request.timeout_s).run(self.model, request)
+        return result.value.replace(fallback=result.fallback)
+
+
+async def _choose_with_llm(model: ChatModel, request: MoveRequest) -> Speech:
+    """Let the LLM speak about the entries that it may see, and code about the others."""
+    speech = await LlmPolicy(model).choose(request)
+    shown = {entry.id for entry in select_entries(request)}
+    unseen = replace(request, entries=[entry for entry in request.entries if entry.id not in shown])
+    return speech.replace(moves=(*list_term_moves(unseen), *speech.moves))
+
+
+# --- the ability test
 
 _NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
 _PLACE = ChoiceIssue(
@@ -71,3 +99,6 @@ def _build_request() -> MoveRequest:
 
 async def _suggest_nothing(_: Issue) -> Sequence[Candidate]:
     return ()
+
+
+DEBATE = Job("debate", llm=_choose_with_llm, offline=OfflinePolicy().choose, test=check_ability, cached=False)

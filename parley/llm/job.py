@@ -1,0 +1,91 @@
+"""A language job: work that an LLM does if it can, and that offline code does otherwise."""
+
+import asyncio
+import logging
+from collections.abc import Awaitable, Callable
+from dataclasses import KW_ONLY, dataclass, replace
+from typing import Concatenate, Self
+
+from parley.cost import Cost, collect_costs, report_cost
+from parley.errors import LlmError
+from parley.fallback import Fallback
+from parley.llm.gate import GatedModel
+from parley.ports import ChatModel
+
+log = logging.getLogger(__name__)
+
+type AbilityTest = Callable[[ChatModel], Awaitable[list[str]]]
+"""Runs cases with known answers, and describes each that the model gets wrong. Raises `LlmError`."""
+
+
+@dataclass(frozen=True)
+class JobResult[R]:
+    """The result of one run.
+
+    Attributes:
+        fallback: Why the LLM did not produce `value`. None if it did, or if there is no LLM.
+        cost: The LLM usage, also of a failed attempt.
+    """
+
+    value: R
+    fallback: Fallback | None
+    cost: Cost
+
+
+@dataclass(frozen=True)
+class Job[**P, R]:
+    """Two implementations of one function, with parameters `P` and result `R`.
+
+    Attributes:
+        name: Shown to users in a fallback report. Jobs of the same name share one ability test.
+        llm: Takes the model first. Raises `LlmError` if the model fails or its output is unusable.
+        offline: Runs if there is no model, or after `llm` has failed.
+        test: Run by `parley doctor`. A model that fails it is not used for jobs of this name.
+        cached: Store responses with the person's data and reuse them. Set it to False if a response can be about
+            other people, whose erasure would not reach it.
+        timeout_s: How long `llm` may take in all. None leaves only the timeout of each request.
+    """
+
+    name: str
+    _: KW_ONLY
+    llm: Callable[Concatenate[ChatModel, P], Awaitable[R]]
+    offline: Callable[P, Awaitable[R]]
+    test: AbilityTest | None = None
+    cached: bool = True
+    timeout_s: float | None = None
+
+    def within(self, timeout_s: float | None) -> Self:
+        """Return the same job with another timeout."""
+        return replace(self, timeout_s=timeout_s)
+
+    def bind(self, model: ChatModel) -> ChatModel:
+        """Apply this job's ability gate and cache policy to a server's model. Other models have neither."""
+        if isinstance(model, GatedModel):
+            return model.for_job(self.name, cached=self.cached)
+        return model
+
+    async def run(self, model: ChatModel | None, /, *args: P.args, **kwargs: P.kwargs) -> JobResult[R]:
+        """Do the job with the model, or offline if it is None, unfit, failing or late. Never raises `LlmError`."""
+        if model is None:
+            return JobResult(await self.offline(*args, **kwargs), None, Cost())
+        costs: list[Cost] = []
+        try:
+            with collect_costs(costs):
+                value = await self._limit_time(self.llm(self.bind(model), *args, **kwargs))
+            fallback = None
+        except LlmError as error:
+            log.warning("the LLM failed; working offline", extra={"job": self.name, "code": error.code, "error": error})
+            value = await self.offline(*args, **kwargs)
+            fallback = Fallback(job=self.name, reason=str(error))
+        finally:
+            cost = sum(costs, Cost())
+            report_cost(cost)  # to a caller that adds up several jobs
+        return JobResult(value, fallback, cost)
+
+    async def _limit_time(self, work: Awaitable[R]) -> R:
+        if self.timeout_s is None:
+            return await work
+        try:
+            return await asyncio.wait_for(work, self.timeout_s)
+        except TimeoutError as cause:
+            raise LlmError("The model did not answer in time.") from cause
