@@ -12,8 +12,7 @@ from rich.text import Text
 
 from parley.ballots import Move, ProposalVersion
 from parley.outcomes import TaskShare
-from scenarios.demo.certificate import VERBS
-from scenarios.demo.run_record import DemoCheck, Interview, RunRecord, name_speaker
+from scenarios.demo.run_record import DemoCheck, Interview, RunRecord, name_action, name_speaker
 from scenarios.demo.story import Story
 
 _SPEAKER_WIDTH = 18
@@ -83,7 +82,7 @@ class Narrator:
         name = name_speaker(move, {person.id: person.name for person in self._story.people})
         speaker = _plain(name, f"bold {self._colours.get(move.speaker, '')}")
         row = Table.grid(Column(min_width=_SPEAKER_WIDTH), Column(), padding=(0, 1))
-        row.add_row(Text.assemble(speaker, (f" {VERBS[move.kind]}", "dim")), _plain(move.text))
+        row.add_row(Text.assemble(speaker, (f" {name_action(move)}", "dim")), _plain(move.text))
         self._console.print(row)
 
     def print_version(self, version: ProposalVersion) -> None:

@@ -1,6 +1,5 @@
 """Render a demo run as one self-contained HTML page, without scripts. All user content is escaped."""
 
-from collections.abc import Iterator
 from datetime import datetime
 from functools import cache, partial
 from pathlib import Path
@@ -13,8 +12,7 @@ from parley.ballots import SealedBallot, SealedStance
 from parley.options import Option
 from parley.records import Value
 from parley.verdicts import VetoRecord
-from scenarios.demo.certificate import OUTCOMES, RULES, VERBS, explain_certificate, get_option_label
-from scenarios.demo.run_record import GraphVote, RunRecord, name_speaker
+from scenarios.demo.run_record import GraphVote, RunRecord, name_action, name_speaker
 
 MAX_SCORE = 5.0
 HUES = 8  # The number of colours in the style sheet. They repeat for more people.
@@ -108,18 +106,14 @@ def _build_context(record: RunRecord) -> dict[str, Any]:
     return {
         "record": record,
         "verdict": record.room.verdict,
-        "outcome": OUTCOMES[record.room.verdict.outcome] if record.room.verdict else "No verdict",
         "seats": build_avatars(record),
         "rows": table[:MAX_VISIBLE_OPTIONS],
         "folded": table[MAX_VISIBLE_OPTIONS:],
         "name_speaker": partial(name_speaker, names=record.people),
+        "name_action": name_action,
         "debate": record.room.talk,
-        "verbs": VERBS,
         "labels": {option.id: option.label for option in record.room.options},
-        "findings": explain_certificate(record),
-        "rules": _compare_rules(record),
         "rulings": group_vetoes(record),
-        "worst_regret": max((regret.points for regret in _get_regrets(record)), default=0.0),
         "tracks": list_vote_histories(record),
         "broken": [check for check in record.checks if not check.kept],
     }
@@ -177,7 +171,7 @@ def group_vetoes(record: RunRecord) -> list[VetoGroup]:
         VetoGroup(
             name=record.get_name(person),
             reason=reason,
-            options=tuple(dict.fromkeys(veto.label or get_option_label(record, veto.option) for veto in vetoes)),
+            options=tuple(dict.fromkeys(veto.label for veto in vetoes)),
             evidence=tuple(dict.fromkeys(f"{veto.veto.kind} {veto.veto.evidence_id}" for veto in vetoes)),
         )
         for (person, reason), vetoes in grouped.items()
@@ -196,21 +190,6 @@ def list_vote_histories(record: RunRecord) -> list[VoteHistory]:
 def _list_votes(record: RunRecord, person: str) -> tuple[GraphVote, ...]:
     found = {vote.valid_from: vote for vote in (*record.sealed.votes, *record.now.votes) if vote.person == person}
     return tuple(found[moment] for moment in sorted(found))
-
-
-def _compare_rules(record: RunRecord) -> Iterator[tuple[str, str, bool]]:
-    """Yield each voting rule's name, its winner's label and whether that is the actual winner."""
-    verdict = record.room.verdict
-    if verdict is None:
-        return
-    names = {**{key: text.split(" (")[0] for key, text in RULES.items()}, "condorcet": "Condorcet"}
-    for rule, option in verdict.certificate.winners.model_dump().items():
-        same = verdict.winner is not None and option == verdict.winner.id
-        yield names[rule], get_option_label(record, option), same
-
-
-def _get_regrets(record: RunRecord) -> tuple[Any, ...]:
-    return record.room.verdict.certificate.regrets if record.room.verdict else ()
 
 
 def _get_initials(name: str) -> str:

@@ -158,3 +158,8 @@ class RunRecord(Value):
 def name_speaker(move: Move, names: Mapping[str, str]) -> str:
     """Return who made a move, given the display names by person ID."""
     return "Mediator" if move.speaker == MEDIATOR else names.get(move.speaker, "Somebody")
+
+
+def name_action(move: Move) -> str:
+    """Return the verb that follows the speaker's name."""
+    return "reports" if move.kind == "inform" else f"{move.kind}s"

@@ -90,7 +90,7 @@ VERDICT = Verdict(
             Regret(person="cy", points=0.0, own_best=CORN.id),
         ),
         seed=7,
-        lot=(),
+        tied=(),
         charter_hash="5f0c1a7be2d94c33",
         predicted_share=0.0,
     ),

@@ -8,7 +8,6 @@ import pytest
 
 from parley.ballots import Absence
 from parley.errors import ErrorCode
-from scenarios.demo.certificate import explain_certificate
 from scenarios.demo.report import build_option_rows, group_vetoes, list_vote_histories, render_report
 from scenarios.demo.run_record import DemoCheck, RunRecord
 from tests.unit.scenarios.story_sample import CORN, FISH, SATAY, make_run
@@ -77,13 +76,12 @@ def test_both_rounds_of_a_changed_score_are_shown() -> None:
 
 
 def test_a_version_shows_the_move_that_caused_it() -> None:
-    assert f"SealedBallot 1: {FISH.label} Somebody reports: The corn is fresh." in parse_report(make_run()).words
+    assert f"Ballot 1: {FISH.label} Somebody reports: The corn is fresh." in parse_report(make_run()).words
 
 
 def test_a_veto_is_shown_with_its_reason() -> None:
     words = parse_report(make_run()).words
     assert "rules it out: Cy must not have peanuts" in words
-    assert "One option was ruled out by Cy, with evidence." in words
 
 
 def test_vetoes_are_grouped_by_person_and_reason() -> None:
@@ -91,20 +89,12 @@ def test_vetoes_are_grouped_by_person_and_reason() -> None:
     assert run.room.verdict is not None
     (veto,) = run.room.verdict.certificate.vetoes
     both = run.room.verdict.certificate.model_copy(
-        update={"vetoes": (veto, veto.model_copy(update={"option": "another satay"}))}
+        update={"vetoes": (veto, veto.model_copy(update={"label": "another satay"}))}
     )
     verdict = run.room.verdict.model_copy(update={"certificate": both})
     (group,) = group_vetoes(run.model_copy(update={"room": run.room.model_copy(update={"verdict": verdict})}))
     assert (group.name, group.options) == ("Cy", (SATAY.label, "another satay"))
     assert group.evidence == ("dealbreaker e-allergy",)
-
-
-def test_certificate_is_explained() -> None:
-    notes = {finding.title: finding.text for finding in explain_certificate(make_run())}
-    assert notes["Quorum"] == "3 voted, 2 were needed."
-    assert notes["Margin"] == "Ahead by 1 vote in the runoff."
-    assert notes["Largest concession"] == "Bo gave up most: 1.5 points below their own best option."
-    assert list(notes)[:4] == ["Quorum", "Not contested", "Condorcet winner", "Margin"]
 
 
 def test_vote_history_is_chronological() -> None:
@@ -197,8 +187,7 @@ def test_a_room_without_a_winner_is_explained() -> None:
         update={"outcome": "no_quorum", "winner": None, "explanation": "Too few voted.", "certificate": certificate}
     )
     words = parse_report(run.model_copy(update={"room": run.room.model_copy(update={"verdict": verdict})})).words
-    assert "No decision: too few answered" in words
-    assert "1 voted, 2 were needed. Without an answer: Bo." in words
+    assert "Too few voted." in words
     assert "Bo in ballots: no answer in 30 s VOTE_ERROR" in words
 
 
