@@ -391,7 +391,7 @@ class PublishedRound:
 
     def _publish_certificate(self, certificate: Certificate) -> Certificate:
         changes: dict[str, object] = {}
-        for field in ("vetoes", "struck", "gave_way"):
+        for field in ("vetoes", "struck"):
             changes[field] = tuple(
                 each.model_copy(update={"veto": self._publish_veto(each.person, each.veto)})
                 for each in getattr(certificate, field)
@@ -406,7 +406,7 @@ class PublishedRound:
                 "pareto": None,
                 "dominated_by": None,
                 "flips": (),
-                "lot": certificate.lot if self._total_step is not None else (),
+                "tied": certificate.tied if self._total_step is not None else (),
                 "regrets": tuple(each for each in certificate.regrets if each.person not in self._hidden),
                 "predictions": tuple(each for each in certificate.predictions if each.person not in self._hidden),
                 "predicted_share": sum(each.predicted for each in visible) / max(1, len(visible)),

@@ -20,10 +20,10 @@ Rule = str
 class Winners(Value):
     """The ID of the winning option under each reference rule, or None if the rule has no winner."""
 
-    star: str | None
-    schulze: str | None
-    approval: str | None
-    condorcet: str | None
+    star: str | None = None
+    schulze: str | None = None
+    approval: str | None = None
+    condorcet: str | None = None
     least_cost: str | None = None  # None also where nobody named a cost
 
 
@@ -93,13 +93,12 @@ class Certificate(Value):
         pareto: The winner is Pareto optimal. None without a winner, or with secret ballots.
         dominated_by: An option that nobody scores lower than the winner and somebody scores higher.
         seed: The room's random seed.
-        lot: The options in a random tie-break. Empty if there was none.
+        tied: The options in a random tie-break. Empty if there was none.
         turn_taking: A tie was broken in favour of the people who gave way in earlier rooms. They are never named.
         charter_hash: The hash of the room's configuration.
         predicted_share: The share of ballots that are predicted, from 0 to 1.
         flips: Small changes that would give another winner.
         struck: Vetoes that were ignored because the person's memory does not support them.
-        gave_way: Doubtful vetoes that were ignored. Only in verdicts of earlier versions.
         veto_rule: What a veto meant. None in a small room in which any veto blocks.
     """
 
@@ -115,23 +114,21 @@ class Certificate(Value):
     dominated_by: str | None
     regrets: tuple[Regret, ...]
     seed: int
-    lot: tuple[str, ...]
+    tied: tuple[str, ...]
     charter_hash: str
     predicted_share: float
     predictions: tuple[Prediction, ...] = ()
     turn_taking: bool = False
     flips: tuple[Flip, ...] = ()
     struck: tuple[VetoRecord, ...] = ()
-    gave_way: tuple[VetoRecord, ...] = ()
-    veto_rule: VetoRule | None = Field(default=None, exclude_if=lambda rule: rule is None)
+    veto_rule: VetoRule | None = None
 
 
-class Verdict(Value):
-    """The result of one round of a room.
+class RoundResult(Value):
+    """What one round of a room found, from all ballots.
 
     Attributes:
         summary: The decision and why, in short. It is written for each reader, and never stored.
-        explanation: All reasons and caveats.
         turnout: Set if the room expects a number of people, or if fewer than half had an opinion on its winner.
         provisional: The winner may be impossible for somebody who has not confirmed it.
         pending: Why the verdict is provisional.
@@ -152,9 +149,8 @@ class Verdict(Value):
     outcome: Outcome
     winner: Option | None
     summary: VerdictSummary | None = Field(default=None, exclude_if=lambda summary: summary is None)
-    explanation: str
     certificate: Certificate
-    turnout: Turnout | None = Field(default=None, exclude_if=lambda turnout: turnout is None)
+    turnout: Turnout | None = None
     provisional: bool = False
     pending: tuple[PendingCheck, ...] = ()
     without_opinion: tuple[PersonId, ...] = ()
@@ -172,4 +168,10 @@ class Verdict(Value):
     claims: tuple[Claim, ...] = ()
     commitments: tuple[Commitment, ...] = ()
     before_debate: str | None = None
-    alternative: str | None = Field(default=None, exclude_if=lambda label: label is None)
+    alternative: str | None = None
+
+
+class Verdict(RoundResult):
+    """A result with its `explanation`, as the journal stores it. Readers get a `PublicVerdict`."""
+
+    explanation: str

@@ -8,9 +8,7 @@ from negotiation.people.submissions import NO, YES
 from negotiation.tally.explanation import describe_alternative, describe_pending, format_result, state_outcome
 from parley.identity import derive_id
 from parley.outcomes import PendingCheck, Question
-from parley.verdicts import Certificate, Verdict
-
-_KEPT_FIELDS = ("outcome", "winner", "subgroups", "members", "commitments", "turnout", "remedy", "before_debate")
+from parley.verdicts import Certificate, RoundResult, Verdict
 
 
 def keep_accepted(history: RoomHistory, counted: Verdict, members: Collection[str]) -> Verdict:
@@ -33,18 +31,29 @@ def keep_accepted(history: RoomHistory, counted: Verdict, members: Collection[st
         return counted
     is_refused = len(answers) - answers.count(False) < needed
     pending = _list_obstacles(accepted, counted, history.current)
-    kept = counted.model_copy(
-        update={
-            **{name: getattr(accepted, name) for name in _KEPT_FIELDS},
-            "certificate": _count_overruled(history, accepted, counted.certificate),
-            "alternative": format_result(config, counted),
-            "provisional": bool(pending),
-            "pending": pending,
-            "questions": () if is_refused else tuple(each for each in questions if each.id not in given),
-        }
+    kept = RoundResult(
+        outcome=accepted.outcome,
+        winner=accepted.winner,
+        subgroups=accepted.subgroups,
+        members=accepted.members,
+        commitments=accepted.commitments,
+        turnout=accepted.turnout,
+        remedy=accepted.remedy,
+        before_debate=accepted.before_debate,
+        provisional=bool(pending),
+        pending=pending,
+        questions=() if is_refused else tuple(each for each in questions if each.id not in given),
+        alternative=format_result(config, counted),
+        certificate=_count_overruled(history, accepted, counted.certificate),
+        without_opinion=counted.without_opinion,
+        count=counted.count,
+        fallbacks=counted.fallbacks,
+        rejected=counted.rejected,
+        context=counted.context,
+        claims=counted.claims,
     )
     sentences = [state_outcome(config, kept), *describe_pending(config, kept), describe_alternative(config, kept)]
-    return kept.model_copy(update={"explanation": " ".join(sentences)})
+    return Verdict(**dict(kept), explanation=" ".join(sentences))
 
 
 def _find_accepted(history: RoomHistory) -> Verdict | None:
@@ -128,7 +137,7 @@ def _count_overruled(history: RoomHistory, accepted: Verdict, certificate: Certi
     if (rule := certificate.veto_rule) is None:
         return certificate
     overruled = len(history.list_overruled(history.current, accepted))
-    return certificate.model_copy(update={"veto_rule": rule.model_copy(update={"overruled": overruled})})
+    return certificate.replace(veto_rule=rule.replace(overruled=overruled))
 
 
 def _list_obstacles(accepted: Verdict, counted: Verdict, record: RoundRecord) -> tuple[PendingCheck, ...]:

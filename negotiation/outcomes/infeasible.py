@@ -10,7 +10,6 @@ from parley.ballots import Veto
 from parley.options import NO_OPINION, Option, make_option
 from parley.outcomes import Remedy, Subgroup
 from parley.proposals import format_option
-from parley.verdicts import Verdict
 
 MAX_SUBGROUPS = 3
 _MAX_OPTIONS = 24  # options: 2,024 triples
@@ -94,14 +93,12 @@ def _suggest_overtime(inputs: TallyInput, splits: AssignmentResult) -> Remedy:
     return Remedy(label=label, people=tuple(splits.overtime), text=f"They would fit if {needed}: {label}.")
 
 
-def find_subgroups(inputs: TallyInput, verdict: Verdict) -> tuple[Subgroup, ...]:
+def find_subgroups(inputs: TallyInput, *, has_winner: bool) -> tuple[Subgroup, ...]:
     """Split voters into up to three groups that each accept an option; empty if needless or impossible.
 
-    A group with a winner splits only if somebody dislikes it and nobody ends up alone or with a disliked option.
+    A group that `has_winner` splits only if somebody dislikes it and nobody ends up alone or with a disliked option.
     """
-    if verdict.winner is None and verdict.outcome != "all_vetoed":
-        return ()
-    least, smallest = (NO_OPINION, 2) if verdict.winner else (0.0, 1)
+    least, smallest = (NO_OPINION, 2) if has_winner else (0.0, 1)
     accepted = {
         ballot.person: {
             each.option: each.score for each in ballot.stances if each.status == "met" and each.score >= least

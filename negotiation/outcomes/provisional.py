@@ -6,17 +6,18 @@ A room knows a constraint only by its evidence ID, so nothing here can name a ne
 from collections.abc import Iterator, Mapping, Sequence
 
 from negotiation.options.opinions import Opinions
+from negotiation.outcomes.classification import Ending
 from negotiation.people.mandate import build_mandates
 from negotiation.people.submissions import NO, YES, Submission, format_refusal, has_confirmed_context
-from negotiation.tally.explanation import CONTEXT_PENDING, PENDING_SENTENCES, describe_unused
+from negotiation.tally.explanation import PENDING_SENTENCES
 from negotiation.tally.inputs import TallyInput
+from parley.context import ContextCheck
 from parley.identity import derive_id
 from parley.night import NIGHT_EVIDENCE
 from parley.options import Candidate, Option
 from parley.outcomes import PendingCheck, PendingReason, Question, QuestionPart
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
-from parley.verdicts import Verdict
 
 _QUESTION_HINTS: dict[PendingReason, str] = {
     "constraint": "It may conflict with one of your constraints.",
@@ -29,36 +30,26 @@ _QUESTION_HINTS: dict[PendingReason, str] = {
 class Confirmations:
     """The parts of a round's result that people have yet to confirm. `submissions` are by journal ID."""
 
-    def __init__(self, inputs: TallyInput, verdict: Verdict, submissions: Mapping[str, Submission]) -> None:
-        self._inputs, self._verdict, self._submissions = inputs, verdict, submissions
+    def __init__(self, inputs: TallyInput, ending: Ending, submissions: Mapping[str, Submission]) -> None:
+        self._inputs, self._ending, self._submissions = inputs, ending, submissions
         self._opinions = Opinions(inputs.proposal, inputs.positions)
         self._ballots = {ballot.person: ballot for ballot in inputs.ballots}
         self._mandates = build_mandates(inputs.proposal.participants, inputs.config, submissions)
         self._absent = {each.person for each in inputs.absences if each.phase == "positions"}
-        self._overruled = inputs.overruled.get(verdict.winner.id, ()) if verdict.winner else ()
+        self._overruled = inputs.overruled.get(ending.winner.id, ()) if ending.winner else ()
         self._parts = {person: self._find_unconfirmed(person, option) for person, option in self._list_results()}
 
-    def mark_provisional(self) -> Verdict:
-        """Return the verdict, with whatever makes it provisional at the start of its explanation."""
-        config, verdict = self._inputs.config, self._verdict
-        pending, sentences = [*verdict.pending], [PENDING_SENTENCES[each.kind] for each in verdict.pending]
-        for reason, sentence in PENDING_SENTENCES.items() if self._could_be_blocked() else ():
-            if people := [person for person, parts in self._parts.items() if reason in _list_reasons(parts)]:
-                pending += (PendingCheck(kind=reason, person=person) for person in people)
-                sentences.append(sentence.format(config.format_names(people)))
-        if config.unused and (verdict.winner or verdict.subgroups):
-            pending.append(PendingCheck(kind="unused"))
-            sentences.append(describe_unused(config))
-        is_confirmed = has_confirmed_context(self._submissions.values())
-        if any(each.status == "unknown" for each in verdict.context) and not is_confirmed:
-            pending.append(PendingCheck(kind="context"))
-            sentences.append(CONTEXT_PENDING)
-        if not pending:
-            return verdict
-        label = self._inputs.labels[verdict.winner.id] if verdict.winner else "the group splits"
-        rest = verdict.explanation.removeprefix(f"Decided: {label}. ")
-        explanation = " ".join([f"Provisional: {label}.", *sentences, rest])
-        return verdict.model_copy(update={"provisional": True, "pending": tuple(pending), "explanation": explanation})
+    def list_pending(self, context: Sequence[ContextCheck]) -> Iterator[PendingCheck]:
+        """Yield what makes the result provisional, given what the project's `context` says about it."""
+        if self._could_be_blocked():
+            for reason in PENDING_SENTENCES:
+                for person, parts in self._parts.items():
+                    if reason in _list_reasons(parts):
+                        yield PendingCheck(kind=reason, person=person)
+        if self._inputs.config.unused and (self._ending.winner or self._ending.subgroups):
+            yield PendingCheck(kind="unused")
+        if any(each.status == "unknown" for each in context) and not has_confirmed_context(self._submissions.values()):
+            yield PendingCheck(kind="context")
 
     def list_questions(self) -> list[Question]:
         """Return at most one question per person: about the result, or else about a disputed veto of theirs."""
@@ -73,10 +64,10 @@ class Confirmations:
         return config.veto_policy != "share" or len(self._overruled) + in_doubt > config.veto_limit
 
     def _list_results(self) -> list[tuple[str, Option]]:
-        if self._verdict.winner is not None:
-            return [(x, self._verdict.winner) for x in self._inputs.proposal.participants if x not in self._overruled]
+        if self._ending.winner is not None:
+            return [(x, self._ending.winner) for x in self._inputs.proposal.participants if x not in self._overruled]
         options = {option.id: option for option in self._inputs.options}
-        return [(person, options[group.option]) for group in self._verdict.subgroups for person in group.people]
+        return [(person, options[group.option]) for group in self._ending.subgroups for person in group.people]
 
     def _find_unconfirmed(self, person: str, option: Option) -> list[QuestionPart]:
         own = [(*part, self._find_unknown(person, *part)) for part in self._list_commitments(person, option)]

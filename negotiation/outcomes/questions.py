@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import chain, islice
 
 from negotiation.options.opinions import Opinions
+from negotiation.outcomes.classification import Ending
 from negotiation.people.mandate import ACCEPTED_SCORE, infer_ballot
 from negotiation.people.submissions import MAX_SCORE, NO, YES
 from negotiation.tally.inputs import TallyInput
@@ -15,36 +16,35 @@ from parley.options import NO_OPINION, Candidate, Option
 from parley.outcomes import Question
 from parley.proposals import Proposal, format_option
 from parley.questions import Issue
-from parley.verdicts import Verdict
 
 MAX_QUESTIONS = 3
 _MAX_RIVALS = 3  # runners-up that are tested against the winner
 
 
 def select_questions(
-    inputs: TallyInput, verdict: Verdict, required: Sequence[Question], answered: Collection[str]
+    inputs: TallyInput, ending: Ending, required: Sequence[Question], answered: Collection[str]
 ) -> tuple[Question, ...]:
     """Return the required questions, then the most useful ones for other people, up to three in all.
 
     Args:
         inputs: The round's options and final ballots.
-        verdict: Its result.
+        ending: How it ends.
         required: The questions of a provisional verdict. They are kept even if there are more than three.
         answered: The IDs of questions not to ask again.
     """
     found: Iterator[Question] = iter(())
-    if verdict.winner is not None:
-        rivals = _list_rivals(inputs, verdict.winner)
+    if ending.winner is not None:
+        rivals = _list_rivals(inputs, ending.winner)
         found = chain(
-            (question for question, _ in sorted(_ask_unknowns(inputs, verdict.winner), key=lambda each: -each[1])),
-            _ask_pivotal_opinions(inputs, verdict.winner, rivals),
+            (question for question, _ in sorted(_ask_unknowns(inputs, ending.winner), key=lambda each: -each[1])),
+            _ask_pivotal_opinions(inputs, ending.winner, rivals),
             _ask_opinions(inputs, inputs.unfilled_issues, inputs.config.electors),
-            () if inputs.config.is_large else _ask_pivotal_unknowns(inputs, verdict.winner, rivals),
+            () if inputs.config.is_large else _ask_pivotal_unknowns(inputs, ending.winner, rivals),
         )
-    elif verdict.outcome in ("no_opinion", "no_candidates"):
+    elif ending.outcome in ("no_opinion", "no_candidates"):
         found = _ask_opinions(inputs, [*inputs.proposal.issues, *inputs.unfilled_issues], inputs.config.electors)
-    elif verdict.outcome == "no_quorum" and verdict.turnout:  # everybody's answer is useful
-        silent = verdict.without_opinion if inputs.ballots else inputs.config.electors
+    elif ending.outcome == "no_quorum" and ending.turnout:  # everybody's answer is useful
+        silent = ending.without_opinion if inputs.ballots else inputs.config.electors
         silent = () if inputs.config.is_large and inputs.options else silent  # their invitation asks for a vote
         opinions = _ask_opinions(inputs, [*inputs.proposal.issues, *inputs.unfilled_issues], silent)
         return tuple({each.person: each for each in opinions if each.id not in answered}.values())

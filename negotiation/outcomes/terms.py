@@ -1,26 +1,35 @@
 """Add a debate's claims and commitments to the verdict, with the questions that they raise."""
 
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from negotiation.people.approvals import Approvals, derive_question_id
 from negotiation.people.submissions import NO, YES
 from negotiation.tally.inputs import TallyInput
+from parley.options import Option
 from parley.outcomes import PendingCheck, Question
 from parley.proposals import Proposal
 from parley.terms import Claim, Commitment
 from parley.verdicts import Verdict
 
 
-def attach_terms(verdict: Verdict, inputs: TallyInput, approvals: Approvals) -> Verdict:
-    """List the claims, and the commitments that the result needs. Unsettled ones about the result are pending."""
-    split = {group.option for group in verdict.subgroups}
-    chosen = {part for each in inputs.options if each == verdict.winner or each.id in split for part in each.parts}
+class SettledTerms(NamedTuple):
+    """A debate's claims, the commitments that the result needs, and what is unsettled about them."""
+
+    claims: tuple[Claim, ...]
+    commitments: tuple[Commitment, ...]
+    pending: tuple[PendingCheck, ...]
+
+
+def settle_terms(inputs: TallyInput, options: Sequence[Option], approvals: Approvals) -> SettledTerms:
+    """Return the terms of a round that chose these `options`, given people's answers so far."""
+    chosen = {part for option in options for part in option.parts}
     claims = tuple(move.claim for move in approvals.settle_claims(inputs.moves) if move.claim)
     commitments = tuple(x.commitment for x in inputs.moves if x.commitment and x.commitment.target in chosen)
     pending = [PendingCheck(kind="commitment")] if any(each.status == "pending" for each in commitments) else []
     if any(each.target in chosen and _is_open_warning(each, inputs.proposal) for each in claims):
         pending.append(PendingCheck(kind="claim"))
-    return verdict.model_copy(update={"claims": claims, "commitments": commitments, "pending": tuple(pending)})
+    return SettledTerms(claims, commitments, tuple(pending))
 
 
 def _is_open_warning(claim: Claim, proposal: Proposal) -> bool:

@@ -1,13 +1,12 @@
 """Tally the ballots and build the certificate with which anybody can verify the result."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
 
 import numpy as np
 
 from negotiation.options.opinions import Opinions
 from negotiation.tally.bargain import build_table
-from negotiation.tally.explanation import explain_verdict
 from negotiation.tally.inputs import TallyInput
 from negotiation.tally.turn_taking import take_turns_on_tie
 from negotiation.voting.registry import select_winner
@@ -27,7 +26,7 @@ from parley.ballots import Absence, Move, SealedBallot
 from parley.options import NO_OPINION
 from parley.outcomes import Outcome
 from parley.rooms.config import RoomConfig
-from parley.verdicts import Certificate, Flip, Prediction, Regret, Verdict, VetoRecord, Winners
+from parley.verdicts import Certificate, Flip, Prediction, Regret, VetoRecord, VetoRule, Winners
 
 type WinnerFunction = Callable[[BallotMatrix], str]
 """Returns the ID of the winning option under the room's rule."""
@@ -40,21 +39,24 @@ _FLIP_TEMPLATES = {
 }
 
 
-def tally_ballots(inputs: TallyInput) -> Verdict:
-    """Apply the room's voting rule and return the verdict with its certificate and explanation.
+@dataclass(frozen=True)
+class Tally:
+    """What the voting rule says, before turnout and ties are considered. `result` is None unless it is `decided`."""
 
-    The order of the ballots does not affect the result.
-    """
-    config = inputs.config
+    outcome: Outcome
+    result: RuleResult | None
+    matrix: BallotMatrix
+    tie_breaker: TieBreaker
+
+
+def tally_ballots(inputs: TallyInput) -> Tally:
+    """Apply the room's voting rule. The order of the ballots does not affect the result."""
     ids = [option.id for option in inputs.options]
     matrix = build_matrix(ids, inputs.ballots)
-    tie_breaker = TieBreaker(ids, config.make_rng("lot"))
+    tie_breaker = TieBreaker(ids, inputs.config.make_rng("lot"))
     outcome = _determine_outcome(inputs, matrix)
     result = _apply_rule(inputs, matrix, tie_breaker, inputs.moves) if outcome == "decided" else None
-    certificate = _build_certificate(inputs, matrix, result, tie_breaker)
-    winner = None if result is None else next(option for option in inputs.options if option.id == result.winner)
-    verdict = Verdict(outcome=outcome, winner=winner, explanation="", certificate=certificate)
-    return verdict.model_copy(update={"explanation": explain_verdict(inputs, verdict)})
+    return Tally(outcome, result, matrix, tie_breaker)
 
 
 def _apply_rule(
@@ -74,7 +76,7 @@ def build_blank_certificate(config: RoomConfig, absences: Sequence[Absence], pre
     """Build the certificate of a round that ended without a tally after `present` ballots."""
     return Certificate(
         rule=config.rule,
-        winners=Winners(star=None, schulze=None, approval=None, condorcet=None),
+        winners=Winners(),
         contested=False,
         margin=0.0,
         vetoes=(),
@@ -85,7 +87,7 @@ def build_blank_certificate(config: RoomConfig, absences: Sequence[Absence], pre
         dominated_by=None,
         regrets=(),
         seed=config.seed,
-        lot=(),
+        tied=(),
         charter_hash=config.hash,
         predicted_share=0.0,
     )
@@ -101,15 +103,16 @@ def _determine_outcome(inputs: TallyInput, matrix: BallotMatrix) -> Outcome:
     return "decided" if matrix.options else "all_vetoed"
 
 
-def _build_certificate(
-    inputs: TallyInput, matrix: BallotMatrix, result: RuleResult | None, tie_breaker: TieBreaker
-) -> Certificate:
-    ballots = inputs.ballots
-    witness = (
-        None
-        if result is None
-        else find_dominator(matrix.options, matrix.get_utilities(inputs.config.rule), result.winner)
-    )
+def build_certificate(inputs: TallyInput, tally: Tally, *, has_winner: bool) -> Certificate:
+    """Build a tally's certificate. Unless the round `has_winner`, it says nothing about the option that led."""
+    config, ballots, matrix, tie_breaker = inputs.config, inputs.ballots, tally.matrix, tally.tie_breaker
+    result = tally.result if has_winner else None
+    witness, regrets, flips = None, (), ()
+    if result:
+        witness = find_dominator(matrix.options, matrix.get_utilities(config.rule), result.winner)
+    if result and not config.is_large:
+        regrets = _compute_regrets(config, matrix, result.winner)
+        flips = _find_flips(inputs, matrix, lambda other: _apply_rule(inputs, other, tie_breaker).winner)
     winners = _compare_rules(matrix, result, tie_breaker)
     return Certificate(
         rule=inputs.config.rule,
@@ -122,26 +125,31 @@ def _build_certificate(
         present=len(ballots),
         pareto=None if result is None else witness is None,
         dominated_by=witness,
-        regrets=()
-        if result is None or inputs.config.is_large
-        else _compute_regrets(inputs.config, matrix, result.winner),
+        regrets=regrets,
         seed=inputs.config.seed,
-        lot=() if result is None else result.drawn,
+        tied=() if result is None else result.drawn,
         turn_taking=result is not None and result.turn_taking,
         charter_hash=inputs.config.hash,
         predicted_share=sum(ballot.predicted for ballot in ballots) / len(ballots) if ballots else 0.0,
         predictions=() if inputs.config.is_large else _list_predictions(inputs),
-        flips=()
-        if result is None or inputs.config.is_large
-        else _find_flips(inputs, matrix, lambda other: _apply_rule(inputs, other, tie_breaker).winner),
+        flips=flips,
         struck=_list_struck(inputs),
+        veto_rule=_build_veto_rule(inputs, result),
     )
+
+
+def _build_veto_rule(inputs: TallyInput, result: RuleResult | None) -> VetoRule | None:
+    config = inputs.config
+    if config.veto_policy == "any" and not config.is_large:
+        return None
+    overruled = inputs.overruled.get(result.winner, ()) if result else ()
+    return VetoRule(policy=config.veto_policy, limit=config.veto_limit, overruled=len(overruled))
 
 
 def _compare_rules(matrix: BallotMatrix, result: RuleResult | None, tie_breaker: TieBreaker) -> Winners:
     """Return each rule's winner. A rule that ties the room's winner with others reports the room's."""
     if result is None:
-        return Winners(star=None, schulze=None, approval=None, condorcet=None)
+        return Winners()
 
     def pick(other: RuleResult) -> str:
         return result.winner if result.winner in other.tied else other.winner
@@ -281,14 +289,12 @@ def _try_lifting_vetoes(
     sealed = sorted(inputs.ballots, key=lambda each: each.person)
     for ballot in sealed:
         if vetoed := {stance.option for stance in ballot.stances if stance.veto}:
-            unopposed = _update_stances(ballot, {each: {"veto": None, "score": NO_OPINION} for each in vetoed})
+            unopposed = _lift_vetoes(ballot)
             won = winner(build_matrix(ids, [unopposed if each is ballot else each for each in sealed]))
             if won in vetoed and won not in matrix.options:
                 yield [ballot.person], won
 
 
-def _update_stances(ballot: SealedBallot, updates: Mapping[str, Mapping[str, float | None]]) -> SealedBallot:
-    stances = (
-        each.model_copy(update=updates[each.option]) if each.option in updates else each for each in ballot.stances
-    )
-    return ballot.model_copy(update={"stances": tuple(stances)})
+def _lift_vetoes(ballot: SealedBallot) -> SealedBallot:
+    stances = (each.replace(veto=None, score=NO_OPINION) if each.veto else each for each in ballot.stances)
+    return ballot.replace(stances=tuple(stances))

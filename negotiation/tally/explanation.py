@@ -1,7 +1,7 @@
 """Explain a verdict in plain sentences."""
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 from negotiation.options.assignment import sum_hours
 from negotiation.options.opinions import Opinions
@@ -11,15 +11,15 @@ from negotiation.voting.registry import describe_win
 from parley.ballots import SealedBallot
 from parley.context import describe_checks
 from parley.options import NO_OPINION, Option
-from parley.outcomes import Outcome, PendingReason
+from parley.outcomes import Outcome, PendingReason, Subgroup
 from parley.proposals import format_option
 from parley.rooms.config import RoomConfig
-from parley.verdicts import Verdict, VetoRecord
+from parley.verdicts import RoundResult, VetoRecord
 
 _DISSENT_BELOW = 2.25  # an open question alone lowers a neutral 2.5 to 2.3, which is no dissent
 _MAX_LABELS = 6
 _MAX_REASONS = 4
-_HEADLINES: dict[Outcome, str] = {
+HEADLINES: dict[Outcome, str] = {
     "decided": "Decided",
     "decided_by_few": "Decided by fewer than half",
     "tied": "Chosen at random after a tie",
@@ -31,7 +31,7 @@ _HEADLINES: dict[Outcome, str] = {
     "set_aside": "Nothing was decided: the room stopped after repeated errors",
     "cancelled": "The room was cancelled",
 }
-CONTEXT_PENDING = "The project's context may rule it out; whoever asked can confirm it."
+_CONTEXT_PENDING = "The project's context may rule it out; whoever asked can confirm it."
 TURN_TAKING = "A tie was broken in favour of those who gave way in earlier rooms."
 PENDING_SENTENCES: dict[PendingReason, str] = {
     "constraint": "It may not be possible for {}.",
@@ -43,19 +43,25 @@ PENDING_SENTENCES: dict[PendingReason, str] = {
 }
 
 
-def format_result(config: RoomConfig, verdict: Verdict) -> str:
+def format_result(config: RoomConfig, verdict: RoundResult) -> str:
     """Return the label of the winner, those of the subgroups with their people, or ""."""
-    groups = "; ".join(f"{each.label} for {config.format_names(each.people)}" for each in verdict.subgroups)
-    return format_option(verdict.winner, config.proposal.issues) if verdict.winner else groups
+    if verdict.winner:
+        return format_option(verdict.winner, config.proposal.issues)
+    return format_subgroups(config, verdict.subgroups)
 
 
-def describe_alternative(config: RoomConfig, verdict: Verdict) -> str:
+def format_subgroups(config: RoomConfig, subgroups: Sequence[Subgroup]) -> str:
+    """Return a phrase such as "pizza for Ana and Ben; sushi for Cy"."""
+    return "; ".join(f"{each.label} for {config.format_names(each.people)}" for each in subgroups)
+
+
+def describe_alternative(config: RoomConfig, verdict: RoundResult) -> str:
     """Say that an accepted decision stands against the latest count."""
     result, needed = verdict.alternative or "no result", "most" if config.is_large else "all"
     return f"A recount gives {result}, but an accepted decision changes only if {needed} required people agree."
 
 
-def state_outcome(config: RoomConfig, verdict: Verdict, *, with_tasks: bool = True) -> str:
+def state_outcome(config: RoomConfig, verdict: RoundResult, *, with_tasks: bool = True) -> str:
     """Return one sentence with the result and how firm it is. Every member of the project may read it.
 
     Without `with_tasks`, several tasks are only counted, for a reader who gets them as a table.
@@ -64,13 +70,13 @@ def state_outcome(config: RoomConfig, verdict: Verdict, *, with_tasks: bool = Tr
     if verdict.winner and not with_tasks and len(tasks := {task.name for task in config.proposal.tasks}) > 1:
         others = (each.label for each in verdict.winner.choices if each.issue not in tasks)
         result = " · ".join([*others, f"a split of {len(tasks)} tasks"])
-    headline = "Provisional" if verdict.provisional else _HEADLINES[verdict.outcome]
+    headline = "Provisional" if verdict.provisional else HEADLINES[verdict.outcome]
     if verdict.turnout and verdict.turnout.is_low and not verdict.provisional:
         headline = verdict.turnout.describe() + ("; leading so far" if result else "")
     return f"{headline}: {result}." if result else f"{headline}."
 
 
-def explain_published(inputs: TallyInput, verdict: Verdict) -> str:
+def explain_published(inputs: TallyInput, verdict: RoundResult) -> str:
     """Explain a verdict to a reader who cannot see every ballot. `inputs` must hold only the visible ones."""
     sentences = [state_outcome(inputs.config, verdict), *describe_pending(inputs.config, verdict)]
     if verdict.alternative is not None:
@@ -97,54 +103,78 @@ def explain_published(inputs: TallyInput, verdict: Verdict) -> str:
     return " ".join(sentences)
 
 
-def describe_pending(config: RoomConfig, verdict: Verdict) -> list[str]:
+def describe_pending(config: RoomConfig, verdict: RoundResult) -> list[str]:
     """Return a sentence for each reason that makes the verdict provisional."""
     sentences = [
         sentence.format(config.format_names(people))
         for reason, sentence in PENDING_SENTENCES.items()
         if (people := [each.person or "somebody" for each in verdict.pending if each.kind == reason])
     ]
-    sentences += (CONTEXT_PENDING for each in verdict.pending if each.kind == "context")
-    return sentences + [describe_unused(config) for each in verdict.pending if each.kind == "unused"]
+    sentences += (_CONTEXT_PENDING for each in verdict.pending if each.kind == "context")
+    return sentences + [_describe_unused(config) for each in verdict.pending if each.kind == "unused"]
 
 
-def describe_unused(config: RoomConfig) -> str:
+def _describe_unused(config: RoomConfig) -> str:
     """Name the parts of the question that the room did not apply."""
     unused = ", ".join(f"“{part}”" for part in config.unused)
     return f"Not taken into account: {unused}."
 
 
-def explain_verdict(inputs: TallyInput, verdict: Verdict) -> str:
-    """Explain the result of a tally from all ballots: the outcome first, then reasons and caveats."""
-    opening = {
-        "decided": _explain_decision,
-        "no_candidates": _explain_no_candidates,
-        "all_vetoed": _explain_all_vetoed,
-        "no_quorum": _explain_no_quorum,
-    }[verdict.outcome](inputs, verdict)
-    return " ".join(
-        [
-            *opening,
-            *_describe_over_budget(inputs),
-            *_describe_unfilled(inputs),
-            *_describe_blank_ballots(inputs),
-            *_describe_absences(inputs),
-        ]
-    )
+def explain_verdict(inputs: TallyInput, verdict: RoundResult, reason: str) -> str:
+    """Explain a result from all ballots: the outcome first, then reasons and caveats.
+
+    Args:
+        inputs: What was counted.
+        verdict: The result.
+        reason: Why the outcome of the tally does not stand. If given, it replaces the account of the tally.
+    """
+    config, sentences = inputs.config, list[str]()
+    if verdict.provisional:
+        label = inputs.labels[verdict.winner.id] if verdict.winner else "the group splits"
+        sentences += [f"Provisional: {label}.", *describe_pending(config, verdict)]
+    sentences += [reason] if reason else _explain_tally(inputs, verdict)
+    if verdict.winner and verdict.turnout and verdict.turnout.is_low:
+        sentences.append(f"{verdict.turnout.describe()}.")
+    if verdict.remedy:
+        sentences.append(verdict.remedy.text)
+    contested = [f"{each.label} ({each.status})" for each in verdict.members if each.contested]
+    if contested:
+        sentences.append(f"Contested: {', '.join(contested)}.")
+    sentences += describe_checks(verdict.context)
+    if verdict.certificate.veto_rule:
+        sentences.append(describe_veto_rule(verdict.certificate.veto_rule))
+    asked = [each.person for each in verdict.questions if each.kind in ("opinion", "unknown")]
+    if asked:
+        sentences.append(f"The room has asked {config.format_names(asked)}, and will recount when they answer.")
+    return " ".join(sentences)
 
 
-def _explain_decision(inputs: TallyInput, verdict: Verdict) -> list[str]:
+def _explain_tally(inputs: TallyInput, verdict: RoundResult) -> Iterator[str]:
+    if verdict.winner:
+        yield from _explain_decision(inputs, verdict, verdict.winner)
+    elif verdict.outcome == "no_candidates":
+        yield from _explain_no_candidates(inputs, verdict)
+    elif verdict.outcome == "all_vetoed":
+        yield from _explain_all_vetoed(inputs, verdict)
+    else:
+        yield from _explain_no_quorum(inputs, verdict)
+    yield from _describe_over_budget(inputs)
+    yield from _describe_unfilled(inputs)
+    yield from _describe_blank_ballots(inputs)
+    yield from _describe_absences(inputs)
+
+
+def _explain_decision(inputs: TallyInput, verdict: RoundResult, winner: Option) -> list[str]:
     """State the winner, the reasons for and against it, and then notes on the tally."""
-    certificate, winner = verdict.certificate, verdict.winner
-    assert winner is not None
-    labels = inputs.labels
-    sentences = [
-        f"Decided: {labels[winner.id]}.",
-        *_describe_hours(inputs, winner),
-    ]
-    if certificate.lot:
-        tied = "; ".join(sorted(labels[option] for option in certificate.lot))
-        tied = tied if len(certificate.lot) <= _MAX_LABELS else f"{len(certificate.lot)} equal options"
+    certificate, labels, sentences = verdict.certificate, inputs.labels, list[str]()
+    if verdict.outcome == "decided_by_few":
+        sentences.append(f"Leading so far: {labels[winner.id]}.")
+    elif verdict.outcome == "tied" or not verdict.provisional:
+        sentences.append(f"{HEADLINES[verdict.outcome]}: {labels[winner.id]}.")
+    sentences += _describe_hours(inputs, winner)
+    if certificate.tied:
+        tied = "; ".join(sorted(labels[option] for option in certificate.tied))
+        tied = tied if len(certificate.tied) <= _MAX_LABELS else f"{len(certificate.tied)} equal options"
         sentences.append(f"A random tie-break chose among: {tied}.")
     else:
         sentences.append(_describe_method(inputs, verdict))
@@ -163,7 +193,7 @@ def _explain_decision(inputs: TallyInput, verdict: Verdict) -> list[str]:
     return sentences
 
 
-def _describe_method(inputs: TallyInput, verdict: Verdict) -> str:
+def _describe_method(inputs: TallyInput, verdict: RoundResult) -> str:
     if verdict.certificate.turn_taking:
         return TURN_TAKING
     if inputs.proposal.counting_note and not inputs.proposal.tasks:
@@ -178,7 +208,7 @@ def _describe_method(inputs: TallyInput, verdict: Verdict) -> str:
     return describe_bargain(inputs, verdict)
 
 
-def describe_bargain(inputs: TallyInput, verdict: Verdict) -> str:
+def describe_bargain(inputs: TallyInput, verdict: RoundResult) -> str:
     """Say how the alternating offers of two people ended."""
     offers = _pluralise(sum(move.kind == "offer" for move in inputs.moves), "offer")
     for move in inputs.moves:
@@ -198,7 +228,7 @@ def _describe_hours(inputs: TallyInput, winner: Option) -> list[str]:
     return [f"Hours: {hours}.", *([f"No hours were given for: {unmeasured}."] if unmeasured else [])]
 
 
-def _describe_audit(inputs: TallyInput, verdict: Verdict) -> list[str]:
+def _describe_audit(inputs: TallyInput, verdict: RoundResult) -> list[str]:
     struck, upheld = verdict.certificate.struck, verdict.certificate.vetoes
     findings = {
         "Vetoes without evidence did not count": [each for each in struck if not each.veto.late],
@@ -235,7 +265,7 @@ def _describe_unknowns(inputs: TallyInput, winner: str) -> list[str]:
     return [f"Still to be asked: {', '.join(parts)}."] if parts else []
 
 
-def _describe_other_winners(verdict: Verdict, labels: dict[str, str]) -> str:
+def _describe_other_winners(verdict: RoundResult, labels: dict[str, str]) -> str:
     winners, winner = verdict.certificate.winners, verdict.winner
     named = [
         ("STAR", winners.star),
@@ -246,7 +276,7 @@ def _describe_other_winners(verdict: Verdict, labels: dict[str, str]) -> str:
     return "; ".join(f"{rule}: {labels[each]}" for rule, each in named if each and winner and each != winner.id)
 
 
-def _explain_no_candidates(inputs: TallyInput, verdict: Verdict) -> list[str]:
+def _explain_no_candidates(inputs: TallyInput, verdict: RoundResult) -> list[str]:
     if not any(issue.candidates for issue in inputs.proposal.issues):
         return ["Nothing was decided: nobody proposed anything to decide between."]
     return [
@@ -255,19 +285,18 @@ def _explain_no_candidates(inputs: TallyInput, verdict: Verdict) -> list[str]:
     ]
 
 
-def _explain_all_vetoed(inputs: TallyInput, verdict: Verdict) -> list[str]:
+def _explain_all_vetoed(inputs: TallyInput, verdict: RoundResult) -> list[str]:
     if inputs.overrun:
         limits = "people's hours" if inputs.overrun.overtime else "the limits on tasks per person"
         return [f"Nothing was decided: the tasks do not fit into {limits}.", *_describe_vetoes(inputs, verdict)]
-    headline = "Nothing was decided: there is no option that everybody can accept."
     return [
-        headline,
+        f"{HEADLINES['all_vetoed']}.",
         *_describe_vetoes(inputs, verdict),
         "Ask again with other options, or once a constraint has changed.",
     ]
 
 
-def _explain_no_quorum(inputs: TallyInput, verdict: Verdict) -> list[str]:
+def _explain_no_quorum(inputs: TallyInput, verdict: RoundResult) -> list[str]:
     certificate = verdict.certificate
     return [
         f"Nothing was decided: {certificate.present} of {len(inputs.config.proposal.participants)} voted, "
@@ -275,7 +304,7 @@ def _explain_no_quorum(inputs: TallyInput, verdict: Verdict) -> list[str]:
     ]
 
 
-def _describe_vetoes(inputs: TallyInput, verdict: Verdict) -> list[str]:
+def _describe_vetoes(inputs: TallyInput, verdict: RoundResult) -> list[str]:
     """Who rules out what, and why: a sentence a person and reason, about candidates rather than whole options."""
     if inputs.config.is_large:
         labels = {*verdict.ruled_out, *(each.label for each in verdict.certificate.vetoes)}

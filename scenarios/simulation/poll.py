@@ -16,7 +16,7 @@ import numpy as np
 from pydantic_core import from_json, to_json
 
 from negotiation.options.composition import MAX_COMBINATIONS, MAX_COMPOSED
-from negotiation.outcomes.conclusion import count_needed_opinions
+from negotiation.outcomes.classification import count_needed_opinions
 from negotiation.voting.registry import select_winner
 from negotiation.voting.rules import BallotMatrix, FloatArray, RuleResult, TieBreaker
 from parley.options import NO_OPINION, Option

@@ -262,7 +262,7 @@ async def load_room_events(id: str, replica: Replica) -> list[Episode]:
 
 
 async def _add_own_evidence(certificate: Certificate, person: str, look_up: EventLookup) -> OwnCertificate:
-    own = [record for record in (*certificate.vetoes, *certificate.gave_way) if record.person == person]
+    own = [record for record in certificate.vetoes if record.person == person]
     cited = {each: await find_own_event(person, each, look_up) for each in {record.veto.evidence_id for record in own}}
     vetoes = [
         OwnVeto(

@@ -157,7 +157,7 @@ def test_open_question_with_empty_twins_has_no_candidates(client: ApiClient, cas
 def test_no_opinion_asks_people_instead_of_breaking_a_tie(client: ApiClient, cast: dict[str, str]) -> None:
     people = [cast["dora"], cast["emil"]]
     verdict = client.decide("dinner", DINNER, people, issues=MENU)["verdict"]
-    assert (verdict["outcome"], verdict["winner"], verdict["certificate"]["lot"]) == ("no_opinion", None, [])
+    assert (verdict["outcome"], verdict["winner"], verdict["certificate"]["tied"]) == ("no_opinion", None, [])
     assert [each["person"] for each in verdict["questions"]] == people
 
 

@@ -97,7 +97,7 @@ function renderSecrecy({ secret_ballots, ruled_out, certificate: { margin }, win
 
 function renderStrength(
   { labels, name, participants },
-  { rule, margin, lot, contested, winners, pareto, dominated_by, regrets, gave_way },
+  { rule, margin, tied, contested, winners, pareto, dominated_by, regrets },
 ) {
   const named = Object.entries(winners).filter(([, option]) => option);
   const compromises = regrets.filter(({ points }) => points >= 0.05).sort((one, other) => other.points - one.points);
@@ -107,8 +107,8 @@ function renderStrength(
       : finding(
           "fair",
           "A close call",
-          lot.length
-            ? `Picked at random from ${formatList(lot.map((id) => labels[id]))}.`
+          tied.length
+            ? `Picked at random from ${formatList(tied.map((id) => labels[id]))}.`
             : "It did not lead in the last comparison.",
         ),
     contested
@@ -127,8 +127,7 @@ function renderStrength(
           "Who compromised",
           `Below their own best option: ${formatNames(compromises.map(({ person, points }) => `${name(person)} by ${pluralise(points, "point")}`))}.`,
         )
-      : !gave_way.length &&
-        !isLarge(participants) &&
+      : !isLarge(participants) &&
         finding("good", "In the final vote, nobody preferred another option"),
   ];
 }
@@ -147,7 +146,7 @@ function renderVetoRule({ policy, limit, overruled, is_rounded }) {
   );
 }
 
-function renderVetoes({ me, room_id, name, labels, participants }, { vetoes, struck, gave_way }) {
+function renderVetoes({ me, room_id, name, labels, participants }, { vetoes, struck }) {
   const byPerson = (records) =>
     [
       ...Map.groupBy(
@@ -181,7 +180,6 @@ function renderVetoes({ me, room_id, name, labels, participants }, { vetoes, str
   return [
     vetoes.length > 0 && finding("", "Ruled out", ...lines(vetoes)),
     struck.length > 0 && finding("fair", "Vetoes that did not count", ...lines(struck)),
-    gave_way.length > 0 && finding("fair", "Unconfirmed vetoes that were overruled", ...lines(gave_way)),
-    [...vetoes, ...gave_way].some(({ person }) => person === me.uid) && own,
+    vetoes.some(({ person }) => person === me.uid) && own,
   ];
 }

@@ -225,7 +225,7 @@ def test_room_config_and_verdict_set_proposal_status() -> None:
         "dominated_by": None,
         "regrets": [],
         "seed": 1,
-        "lot": [],
+        "tied": [],
         "charter_hash": "h",
         "predicted_share": 0,
     }

@@ -7,7 +7,8 @@ import numpy as np
 import pytest
 
 from negotiation.options.candidates import fill_open_issues
-from negotiation.tally.certificate import find_dominator, tally_ballots
+from negotiation.outcomes.conclusion import build_verdict
+from negotiation.tally.certificate import find_dominator
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import Absence, IssueStance, SealedBallot, SealedPosition, SealedStance
 from parley.errors import ErrorCode
@@ -51,6 +52,10 @@ def make_inputs(
     )
 
 
+def count(inputs: TallyInput) -> Verdict:
+    return build_verdict(inputs, {})
+
+
 def get_winner(verdict: Verdict) -> str | None:
     return None if verdict.winner is None else verdict.winner.label
 
@@ -62,7 +67,7 @@ def get_label(inputs: TallyInput, option: str | None) -> str | None:
 def test_lists_winner_of_every_rule() -> None:
     # sums a 13, b 11, c 6: the runoff of a and b is b's, 2 to 1; a is approved by 3
     inputs = make_inputs({"ana": (5, 1, 0), "ben": (4, 5, 3), "cara": (4, 5, 3)})
-    certificate = tally_ballots(inputs).certificate
+    certificate = count(inputs).certificate
     assert get_label(inputs, certificate.winners.star) == "b"
     assert get_label(inputs, certificate.winners.schulze) == "b"
     assert get_label(inputs, certificate.winners.condorcet) == "b"
@@ -73,20 +78,20 @@ def test_lists_winner_of_every_rule() -> None:
 
 def test_tied_rule_does_not_contest_winner() -> None:
     inputs = make_inputs({"ana": (5, 4, 0), "ben": (5, 4, 0), "cara": (5, 4, 0)})
-    certificate = tally_ballots(inputs).certificate
+    certificate = count(inputs).certificate
     assert get_label(inputs, certificate.winners.approval) == "a"
     assert not certificate.contested
 
 
 def test_config_selects_rule() -> None:
     scores = {"ana": (5, 1, 0), "ben": (4, 5, 3), "cara": (4, 5, 3)}
-    assert get_winner(tally_ballots(make_inputs(scores, rule="star"))) == "b"
-    assert get_winner(tally_ballots(make_inputs(scores, rule="approval"))) == "a"
+    assert get_winner(count(make_inputs(scores, rule="star"))) == "b"
+    assert get_winner(count(make_inputs(scores, rule="approval"))) == "a"
 
 
 def test_vetoes_are_listed_and_explained() -> None:
     inputs = make_inputs({"ana": (-1, 3, 2), "ben": (5, 3, 2), "cara": (5, 3, 2)})
-    verdict = tally_ballots(inputs)
+    verdict = count(inputs)
     assert get_winner(verdict) == "b"
     (record,) = verdict.certificate.vetoes
     assert (record.person, get_label(inputs, record.option), record.veto.evidence_id) == ("ana", "a", "e-ana")
@@ -105,7 +110,7 @@ def test_lists_veto_of_candidate_outside_pool() -> None:
         options=options,
         ballots=[ballot(person, options, (4, 3)) for person in PEOPLE],
     )
-    verdict = tally_ballots(inputs)
+    verdict = count(inputs)
     assert [(each.person, each.option) for each in verdict.certificate.vetoes] == [("ana", "f07")]
     assert "Ana rules out f07: seen it." in verdict.explanation
 
@@ -119,7 +124,7 @@ def test_vetoes_of_one_item_are_grouped() -> None:
     ]
     options = [make_option([menu]) for menu in menus]
     stance = SealedStance(option="a", score=0, confidence=1, veto=veto("e-ana", "it is too far"))
-    verdict = tally_ballots(
+    verdict = count(
         TallyInput(
             config=config,
             proposal=config.proposal,
@@ -135,7 +140,7 @@ def test_vetoes_of_one_item_are_grouped() -> None:
 
 def test_regret_ignores_vetoed_options() -> None:
     inputs = make_inputs({"ana": (5, 2, 1), "ben": (-1, 4, 5), "cara": (5, 4, 0)})
-    verdict = tally_ballots(inputs)
+    verdict = count(inputs)
     assert get_winner(verdict) == "b"
     ids = {option.label: option.id for option in inputs.options}
     assert verdict.certificate.regrets == (
@@ -146,7 +151,7 @@ def test_regret_ignores_vetoed_options() -> None:
 
 
 def test_undominated_winner_is_pareto_optimal() -> None:
-    certificate = tally_ballots(make_inputs({"ana": (5, 1, 0), "ben": (4, 5, 3), "cara": (4, 5, 3)})).certificate
+    certificate = count(make_inputs({"ana": (5, 1, 0), "ben": (4, 5, 3), "cara": (4, 5, 3)})).certificate
     assert (certificate.pareto, certificate.dominated_by) == (True, None)
 
 
@@ -171,25 +176,25 @@ def test_least_cost_regret_is_in_cost_units() -> None:
         )
         for each in inputs.ballots
     ]
-    certificate = tally_ballots(TallyInput(inputs.config, inputs.proposal, {}, inputs.options, priced)).certificate
+    certificate = count(TallyInput(inputs.config, inputs.proposal, {}, inputs.options, priced)).certificate
     assert certificate.margin == 1
     assert [(each.person, each.points) for each in certificate.regrets] == [("ana", 0), ("ben", 2)]
 
 
 def test_tie_break_is_seeded_and_reported() -> None:
     tied = {"ana": (4, 4, 0), "ben": (4, 4, 0), "cara": (4, 4, 0)}
-    winners = {get_winner(tally_ballots(make_inputs(tied, seed=seed))) for seed in range(12)}
+    winners = {get_winner(count(make_inputs(tied, seed=seed))) for seed in range(12)}
     assert winners == {"a", "b"}
     inputs = make_inputs(tied, seed=3)
-    verdict = tally_ballots(inputs)
-    assert {get_label(inputs, option) for option in verdict.certificate.lot} == {"a", "b"}
+    verdict = count(inputs)
+    assert {get_label(inputs, option) for option in verdict.certificate.tied} == {"a", "b"}
     assert "A random tie-break chose among: a; b" in verdict.explanation
     assert (verdict.certificate.seed, verdict.certificate.charter_hash) == (3, inputs.config.hash)
 
 
 def test_no_quorum_names_absentees() -> None:
     absence = Absence(person="ben", phase="ballots", code=ErrorCode.VOTE_ERROR, reason="no answer within 30 s")
-    verdict = tally_ballots(make_inputs({"ana": (5, 1, 0)}, absences=[absence]))
+    verdict = count(make_inputs({"ana": (5, 1, 0)}, absences=[absence]))
     assert (verdict.outcome, verdict.winner) == ("no_quorum", None)
     assert (verdict.certificate.present, verdict.certificate.quorum) == (1, 2)
     assert verdict.certificate.pareto is None
@@ -198,7 +203,7 @@ def test_no_quorum_names_absentees() -> None:
 
 
 def test_all_vetoed_lists_vetoes() -> None:
-    verdict = tally_ballots(make_inputs({"ana": (-1, 3, 3), "ben": (5, -1, -1), "cara": (5, 5, 5)}))
+    verdict = count(make_inputs({"ana": (-1, 3, 3), "ben": (5, -1, -1), "cara": (5, 5, 5)}))
     assert (verdict.outcome, verdict.winner) == ("all_vetoed", None)
     assert "there is no option that everybody can accept" in verdict.explanation
     assert "Ana rules out a: it is too far." in verdict.explanation
@@ -208,7 +213,7 @@ def test_all_vetoed_lists_vetoes() -> None:
 def test_no_candidates_outcome() -> None:
     config = make_config(PEOPLE, {"question": "Where should we go on vacation?"})
     positions = {person: SealedPosition(person=person) for person in PEOPLE}
-    verdict = tally_ballots(TallyInput(config, fill_open_issues(config.proposal, []), positions, (), ()))
+    verdict = count(TallyInput(config, fill_open_issues(config.proposal, []), positions, (), ()))
     assert (verdict.outcome, verdict.winner) == ("no_candidates", None)
     assert "nobody proposed anything" in verdict.explanation
 
@@ -218,26 +223,23 @@ def test_unfilled_issue_is_reported() -> None:
     proposal = fill_open_issues(config.proposal, [{"film": make_candidates("a")}])
     options = make_options("film", "a")
     ballots = [ballot(person, options, (4,)) for person in PEOPLE]
-    verdict = tally_ballots(TallyInput(config, proposal, {}, options, ballots))
+    verdict = count(TallyInput(config, proposal, {}, options, ballots))
     assert get_winner(verdict) == "a"
     assert "Left open, because nobody proposed anything: destination." in verdict.explanation
 
 
 def test_only_remaining_option_is_not_called_a_runoff() -> None:
-    explanation = tally_ballots(make_inputs({"ana": (-1, 3, -1), "ben": (5, 3, 2)})).explanation
-    assert explanation.startswith("Decided: b. It was the only option without a veto.")
+    explanation = count(make_inputs({"ana": (-1, 3, -1), "ben": (5, 3, 2)})).explanation
+    assert "It was the only option without a veto." in explanation and "runoff" not in explanation
 
 
 def test_dissent_is_named() -> None:
-    verdict = tally_ballots(make_inputs({"ana": (5, 1, 0), "ben": (5, 1, 0), "cara": (1, 4, 0)}))
+    verdict = count(make_inputs({"ana": (5, 1, 0), "ben": (5, 1, 0), "cara": (1, 4, 0)}))
     assert "Dissent: Cara (1 of 5)." in verdict.explanation
 
 
 def test_nearly_neutral_score_is_not_dissent() -> None:
-    assert (
-        "Dissent"
-        not in tally_ballots(make_inputs({"ana": (5, 1, 0), "ben": (5, 1, 0), "cara": (2.3, 2.5, 0)})).explanation
-    )
+    assert "Dissent" not in count(make_inputs({"ana": (5, 1, 0), "ben": (5, 1, 0), "cara": (2.3, 2.5, 0)})).explanation
 
 
 def test_blank_ballot_is_reported() -> None:
@@ -247,7 +249,7 @@ def test_blank_ballot_is_reported() -> None:
         round="sealed",
         stances=tuple(SealedStance(option=option.id, score=2.5, confidence=0) for option in inputs.options),
     )
-    verdict = tally_ballots(TallyInput(inputs.config, inputs.proposal, {}, inputs.options, [*inputs.ballots, blank]))
+    verdict = count(TallyInput(inputs.config, inputs.proposal, {}, inputs.options, [*inputs.ballots, blank]))
     assert get_winner(verdict) == "a"
     assert "Cara had no opinion." in verdict.explanation
 
@@ -255,7 +257,7 @@ def test_blank_ballot_is_reported() -> None:
 def test_predicted_share_is_reported() -> None:
     inputs = make_inputs({"ana": (5, 1, 0), "ben": (5, 1, 0)})
     predicted = [each.model_copy(update={"predicted": each.person == "ben"}) for each in inputs.ballots]
-    verdict = tally_ballots(TallyInput(inputs.config, inputs.proposal, {}, inputs.options, predicted))
+    verdict = count(TallyInput(inputs.config, inputs.proposal, {}, inputs.options, predicted))
     assert verdict.certificate.predicted_share == 0.5
     assert "Votes that are partly predicted: Ben." in verdict.explanation
 
@@ -263,6 +265,4 @@ def test_predicted_share_is_reported() -> None:
 @pytest.mark.parametrize("order", list(permutations(PEOPLE)))
 def test_ballot_order_does_not_matter(order: Sequence[str]) -> None:
     scores = {"ana": (3.3, 1.1, 0.7), "ben": (0.1, 4.9, 3.2), "cara": (4.7, 0.2, 2.6)}
-    assert tally_ballots(make_inputs({person: scores[person] for person in order})) == tally_ballots(
-        make_inputs(scores)
-    )
+    assert count(make_inputs({person: scores[person] for person in order})) == count(make_inputs(scores))

@@ -49,13 +49,13 @@ async def test_neutral_ballots_do_not_fill_quorum() -> None:
 
 async def test_prediction_is_not_an_opinion() -> None:
     verdict = await run_room([ScriptedTwin("ana", {"a": 5}, guesses=True), *make_neutral_people("ben", "cara", "dev")])
-    assert (verdict.outcome, verdict.winner, verdict.certificate.lot) == ("no_opinion", None, ())
+    assert (verdict.outcome, verdict.winner, verdict.certificate.tied) == ("no_opinion", None, ())
     assert [each.answers for each in verdict.questions] == [("a", "b", "c")] * 3
 
 
 async def test_opposed_preferences_tie() -> None:
     verdict = await run_room([ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", {"b": 5})])
-    assert (verdict.outcome, len(verdict.certificate.lot)) == ("tied", 2)
+    assert (verdict.outcome, len(verdict.certificate.tied)) == ("tied", 2)
 
 
 def make_incompatible_people() -> list[ScriptedTwin]:

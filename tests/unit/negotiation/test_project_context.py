@@ -191,7 +191,7 @@ async def run_dispute(harness: RoomHarness, concessions: dict[str, int], bens_be
 @pytest.mark.parametrize(("person", "favourite"), [("ana", "Tea"), ("ben", "Coffee")])
 async def test_tie_goes_to_who_gave_way_and_stays_so(person: str, favourite: str) -> None:
     verdict = await run_dispute(harness := open_room("Tea or Coffee?"), {person: 1})
-    assert (get_result(verdict), verdict.certificate.turn_taking, verdict.certificate.lot) == (favourite, True, ())
+    assert (get_result(verdict), verdict.certificate.turn_taking, verdict.certificate.tied) == (favourite, True, ())
     await harness.submit(Submission(kind="recount"))
     assert get_result(await run_dispute(harness, {"ana": 9, "ben": 9, person: 0})) == favourite
     view = view_openly(await harness.events())

@@ -12,7 +12,6 @@ from negotiation.people.mandate import Mandate
 from negotiation.people.submissions import Mark, Submission
 from negotiation.room import Room
 from parley.attributes import OptionAttributes
-from parley.ballots import SealedStance
 from parley.options import Candidate
 from parley.outcomes import PendingCheck
 from parley.rooms.config import RoomTerms
@@ -179,17 +178,6 @@ async def test_a_provisional_verdict_is_readable_after_its_person_is_erased() ->
     )
     assert Verdict.model_validate(payload).pending == (PendingCheck(kind="constraint", person="former"),)
     assert "Ana" not in str(payload)
-
-
-@pytest.mark.parametrize(("field", "status"), [("veto", "violated"), ("gave_way", "unknown"), ("engaged", "unknown")])
-def test_stances_of_earlier_versions_still_load(field: str, status: str) -> None:
-    stored = field == "engaged" or {"kind": "dealbreaker", "evidence_id": "e", "reason": "a limit", "doubt": 0.5}
-    assert (
-        SealedStance.model_validate(
-            {"option": "a", "score": 0, "confidence": 1, "evidence": ["e"], field: stored}
-        ).status
-        == status
-    )
 
 
 def test_a_sentence_about_a_given_option_is_unused_and_does_not_rewrite_it() -> None:

@@ -78,7 +78,7 @@ VERDICT = Verdict(
         winners=Winners(star=CORN.id, schulze=CORN.id, approval=CORN.id, condorcet=CORN.id),
         contested=False,
         margin=1,
-        vetoes=(VetoRecord(person="cy", option=SATAY.id, veto=ALLERGY),),
+        vetoes=(VetoRecord(person="cy", option=SATAY.id, veto=ALLERGY, label=SATAY.label),),
         absences=(),
         quorum=2,
         present=3,

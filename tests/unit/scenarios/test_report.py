@@ -55,10 +55,7 @@ def parse_report(record: RunRecord) -> Page:
 
 def test_question_and_decision_come_first() -> None:
     words = parse_report(make_run()).words
-    at = [
-        words.index(text)
-        for text in ("What day should we", "grilled corn", "It is the only option", "Scores by option")
-    ]
+    at = [words.index(text) for text in ("What day should we", "grilled corn", "It won the vote", "Scores by option")]
     assert at == sorted(at)
 
 

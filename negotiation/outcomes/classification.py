@@ -1,0 +1,137 @@
+"""Decide how a round ends: whether the winner of the tally stands, and how firmly."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from math import ceil
+
+from negotiation.outcomes.infeasible import find_subgroups
+from negotiation.tally.certificate import Tally
+from negotiation.tally.explanation import HEADLINES, format_subgroups
+from negotiation.tally.inputs import TallyInput
+from parley.ballots import SealedBallot
+from parley.context_checks import list_joint_violations
+from parley.options import Option
+from parley.outcomes import Outcome, Subgroup, Turnout
+from parley.rooms.config import RoomConfig
+
+_WITH_WINNER = ("decided", "decided_by_few", "tied")
+_MIN_CONFIDENCE = 0.1  # At or below this, a score rests on a remote similarity and is not an opinion.
+
+
+@dataclass(frozen=True)
+class Ending:
+    """How a round ends.
+
+    Attributes:
+        without_opinion: The electors who voted, but have no opinion.
+        reason: One sentence on why the outcome of the tally does not stand. Empty if it does.
+    """
+
+    outcome: Outcome
+    winner: Option | None
+    subgroups: tuple[Subgroup, ...]
+    turnout: Turnout | None
+    without_opinion: tuple[str, ...]
+    reason: str
+
+    def select_chosen(self, options: Sequence[Option]) -> list[Option]:
+        """Return the winner, or the options that the subgroups take."""
+        taken = {group.option for group in self.subgroups}
+        return [option for option in options if option == self.winner or option.id in taken]
+
+
+def classify_tally(inputs: TallyInput, tally: Tally) -> Ending:
+    """Apply the quorum, the turnout, subgroups and the project's context to a tally. Each overrides those before."""
+    config = inputs.config
+    electors = [ballot for ballot in inputs.ballots if config.is_elector(ballot.person)]
+    silent = tuple(sorted(ballot.person for ballot in electors if not _has_opinion(ballot, inputs)))
+    answered = len(electors) - len(silent)
+    outcome, reason = _check_opinions(inputs, tally, answered, len(silent))
+
+    turnout = _count_turnout(inputs, outcome, answered)
+    if config.expected and turnout and turnout.is_low:
+        outcome, reason = "no_quorum", f"{turnout.describe()}."
+
+    subgroups = ()
+    if config.may_split and outcome in (*_WITH_WINNER, "all_vetoed"):
+        subgroups = find_subgroups(inputs, has_winner=outcome in _WITH_WINNER)
+    if subgroups:
+        outcome, reason = "split", f"{HEADLINES['split']}: {format_subgroups(config, subgroups)}."
+
+    if outcome == "no_candidates" and (inputs.excluded or any(list_joint_violations(inputs.proposal))):
+        outcome = "no_candidates" if inputs.unfilled_issues else "all_vetoed"  # people can still propose something
+        reason = "Nothing was decided: no option is possible."
+
+    winner = None
+    if tally.result and outcome in _WITH_WINNER:
+        winner = next(option for option in inputs.options if option.id == tally.result.winner)
+    return Ending(outcome, winner, subgroups, turnout, silent, reason)
+
+
+def _has_opinion(ballot: SealedBallot, inputs: TallyInput) -> bool:
+    """A limit on work counts as an opinion on a split. Where costs decide, so does a known cost of zero."""
+    position = inputs.positions.get(ballot.person)
+    if position is not None and (position.hours is not None or position.max_tasks is not None):
+        return True
+    stances = [*ballot.stances, *(stance for each in ballot.members for stance in each.stances)]
+    priced = any(each.cost is not None and not (each.unknowns or each.predicted) for each in stances)
+    return any(each.is_opinion and (each.confidence > _MIN_CONFIDENCE or each.veto) for each in stances) or (
+        priced and inputs.config.rule == "least_cost"
+    )
+
+
+def count_needed_opinions(config: RoomConfig, silent: int) -> int:
+    """Scale the quorum to the electors who remain without the `silent` ones, who voted but have no opinion."""
+    electors = len(config.electors)
+    others = electors - silent
+    return others // 2 + 1 if config.quorum == electors // 2 + 1 else ceil(config.quorum * others / electors)
+
+
+def _check_opinions(inputs: TallyInput, tally: Tally, answered: int, silent: int) -> tuple[Outcome, str]:
+    """Check the quorum and ties. Voters without an opinion lower the quorum; absent ones do not."""
+    config = inputs.config
+    context_left_no_choice = inputs.excluded and len(inputs.options) == 1
+    if tally.result is None or context_left_no_choice:
+        return tally.outcome, ""
+    if not answered and silent >= config.quorum:
+        return "no_opinion", f"{HEADLINES['no_opinion']}."
+    needed = count_needed_opinions(config, silent)
+    if answered < needed:
+        voters = f"{answered} of the {len(config.electors) - silent} who may have an opinion"
+        return "no_quorum", f"Nothing was decided: {voters} voted, {needed} are needed."
+    if _is_tied(inputs, tally.result.drawn):
+        return "tied", ""
+    if 2 * answered < _count_required(config):
+        return "decided_by_few", ""
+    return "decided", ""
+
+
+def _count_required(config: RoomConfig) -> int:
+    return len({*config.electors} - {*config.optional})
+
+
+def _count_turnout(inputs: TallyInput, outcome: Outcome, answered: int) -> Turnout | None:
+    """The answers needed do not grow when more people join, so that joining never undoes a decision."""
+    config = inputs.config
+    electors, required = len(config.electors), _count_required(config)
+    if config.expected is None:
+        turnout = Turnout(answered=answered, expected=electors, needed=ceil(required / 2))
+        return turnout if turnout.is_low and outcome in ("decided_by_few", "tied") else None
+    needed = max(0, config.expected - (electors - required)) // 2 + 1
+    if answered < needed and not (inputs.options or inputs.unfilled_issues):  # there is nothing to answer
+        return None
+    return Turnout(answered=answered, expected=max(config.expected, electors), needed=needed)
+
+
+def _is_tied(inputs: TallyInput, drawn: Collection[str]) -> bool:
+    """A tie-break among times or assignments that everybody scores equally is not reported as a tie."""
+    disputed = any(len({each.score for each in one.stances if each.option in drawn}) > 1 for one in inputs.ballots)
+    choice_issues = {issue.name for issue in inputs.proposal.issues if issue.reports_ties}
+    tied = {
+        (each.issue, each.label)
+        for option in inputs.options
+        if option.id in drawn
+        for each in option.choices
+        if each.issue in choice_issues
+    }
+    return disputed or len(tied) > len(choice_issues)
