@@ -19,16 +19,18 @@ from parley.identity import derive_id, new_transaction, parse_owner, room_addres
 from parley.journal import EpisodeKind
 from parley.log import bind_scope
 from parley.records import Evidence
-from serving.api.dependencies import Replica
-from serving.api.room_setup import configure_room
-from serving.api.room_view import RoomView
+from serving.auth.access import Access
+from serving.auth.tokens import Caller
 from serving.composition import Adapters
-from serving.routes.notifications import list_notifications
-from serving.routes.recommendations import rank_options
-from serving.routes.room_submissions import build_ballot_paper, load_room_to_vote, submit
-from serving.routes.rooms import load_own_room
+from serving.replica import Replica
 from serving.schemas.notifications import NotificationOut
 from serving.schemas.recommendations import Recommendation, RecommendationIn
+from serving.services.notifications import list_notifications
+from serving.services.recommendations import rank_options
+from serving.services.room_setup import configure_room
+from serving.services.room_submissions import build_ballot_paper, load_room_to_vote, submit
+from serving.services.rooms import load_own_room
+from serving.views.room_view import RoomView
 from serving.workers.hosts import start_room
 from serving.workers.recounts import read_stream
 
@@ -73,7 +75,9 @@ class ChatWorkspace:
 
     async def list_waiting(self, person: str) -> Sequence[ToolResult]:
         """List one notification per room or invitation: what needs a reply, and then what is unread."""
-        inbox = (await list_notifications(person, self._replica, _MAX_NOTIFICATIONS)).notifications
+        inbox = (
+            await list_notifications(self._replica, self._act_as(person), person, _MAX_NOTIFICATIONS)
+        ).notifications
         waiting: dict[str, NotificationOut] = {}
         for each in [*filter(_needs_reply, inbox), *(each for each in inbox if not each.read)]:
             waiting.setdefault(each.room_id or each.project, each)
@@ -107,6 +111,10 @@ class ChatWorkspace:
         view = await self._load_room(person, action.room)
         await submit(await self._parse_vote(person, action), view.history, self._replica, name=name)
         return _cite_room(f"I've cast your vote {_describe_vote(action, view)}", view)
+
+    def _act_as(self, person: str) -> Access:
+        """A twin has its person's rights and no others, also on a server without sign-in."""
+        return Access(Caller(person, person), self._replica.adapters.postgres, self._replica.limiter)
 
     async def _open_room(self, person: str, action: OpenRoom, room: str) -> None:
         with bind_scope(room=room):

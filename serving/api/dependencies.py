@@ -1,101 +1,19 @@
-"""FastAPI dependencies and checks that many routes share."""
+"""The FastAPI dependencies that give an endpoint its replica and its caller."""
 
 import asyncio
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import AsyncGenerator
 from contextlib import suppress
-from functools import partial
 from typing import Annotated
 
-from fastapi import Depends, Path
+from fastapi import Depends
 from starlette.requests import HTTPConnection
 
-from actors.directory import Directory, TwinHandle
-from actors.stores_host import Stores
-from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
-from memory.accounts.links import LinkStore
-from memory.accounts.sessions import SessionStore
-from memory.feedback import FeedbackStore
-from memory.quotas import Quotas
-from negotiation.parsing.interface import QuestionParser
-from negotiation.parsing.job import build_parser
-from parley.errors import RequestError, SyncError
-from parley.identity import UID_PATTERN
-from parley.journal import Draft
-from parley.liveness import CachedCall
-from parley.settings import Settings
-from serving.api.notifier import JournalNotifier
-from serving.api.sse import StreamSlots
-from serving.auth.rate_limits import RateLimiter
-from serving.auth.tokens import LOCAL_ISSUER
-from serving.composition import Adapters, build_directory, build_stores, open_adapters
-from serving.erasure.receipts import ErasureReceipt, ErasureTarget
-from serving.project_context import ProjectContextService
-from serving.workers.hosts import erase
+from parley.errors import SyncError
+from serving.api.authentication import CALLER_KEY, is_public
+from serving.auth.access import Access
+from serving.replica import Replica
 
 _REFRESH_TIMEOUT_S = 1.0
-_PROBE_UID = "healthz?"  # Not a valid ID, so it matches nobody.
-
-
-class Replica:
-    """The state of one API process: its adapters, twin directory, rate limiter and notifier.
-
-    The notifier takes a Postgres connection, unless `listens` is false.
-    """
-
-    def __init__(self, settings: Settings, adapters: Adapters, *, listens: bool = True) -> None:
-        self.settings, self.adapters = settings, adapters
-        self.directory: Directory = build_directory(adapters)
-        self.feedback = FeedbackStore(adapters.postgres)
-        self.sessions, self.links = SessionStore(adapters.postgres), LinkStore(adapters.postgres, adapters.clock)
-        self.stores = Stores(settings, build_stores)
-        probe = partial(self.stores.recall.list_memories, _PROBE_UID)
-        self.probe_memories = probe if settings.mem0_api_key is None else CachedCall(probe, settings.mem0.probed_s)
-        self.stream_slots = StreamSlots(settings.serve.requests // 2)  # Half is reserved for requests.
-        self.limiter = RateLimiter(settings.limits, Quotas(adapters.streams))
-        self.notifier = JournalNotifier()
-        self._notifier_task = (
-            asyncio.create_task(self.notifier.dispatch(adapters.journal.listen())) if listens else None
-        )
-        self._executor = ThreadPoolExecutor(1, "chat-drafts")  # More threads would compete for the GIL.
-
-    @classmethod
-    async def open(cls, settings: Settings) -> "Replica":
-        """Connect to the stores and return a replica that is ready to serve."""
-        return cls(settings, await open_adapters(settings))
-
-    @property
-    def parser(self) -> QuestionParser:
-        """The question parser: LLM-backed if an LLM is configured, otherwise offline."""
-        return build_parser(self.adapters.model)
-
-    @property
-    def context(self) -> ProjectContextService:
-        """Access to the context of projects."""
-        return ProjectContextService(self.adapters)
-
-    def require_built_in_sign_in(self) -> None:
-        """Raise RequestError (409) if the server has no sign-in, or uses an OpenID provider."""
-        if self.settings.auth.issuer != LOCAL_ISSUER:
-            raise RequestError("Built-in sign-in is off.", 409, "See GET /auth, or run `parley serve --share`.")
-
-    def twin(self, person: str) -> TwinHandle:
-        """Return a handle to the twin of the person with this UID."""
-        return self.directory.twin(person)
-
-    async def build_chat_drafts(self, turn: ChatTurnInput) -> list[Draft]:
-        """Build a chat turn's journal events in a thread, so that other streams keep flowing."""
-        return await asyncio.get_running_loop().run_in_executor(self._executor, build_chat_drafts, turn)
-
-    async def erase(self, target: ErasureTarget) -> ErasureReceipt:
-        """Erase the target from every store and return the receipt."""
-        return await erase(self.settings, target)
-
-    async def close(self) -> None:
-        """Stop background work and close the connections."""
-        if self._notifier_task:
-            self._notifier_task.cancel()
-        self._executor.shutdown(wait=False)
-        await self.adapters.close()
 
 
 async def get_replica(request: HTTPConnection) -> Replica:
@@ -108,14 +26,20 @@ async def get_replica(request: HTTPConnection) -> Replica:
 
 
 ReplicaDep = Annotated[Replica, Depends(get_replica)]
-Uid = Annotated[str, Path(pattern=UID_PATTERN, description="Up to 64 of a-z, 0-9, _ and -.", examples=["ana"])]
 
 
-async def require_member(replica: Replica, person: str, project: str) -> None:
-    """Check that a person is a member of a project.
+async def _admit_caller(connection: HTTPConnection, replica: ReplicaDep) -> Access:
+    """Dependencies run before validation, so an invalid request counts against the caller's rate too."""
+    access = Access(connection.scope[CALLER_KEY], replica.adapters.postgres, replica.limiter)
+    if not is_public(connection.scope):
+        await access.admit_request()
+    return access
 
-    Raises:
-        RequestError: The project does not exist (404), or the person is not a member (403).
-    """
-    if person not in (await replica.adapters.registry.get_project(project)).members:
-        raise RequestError(f"{person} is not a member of {project}", 403, f"Add them: PUT /projects/{project}.")
+
+AccessDep = Annotated[Access, Depends(_admit_caller)]
+
+
+async def hold_stream(access: AccessDep) -> AsyncGenerator[None]:
+    """Hold one of the caller's stream slots until the response ends. Raises RequestError (429)."""
+    async with access.hold_stream():
+        yield

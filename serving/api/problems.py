@@ -17,7 +17,6 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from starlette.websockets import WebSocketClose
 
 from parley.errors import ErrorCode, RequestError, TwinError
-from serving.auth.policy import describe_access
 
 PROBLEM_JSON = "application/problem+json"
 
@@ -227,7 +226,7 @@ _BODY_STATUSES = (400, 408, 413, 422)
 
 
 class ParleyApp(FastAPI):
-    """A FastAPI application that documents its access rules and errors in OpenAPI."""
+    """A FastAPI application that documents its sign-in and errors in OpenAPI."""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Handle a request. Keep exception messages, which may quote a user, from the ASGI server's log."""
@@ -242,7 +241,8 @@ class ParleyApp(FastAPI):
     @override
     def openapi(self) -> dict[str, Any]:
         document = super().openapi()  # Regenerated after routes are added, as Serve does.
-        describe_access(document)
+        bearer = {"type": "http", "scheme": "bearer", "bearerFormat": "JWT"}
+        document["components"]["securitySchemes"] = {"bearer": bearer}
         _describe_errors(document)
         return document
 

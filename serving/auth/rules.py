@@ -1,58 +1,29 @@
-"""The building blocks of the access policy.
+"""The rules from which operations build their conditions of access.
 
-A rule names a path parameter as `x`, and other inputs as `body.x`, `form.x` or `query.x`. Rules check only whether the
-caller can access a resource, so somebody else's resource looks the same as a missing one.
+A rule names a parameter of its operation, such as `id`, or a field of one, such as `body.project`. It checks only
+whether the caller can access a resource, so somebody else's resource looks the same as a missing one.
 """
 
-from collections.abc import Awaitable, Callable
-from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Literal
+from collections.abc import Callable
+from dataclasses import replace
 
+from memory.journal.membership import ResourceType
 from parley.identity import GUEST_SUFFIX, SELF_SUFFIX
-from serving.auth.rate_limits import RateName
+from serving.auth.access import Access, AccessRule, Arguments
 from serving.auth.tokens import ANONYMOUS, Caller
 
-if TYPE_CHECKING:  # Serve's proxies import the policy too, and must not import the stores.
-    from memory.journal.membership import ResourceType
-    from serving.auth.access import Access
 
-type ParameterReader = Callable[[str], Awaitable[list[str]]]
-"""Returns all values that a request has for a parameter name."""
-
-
-@dataclass(frozen=True)
-class AccessRule:
-    """A condition for using a route. Combine rules with `&` and `|`.
-
-    Attributes:
-        description: Who is allowed, as shown in OpenAPI and in 403 responses.
-        allows: Evaluates the condition for a request.
-        limit: A limit that applies in addition to the general request rate.
-    """
-
-    description: str
-    allows: "Callable[[Access, ParameterReader], Awaitable[bool]]"
-    limit: RateName | Literal["streams"] | None = None
-
-    def __and__(self, other: "AccessRule") -> "AccessRule":
-        async def both(access: "Access", read_parameter: ParameterReader) -> bool:
-            return await self.allows(access, read_parameter) and await other.allows(access, read_parameter)
-
-        return AccessRule(f"{self.description}, and {other.description}", both, self.limit or other.limit)
-
-    def __or__(self, other: "AccessRule") -> "AccessRule":
-        async def either(access: "Access", read_parameter: ParameterReader) -> bool:
-            return await self.allows(access, read_parameter) or await other.allows(access, read_parameter)
-
-        return AccessRule(f"{self.description}, or {other.description}", either, self.limit or other.limit)
-
-    def with_limit(self, limit: RateName | Literal["streams"]) -> "AccessRule":
-        """Return a copy that also counts each request against `limit`."""
-        return replace(self, limit=limit)
+def _read_ids(arguments: Arguments, name: str) -> list[str]:
+    """Return the IDs that an argument holds: none, one or several."""
+    parameter, _, field = name.partition(".")
+    value = getattr(arguments[parameter], field) if field else arguments[parameter]
+    if isinstance(value, (list, tuple)):
+        return list(value)
+    return [] if value is None else [str(value)]
 
 
 def _token_rule(description: str, predicate: Callable[[Caller], bool]) -> AccessRule:
-    async def allows(access: "Access", _: ParameterReader) -> bool:
+    async def allows(access: Access, _: Arguments) -> bool:
         return predicate(access.caller)
 
     return AccessRule(description, allows)
@@ -72,23 +43,23 @@ LOCAL_OWNER = _token_rule("the owner of a server without sign-in", lambda caller
 def is_self(name: str) -> AccessRule:
     """Build a rule that the parameter `name` is the caller's own UID."""
 
-    async def allows(access: "Access", read_parameter: ParameterReader) -> bool:
-        return await read_parameter(name) == [access.caller.person]
+    async def allows(access: Access, arguments: Arguments) -> bool:
+        return _read_ids(arguments, name) == [access.caller.person]
 
     return AccessRule("the person themselves", allows)
 
 
 def _is_omitted(name: str) -> AccessRule:
-    async def allows(_: "Access", read_parameter: ParameterReader) -> bool:
-        return not await read_parameter(name)
+    async def allows(_: Access, arguments: Arguments) -> bool:
+        return not _read_ids(arguments, name)
 
     return AccessRule(f"without {name.rpartition('.')[2]}", allows)
 
 
-def _resource_rule(resource: "ResourceType", description: str) -> Callable[[str], AccessRule]:
+def _resource_rule(resource: ResourceType, description: str) -> Callable[[str], AccessRule]:
     def rule(name: str) -> AccessRule:
-        async def allows(access: "Access", read_parameter: ParameterReader) -> bool:
-            return await access.can_access(resource, await read_parameter(name))
+        async def allows(access: Access, arguments: Arguments) -> bool:
+            return await access.can_access(resource, _read_ids(arguments, name))
 
         return AccessRule(description, allows)
 
@@ -108,15 +79,15 @@ shares_project = _resource_rule("person", "anybody who shares a project with the
 
 def can_ask_twin(name: str) -> AccessRule:
     """Build a rule that the parameter `name` is the caller or somebody in one of their projects."""
-    return (is_self(name) | shares_project(name)).with_limit("streams")
+    return is_self(name) | shares_project(name)
 
 
 def can_ask_model(name: str) -> AccessRule:
     """Build `can_ask_twin` for a /v1 model name. Only the person may use `UID:self` and `UID:guest`."""
 
-    async def allows(access: "Access", read_parameter: ParameterReader) -> bool:
+    async def allows(access: Access, arguments: Arguments) -> bool:
         person = access.caller.person
-        return person is not None and await read_parameter(name) in ([person + SELF_SUFFIX], [person + GUEST_SUFFIX])
+        return person is not None and _read_ids(arguments, name) in ([person + SELF_SUFFIX], [person + GUEST_SUFFIX])
 
     return can_ask_twin(name) | AccessRule(f"with `{SELF_SUFFIX}` or `{GUEST_SUFFIX}` the person alone", allows)
 

@@ -3,8 +3,10 @@
 import asyncio
 from functools import cache
 
-from fastapi import APIRouter, Response
+from fastapi import APIRouter, Depends, Request, Response
 from starlette.types import ASGIApp, Receive, Scope, Send
+
+from serving.api.dependencies import AccessDep, ReplicaDep, hold_stream
 
 router = APIRouter(include_in_schema=False)
 
@@ -22,7 +24,8 @@ class _McpResponse(Response):
         await server(scope, receive, send)
 
 
-@router.post("/mcp")
-async def handle_mcp() -> Response:
+@router.post("/mcp", dependencies=[Depends(hold_stream)])
+async def handle_mcp(request: Request, replica: ReplicaDep, access: AccessDep) -> Response:
     """Pass the request to the MCP SDK, which is imported on first use."""
+    request.scope.update(replica=replica, access=access)
     return _McpResponse()

@@ -11,9 +11,7 @@ from starlette.requests import Request
 from starlette.types import Receive, Scope, Send
 
 from parley.errors import RequestError, TwinError
-from serving.api.dependencies import get_replica
 from serving.api.problems import Problem
-from serving.auth.access import Access
 from serving.integrations.operations import INSTRUCTIONS, OPERATIONS, OperationCall, get_operation
 
 log = logging.getLogger(__name__)
@@ -42,10 +40,10 @@ async def _list_tools(*_: object) -> ListToolsResult:
 async def _call_tool(context: ServerRequestContext[Any], params: CallToolRequestParams) -> CallToolResult:
     """Errors become results, from which an LLM can recover."""
     request = cast(Request, context.request)
-    call = OperationCall(await get_replica(request), Access.from_connection(request))
+    call = OperationCall(request.scope["replica"], request.scope["access"])
     try:
         operation = get_operation(params.name)
-        result = await operation.function(await operation.authorize(params.arguments or {}, call.access), call)
+        result = await operation.function(operation.parse_arguments(params.arguments or {}), call)
     except (RequestError, TwinError) as error:
         return CallToolResult(content=[TextContent(text=Problem.from_error(error).summary)], is_error=True)
     except Exception:  # The SDK would send its message to the caller.

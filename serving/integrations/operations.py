@@ -1,6 +1,6 @@
 """What a planner agent can do. MCP serves these operations as tools, and A2A as skills.
 
-Each calls a route function under that route's access rule. Their docstrings are read by LLMs.
+Each calls a service operation, which checks access. Their docstrings are read by LLMs.
 """
 
 import inspect
@@ -21,10 +21,9 @@ from negotiation.understanding import Understanding
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId
 from parley.verdicts import Verdict
-from serving.api.dependencies import Replica
 from serving.api.problems import convert_validation_error
 from serving.auth.access import Access
-from serving.routes import actions, chat, context, plans, projects, proposals, room_submissions, rooms
+from serving.replica import Replica
 from serving.schemas.base import Schema
 from serving.schemas.chat import ChatIn, ChatOut
 from serving.schemas.people import ContextIn, ContextOut, ProjectIn, ProjectOut
@@ -39,6 +38,7 @@ from serving.schemas.rooms import (
     SubmissionOut,
     UnderstandingIn,
 )
+from serving.services import actions, chat, context, plans, projects, proposals, room_submissions, rooms
 
 INSTRUCTIONS = (
     "Each person has a twin that knows their preferences and calendar. Start with list_projects. To plan for a group: "
@@ -62,10 +62,9 @@ class OperationCall:
 
 @dataclass(frozen=True)
 class AgentOperation:
-    """One operation, and the key in `ACCESS_POLICY` whose rule applies to it."""
+    """One tool or skill, and whether it only reads, adds data or replaces data."""
 
     function: Callable[[Any, OperationCall], Awaitable[BaseModel]]
-    route: str
     effect: Effect
 
     @property
@@ -90,17 +89,12 @@ class AgentOperation:
         schema.pop("examples", None)  # those of the HTTP body lack the path parameters
         return _inline(schema, schema.pop("$defs", {}))
 
-    async def authorize(self, values: Mapping[str, object], access: Access) -> BaseModel:
-        """Return validated arguments. Raises RequestError if one is invalid or unknown (422), or as `Access.check`."""
+    def parse_arguments(self, values: Mapping[str, object]) -> BaseModel:
+        """Return validated arguments. Raises RequestError if one is invalid or unknown (422)."""
         try:
-            arguments = self.arguments.model_validate(values)
+            return self.arguments.model_validate(values)
         except ValidationError as error:
             raise convert_validation_error(error) from error
-        named = dict(arguments)
-        await access.require(
-            self.route, **named, id=named.get("room_id", named.get("project")), uid=named.get("person")
-        )
-        return arguments
 
 
 def _inline(node: Any, definitions: Mapping[str, Any]) -> Any:
@@ -117,16 +111,11 @@ def _inline(node: Any, definitions: Mapping[str, Any]) -> Any:
 OPERATIONS: dict[str, AgentOperation] = {}
 
 
-def register[F: Callable[..., Any]](route: str, effect: Effect) -> Callable[[F], F]:
-    """Add the decorated function to `OPERATIONS`, under its own name.
-
-    Args:
-        route: The key in `ACCESS_POLICY` whose rule applies to the operation.
-        effect: Whether the operation only reads, adds data or replaces data.
-    """
+def register[F: Callable[..., Any]](effect: Effect) -> Callable[[F], F]:
+    """Add the decorated function to `OPERATIONS`, under its own name."""
 
     def decorate(function: F) -> F:
-        OPERATIONS[function.__name__] = AgentOperation(function, route, effect)
+        OPERATIONS[function.__name__] = AgentOperation(function, effect)
         return function
 
     return decorate
@@ -231,63 +220,65 @@ class RoomReport(BaseModel):
     actions: list[ActionOut]
 
 
-async def build_room_report(state: RoomState, replica: Replica) -> RoomReport:
+async def build_room_report(state: RoomState, call: OperationCall) -> RoomReport:
     """Shorten a room's state, and add what was done about its verdict."""
     debate = [f"{move.speaker or 'somebody'}: {move.text}" for move in state.talk if move.kind != "pass"]
-    recorded = await actions.list_actions(state.room_id, replica)
+    recorded = await actions.list_actions(call.replica, call.access, state.room_id)
     return RoomReport.model_validate(dict(state) | {"talk": debate, "actions": recorded})
 
 
-@register("GET /me", "reads")
+@register("reads")
 async def list_projects(arguments: _NoArguments, call: OperationCall) -> ProjectList:
     """List the projects that you may plan for, with their members' IDs."""
-    return ProjectList(projects=await call.access.list_projects())
+    return ProjectList(projects=await projects.list_accessible_projects(call.replica, call.access))
 
 
-@register("PUT /projects/{id}", "replaces")
+@register("replaces")
 async def put_project(arguments: _ProjectArguments, call: OperationCall) -> ProjectOut:
     """Create a project, or set its title and members. With sign-in, only a person may, and others are invited."""
-    return await projects.put_project(arguments.project, _get_body(arguments, ProjectIn), call.replica, call.access)
+    return await projects.put_project(call.replica, call.access, arguments.project, _get_body(arguments, ProjectIn))
 
 
-@register("GET /projects/{id}/context", "reads")
+@register("reads")
 async def list_context(arguments: _PageArguments, call: OperationCall) -> ContextList:
     """List a project's budget, shortlist, facts and notes, 50 at a time."""
-    return ContextList(entries=await context.list_context(arguments.project, call.replica, offset=arguments.offset))
+    return ContextList(
+        entries=await context.list_context(call.replica, call.access, arguments.project, offset=arguments.offset)
+    )
 
 
-@register("POST /projects/{id}/context", "adds")
+@register("adds")
 async def add_context(arguments: _ContextArguments, call: OperationCall) -> ContextOut:
     """Add a note (`text`) or a typed `value`, such as a budget. It binds the project's rooms and plans."""
-    return await context.add_context(arguments.project, _get_body(arguments, ContextIn), call.replica, call.access)
+    return await context.add_context(call.replica, call.access, arguments.project, _get_body(arguments, ContextIn))
 
 
-@register("POST /projects/{id}/brief", "reads")
+@register("reads")
 async def get_brief(arguments: _BriefArguments, call: OperationCall) -> Brief:
     """Get what each member needs and wants on a topic. They may have further needs that they keep private."""
-    return await plans.get_brief(arguments.project, arguments, call.replica)
+    return await plans.get_brief(call.replica, call.access, arguments.project, arguments)
 
 
-@register("POST /plans", "adds")
+@register("adds")
 async def submit_plan(arguments: _PlanArguments, call: OperationCall) -> PlanReview:
     """Put a whole plan to the twins, or with `revises` a new version of one. Get their responses with get_plan."""
     key = arguments.idempotency_key or call.key
-    return await plans.submit_plan(_get_body(arguments, PlanIn), call.replica, call.access, key)
+    return await plans.submit_plan(call.replica, call.access, _get_body(arguments, PlanIn), key)
 
 
-@register("GET /plans/{id}", "reads")
+@register("reads")
 async def get_plan(arguments: _WaitArguments, call: OperationCall) -> PlanReview:
     """Get each twin's response to a plan, its objections and the changes that it asks for. Also check `blocked`."""
-    return await plans.get_plan(arguments.room_id, call.replica, call.access, arguments.wait_s)
+    return await plans.get_plan(call.replica, call.access, arguments.room_id, arguments.wait_s)
 
 
-@register("POST /rooms/preview", "reads")
+@register("reads")
 async def preview_room(arguments: RoomIn, call: OperationCall) -> Understanding:
     """Show how open_room would understand a question, without asking any twin."""
-    return await rooms.preview_room(arguments, call.replica, call.access)
+    return await rooms.preview_room(call.replica, call.access, arguments)
 
 
-@register("POST /rooms", "adds")
+@register("adds")
 async def open_room(arguments: _RoomArguments, call: OperationCall) -> RoomOut:
     """Ask the twins of two or more project members to decide a question. Get the verdict with get_room.
 
@@ -295,29 +286,29 @@ async def open_room(arguments: _RoomArguments, call: OperationCall) -> RoomOut:
     take precedence. Check `understanding.unused`.
     """
     key = arguments.idempotency_key or call.key
-    return await rooms.open_room(_get_body(arguments, RoomIn), call.replica, call.access, key)
+    return await rooms.open_room(call.replica, call.access, _get_body(arguments, RoomIn), key)
 
 
-@register("PUT /rooms/{id}/understanding", "adds")
+@register("adds")
 async def correct_room(arguments: _CorrectionArguments, call: OperationCall) -> Understanding:
     """Replace the issues parsed from a room's question, and recount. Omit `issues` to confirm them."""
-    return await room_submissions.correct_understanding(arguments.room_id, arguments, call.replica, call.access)
+    return await room_submissions.correct_understanding(call.replica, call.access, arguments.room_id, arguments)
 
 
-@register("POST /rooms/{id}/cancel", "replaces")
+@register("replaces")
 async def cancel_room(arguments: _InRoom, call: OperationCall) -> SubmissionOut:
     """Cancel a room or a plan permanently, even after its verdict. This also cancels its calendar events."""
-    return await room_submissions.cancel_room(arguments.room_id, call.replica, call.access)
+    return await room_submissions.cancel_room(call.replica, call.access, arguments.room_id)
 
 
-@register("GET /rooms/{id}", "reads")
+@register("reads")
 async def get_room(arguments: _WaitArguments, call: OperationCall) -> RoomReport:
     """Get a room's phase and debate and, once it is decided, the winner, reasons and actions."""
-    await rooms.wait_for_room(arguments.room_id, arguments.wait_s, call.replica, call.access)
-    return await build_room_report(await rooms.get_room(arguments.room_id, call.replica, call.access), call.replica)
+    await rooms.wait_for_room(call.replica, call.access, arguments.room_id, arguments.wait_s)
+    return await build_room_report(await rooms.get_room(call.replica, call.access, arguments.room_id), call)
 
 
-@register("POST /twin/{uid}/chat", "adds")
+@register("adds")
 async def ask_twin(arguments: _QuestionArguments, call: OperationCall) -> ChatOut:
     """Ask one person's twin. It answers with evidence, from what is shared with your projects."""
     person, session = arguments.person, f"mcp-{arguments.session_id or call.key or uuid.uuid4().hex}"
@@ -325,18 +316,16 @@ async def ask_twin(arguments: _QuestionArguments, call: OperationCall) -> ChatOu
         message = ChatIn(message=arguments.question, project=arguments.project, session_id=session, message_id=call.key)
     except ValidationError as error:
         raise convert_validation_error(error) from error
-    message = await (call.access.sign if arguments.in_their_words else call.access.sign_as_guest)(person, message)
-    message_id = await chat.store_message(person, message, call.replica)
-    return await chat.fetch_answer(person, message.session_id, message_id, call.replica)
+    return await chat.send_message(call.replica, call.access, person, message, as_guest=not arguments.in_their_words)
 
 
-@register("GET /proposals/open", "reads")
+@register("reads")
 async def list_open_proposals(arguments: _NoArguments, call: OperationCall) -> ProposalList:
     """List your projects' questions that have no verdict yet, oldest first."""
     return ProposalList(proposals=await proposals.list_open_proposals(call.replica, call.access))
 
 
-@register("POST /rooms/{id}/actions", "adds")
+@register("adds")
 async def record_action(arguments: _ActionArguments, call: OperationCall) -> ActionOut:
     """Record what was done about a decision. Members see it; `cancelled` updates their calendars."""
-    return await actions.record_action(arguments.room_id, _get_body(arguments, ActionIn), call.replica, call.access)
+    return await actions.record_action(call.replica, call.access, arguments.room_id, _get_body(arguments, ActionIn))

@@ -6,18 +6,20 @@ from collections.abc import AsyncGenerator, Callable
 from contextlib import aclosing, suppress
 from typing import Any, cast
 
-from fastapi import APIRouter, WebSocket, WebSocketDisconnect, status
+from fastapi import APIRouter, Depends, WebSocket, WebSocketDisconnect, status
 from fastapi.websockets import WebSocketState
 from pydantic import TypeAdapter, ValidationError
 
 from parley.errors import RequestError, TwinError
 from parley.identity import SessionId
-from serving.api.dependencies import Replica, ReplicaDep, Uid
+from serving.api.dependencies import AccessDep, ReplicaDep, hold_stream
 from serving.api.problems import Problem, convert_validation_error
 from serving.api.sse import StreamEvent
-from serving.auth.access import Access, AccessDep
-from serving.routes.chat import store_message, stream_answer
+from serving.auth.access import Access
+from serving.replica import Replica
+from serving.schemas.base import Uid
 from serving.schemas.chat import ChatIn
+from serving.services.chat import check_twin, stream_message
 
 router = APIRouter()
 
@@ -26,7 +28,7 @@ _CLOSE_TIMEOUT_S = 1.0  # A client that has stopped reading never acknowledges t
 _FIELDS = TypeAdapter(dict[str, Any])
 
 
-@router.websocket("/twin/{uid}/ws")
+@router.websocket("/twin/{uid}/ws", dependencies=[Depends(hold_stream)])
 async def chat_socket(
     socket: WebSocket, uid: Uid, replica: ReplicaDep, access: AccessDep, session_id: SessionId | None = None
 ) -> None:
@@ -34,7 +36,7 @@ async def chat_socket(
 
     A message without a session uses the socket's. Errors leave the socket open unless the token has expired.
     """
-    await replica.adapters.registry.get_person(uid)
+    await check_twin(replica, access, uid)
     session_id = session_id or f"ws-{uuid.uuid4().hex}"
     with replica.stream_slots, suppress(WebSocketDisconnect, TimeoutError):
         await socket.accept()
@@ -98,12 +100,12 @@ async def _answer_frame(
 ) -> AsyncGenerator[StreamEvent]:
     """Answer one frame. Access is checked each time, because a socket can outlive a membership."""
     try:
-        message = await access.authorize_message(uid, _parse_message(frame, session_id))
-        message_id = await store_message(uid, message, replica)
+        await access.admit_request()
+        events = await stream_message(replica, access, uid, _parse_message(frame, session_id))
     except (RequestError, TwinError) as error:
         yield StreamEvent("error", Problem.from_error(error).model_dump())
         return
-    async with aclosing(stream_answer(uid, message.session_id, message_id, replica)) as events:
+    async with aclosing(events):
         async for event in events:
             yield event
 

@@ -15,8 +15,8 @@ from prometheus_client.registry import Collector
 from memory.jobs import count_jobs
 from memory.monitoring.metrics import MetricsStore, RequestCount
 from parley.errors import ErrorCode
-from serving.api.dependencies import Replica
 from serving.monitoring.requests import BUCKETS_S
+from serving.replica import Replica
 from serving.workers.nightly_jobs import PERIODIC_TASKS
 
 _HOST_TIMEOUT_S = 3.0

@@ -21,8 +21,8 @@ from parley.ports import Journal
 from parley.profile.description import describe_interval
 from parley.records import Value
 from parley.schedule import Interval
-from serving.api.room_view import RoomView
-from serving.integrations.calendar_events import FeedEvent, RoomCalendar
+from serving.views.calendar_events import FeedEvent, RoomCalendar
+from serving.views.room_view import RoomView
 from serving.workers.recounts import read_stream
 
 _WORD = re.compile(r"[\w:]+")

@@ -3,9 +3,9 @@
 from email.message import EmailMessage
 
 from memory.notifications.addresses import EmailSettings
-from serving.integrations.calendar_events import FeedEvent, build_icalendar
 from serving.notifications.content import NotificationContent
 from serving.notifications.mailer import Mailer
+from serving.views.calendar_events import FeedEvent, build_icalendar
 
 _MAX_SUBJECT_LENGTH = 120
 _BODY = """{content.title}

@@ -14,12 +14,12 @@ from memory.postgres import Postgres
 from parley.ports import Journal
 from parley.resilience.backoff import Backoff
 from parley.settings import Settings
-from serving.integrations.calendar_events import FeedEvent
 from serving.notifications.content import ContentBuilder, NotificationContent
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.messages import attach_invitation, compose_notification
 from serving.notifications.rules import derive_notifications
 from serving.runtime.record import find_base_url
+from serving.views.calendar_events import FeedEvent
 from serving.workers.recounts import read_stream
 
 log = logging.getLogger(__name__)

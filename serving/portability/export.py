@@ -16,10 +16,10 @@ from memory.files.originals import OriginalStore
 from negotiation.publication import Reader
 from parley.identity import room_address, twin_address
 from parley.journal import Episode
-from serving.api.room_view import RoomView
 from serving.composition import Adapters
 from serving.portability import markdown
 from serving.portability.manifest import JOURNAL, MANIFEST, ExportedFile, ExportedUpload, Manifest
+from serving.views.room_view import RoomView
 from serving.workers.recounts import read_stream
 
 

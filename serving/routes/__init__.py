@@ -1,1 +1,1 @@
-"""The HTTP routes, one module per resource. Route docstrings become the OpenAPI descriptions."""
+"""The HTTP API: a table of paths, and adapters for streams, files and cookies."""

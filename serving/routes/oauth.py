@@ -10,16 +10,17 @@ from typing import Annotated, Literal
 from urllib.parse import urlsplit
 
 import httpx
-from fastapi import APIRouter
+from fastapi import APIRouter, Request
 from pydantic import BaseModel, Field, HttpUrl, ValidationError
 
 from parley.errors import RequestError
 from parley.settings import AuthSettings
+from serving.api.authentication import RESOURCE_METADATA_PATH
 from serving.api.dependencies import ReplicaDep
 from serving.auth.tokens import LOCAL_ISSUER
 from serving.schemas.base import Schema
 
-router = APIRouter(prefix="/auth", include_in_schema=False)
+router = APIRouter(include_in_schema=False)
 
 _Text = Annotated[str, Field(max_length=4096)]
 
@@ -82,7 +83,7 @@ def build_resource_parameter(auth: AuthSettings) -> dict[str, str]:
     return {"resource": auth.audience} if auth.send_resource and is_indicator else {}
 
 
-@router.post("/authorize")
+@router.post("/auth/authorize")
 async def authorize(body: AuthorizationIn, replica: ReplicaDep) -> AuthorizationOut:
     """Build the URL to which the page redirects for sign-in."""
     auth = replica.settings.auth
@@ -93,7 +94,7 @@ async def authorize(body: AuthorizationIn, replica: ReplicaDep) -> Authorization
         return AuthorizationOut(url=str(httpx.URL(str(endpoints.authorization_endpoint)).copy_merge_params(query)))
 
 
-@router.post("/token")
+@router.post("/auth/token")
 async def redeem_code(body: TokenIn, replica: ReplicaDep) -> TokenOut:
     """Exchange an authorization code for an access token."""
     auth = replica.settings.auth
@@ -105,3 +106,15 @@ async def redeem_code(body: TokenIn, replica: ReplicaDep) -> TokenOut:
             advice = "Sign in again. At the issuer the page must be a public client (a single-page application)."
             raise RequestError("The issuer refused the sign-in.", 400, advice)
         return TokenOut.model_validate_json(response.content)
+
+
+@router.get(RESOURCE_METADATA_PATH + "{resource:path}")
+async def get_resource_metadata(resource: str, request: Request, replica: ReplicaDep) -> dict[str, object]:
+    """Get the protected resource metadata (RFC 9728), from which MCP clients discover the issuer."""
+    issuer = replica.settings.auth.issuer
+    return {
+        "resource": str(request.base_url).rstrip("/") + resource,
+        "resource_name": "Parley",
+        "bearer_methods_supported": ["header"],
+        **({} if issuer in (None, LOCAL_ISSUER) else {"authorization_servers": [issuer]}),
+    }

@@ -1,8 +1,10 @@
 """The web page, and Swagger UI at /docs."""
 
 from fastapi import APIRouter, Request
-from fastapi.responses import HTMLResponse, Response
+from fastapi.responses import HTMLResponse, RedirectResponse, Response
 from fastapi.staticfiles import StaticFiles
+
+from serving.services.notifications import UnsubscribeToken
 
 router = APIRouter(include_in_schema=False)
 
@@ -63,3 +65,9 @@ async def get_docs() -> HTMLResponse:
 async def get_docs_script() -> Response:
     """Serve Swagger UI's set-up script, which the content security policy does not allow inline."""
     return Response(_SWAGGER_SETUP, media_type="text/javascript")
+
+
+@router.get("/email/unsubscribe/{token}")
+async def open_unsubscribe_page(token: UnsubscribeToken) -> RedirectResponse:
+    """Redirect to the page. A GET changes nothing, because mail scanners follow links."""
+    return RedirectResponse(f"../../#/unsubscribe/{token}", 303)

@@ -5,6 +5,8 @@ from typing import Annotated, Any
 
 from pydantic import AwareDatetime, BaseModel, BeforeValidator, ConfigDict, Field
 
+from parley.identity import UID_PATTERN
+
 
 class Schema(BaseModel):
     """Base class of request and response bodies. Unknown fields are rejected."""
@@ -33,3 +35,6 @@ Timestamp = Annotated[AwareDatetime, BeforeValidator(_reject_numeric_time)]
 
 
 ShortText = Annotated[FreeText, Field(min_length=1, max_length=2_000)]
+
+
+Uid = Annotated[str, Field(pattern=UID_PATTERN, description="Up to 64 of a-z, 0-9, _ and -.", examples=["ana"])]

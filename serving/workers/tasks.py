@@ -32,9 +32,9 @@ from parley.settings import Settings
 from serving.backlog.job import work_on_backlog
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.ingestion_composition import build_ingestion_stores, extractor, load_connectors
-from serving.integrations.calendar_events import build_calendar_events, render_icalendar
 from serving.monitoring.reconciler import reconcile
 from serving.rereading.job import reread_next
+from serving.views.calendar_events import build_calendar_events, render_icalendar
 from serving.workers.nightly_jobs import RECONCILE, SUMMARISE, TRIM, SessionSummariser
 from serving.workers.recounts import read_stream
 

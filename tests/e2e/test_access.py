@@ -102,6 +102,7 @@ def test_stranger_gets_the_same_403_for_existing_and_missing_resources(
     stranger = signed_in(EVE, **roles).http
     document = stranger.get("/openapi.json").json()
     ids = {"rooms": club["room_id"], "uploads": club["upload_id"], "projects": CLUB}
+    named = {"person": ANA, "project": CLUB}
     for each in list_operations(document):
         who = document["paths"][each.path][each.method.lower()]["x-who-may"]
         id = next((id for kind, id in ids.items() if f"/{kind}/" in each.path), "1")
@@ -110,8 +111,7 @@ def test_stranger_gets_the_same_403_for_existing_and_missing_resources(
             secrets = ("liquorice", "divorce", club["room_id"], *([] if roles.get("operator") else [BEN]))
             assert response is None or not any(secret in response.text for secret in secrets), each.path
             continue
-        named = {"person": ANA, "project": CLUB}
-        real = {kind: body if kind == "files" else body | named for kind, body in each.body.items()}
+        real = {kind: {name: named.get(name, body[name]) for name in body} for kind, body in each.body.items()}
         existing = stranger.request(each.method, each.format_path(uid=ANA, id=id, pid=club["proposal_id"]), **real)
         assert assert_problem(existing, 403) == assert_problem(
             stranger.request(each.method, each.format_path(), **each.body), 403
@@ -126,7 +126,8 @@ def test_member_cannot_correct_a_room_they_did_not_open(signed_in: SignedIn, clu
 @pytest.mark.usefixtures("club")
 def test_room_rate_limit_sets_retry_after(signed_in: SignedIn) -> None:
     eager, limit = signed_in("eager", plans=[CLUB]).http, LimitSettings().rooms
-    answers = [eager.post("/rooms", json={"project": CLUB}) for _ in range(limit + 10)]
+    alone = {"project": CLUB, "question": "Tea or coffee?", "participants": [ANA]}
+    answers = [eager.post("/rooms", json=alone) for _ in range(limit + 10)]
     assert {each.status_code for each in answers[:limit]} == {422}
     assert any(each.status_code == 429 and each.headers["retry-after"] for each in answers)
 

@@ -16,8 +16,7 @@ from serve_app import app as app_for_serve_run
 from serving.api.dependencies import get_replica
 from serving.api.gate import GateMiddleware
 from serving.api.sse import EventStream, StreamEvent, StreamSlots
-from serving.app import ROUTE_MODULES, create_app
-from serving.auth.policy import ACCESS_POLICY
+from serving.app import create_app
 from tests.openapi import list_operations
 
 
@@ -70,15 +69,6 @@ async def test_every_error_response_is_documented(app: FastAPI, client: httpx.As
         assert [response.status_code for response in responses] == [403, 422, 413][: len(responses)]
         for response in responses:
             each.check(response)
-
-
-def test_every_route_has_an_access_rule(app: FastAPI) -> None:
-    rows = {route.replace(":path}", "}") for route in ACCESS_POLICY}
-    described = {f"{method.upper()} {path}" for path, each in app.openapi()["paths"].items() for method in each}
-    assert described - rows == set(), "add a row to serving/auth/policy.py"
-    routes = [route for each in ROUTE_MODULES for route in each.router.routes if hasattr(route, "dependant")]
-    served = {f"{method} {route.path}" for route in routes for method in getattr(route, "methods", ["WS"])}
-    assert served - set(ACCESS_POLICY) == set(), "undocumented routes need a rule too"
 
 
 async def test_405_lists_the_allowed_methods(client: httpx.AsyncClient) -> None:

@@ -21,8 +21,8 @@ async def harness(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> 
 
 async def test_an_action_is_stored_once_per_key(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("serving.chat_workspace.start_room", start := Mock(side_effect=[OSError("killed"), None]))
-    monkeypatch.setattr("serving.routes.room_submissions.start_room", Mock())
-    monkeypatch.setattr("serving.api.choices.predict_stances", AsyncMock(return_value={}))
+    monkeypatch.setattr("serving.services.room_submissions.start_room", Mock())
+    monkeypatch.setattr("serving.services.choices.predict_stances", AsyncMock(return_value={}))
     project = await harness.project("once", una := await harness.person("una"), await harness.person("udo"))
     workspace, journal = ChatWorkspace(harness.adapters), harness.adapters.journal
 

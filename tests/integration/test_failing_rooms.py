@@ -7,7 +7,7 @@ import pytest
 
 from negotiation.journal import build_opening
 from negotiation.room_actor import RoomHost
-from serving.api.room_view import RoomView
+from serving.views.room_view import RoomView
 from serving.workers.hosts import HostedRoomFactory
 from tests.fakes.room_people import issue, make_config
 from tests.integration.twin_fixtures import TwinHarness, open_harness

@@ -5,6 +5,7 @@ from collections.abc import AsyncIterator
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
@@ -13,7 +14,7 @@ from memory.jobs import Job
 from memory.monitoring.metrics import MetricsStore
 from parley.errors import LlmError
 from serving.monitoring.metrics import render_server_metrics
-from serving.routes.health import get_health
+from serving.services.health import get_health
 from serving.workers.scheduler import Scheduler
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
@@ -38,11 +39,11 @@ class FailingObserver:
 async def test_projection_failure_is_reported_by_code_without_user_text(
     harness: TwinHarness,
 ) -> None:
-    assert (await get_health(make_replica(harness))).lag.error is None
+    assert (await get_health(make_replica(harness), Mock())).lag.error is None
     harness.twins |= {await harness.person("ana"): FailingObserver()}
     await harness.say("ana", "Anybody there?", "s", "m1")
     await harness.projector().step()
-    report = await get_health(make_replica(harness))
+    report = await get_health(make_replica(harness), Mock())
     assert (report.status, report.lag.rows, report.lag.attempts, report.lag.error) == ("degraded", 1, 1, "LLM_ERROR")
     assert "karaoke" not in report.model_dump_json()
 

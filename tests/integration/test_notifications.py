@@ -28,10 +28,10 @@ from parley.processes import find_free_port
 from parley.settings import Settings
 from serving.erasure.journal import JournalErasure
 from serving.erasure.receipts import ErasureTarget
-from serving.integrations.calendar_events import build_calendar_events
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.rules import derive_notifications
 from serving.notifications.worker import NotificationWorker
+from serving.views.calendar_events import build_calendar_events
 from tests.certificates import write_self_signed
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 from tests.mail import MailServer, read_calendar, read_text

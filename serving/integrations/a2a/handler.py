@@ -14,14 +14,14 @@ from a2a.utils import errors
 from fastapi import Request, Response
 
 from parley.errors import RequestError, TwinError
-from serving.api.dependencies import Replica
 from serving.api.problems import Problem
 from serving.auth.access import Access
 from serving.integrations.a2a.messages import handle_message
 from serving.integrations.a2a.tasks import OPEN_STATES, list_tasks, load_task
 from serving.integrations.operations import OperationCall
-from serving.routes.room_submissions import cancel_room
-from serving.routes.rooms import wait_for_room
+from serving.replica import Replica
+from serving.services.room_submissions import cancel_room
+from serving.services.rooms import wait_for_room
 
 log = logging.getLogger(__name__)
 
@@ -104,8 +104,7 @@ class _Handler(RequestHandler):
             task = await load_task(params.id, self._call)
             if task.status.state not in (*OPEN_STATES, types.TaskState.TASK_STATE_CANCELED):
                 raise errors.TaskNotCancelableError("The task has ended. The skill cancel_room withdraws its verdict.")
-            await self._call.access.require("POST /rooms/{id}/cancel", id=task.id)
-            await cancel_room(task.id, self._call.replica, self._call.access)
+            await cancel_room(self._call.replica, self._call.access, task.id)
             return await self._wait(task.id)
 
     @override
@@ -119,7 +118,7 @@ class _Handler(RequestHandler):
     on_list_task_push_notification_configs = on_delete_task_push_notification_config = _refuse_push
 
     async def _wait(self, room: str) -> types.Task:
-        await wait_for_room(room, MAX_WAIT_S, self._call.replica, self._call.access, or_suspended=True)
+        await wait_for_room(self._call.replica, self._call.access, room, MAX_WAIT_S, or_suspended=True)
         return await load_task(room, self._call)
 
     async def _wait_for_updates(self, task: types.Task) -> list[Event]:

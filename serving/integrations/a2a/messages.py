@@ -17,7 +17,8 @@ from memory.journal.receipts import ReceiptStore
 from parley.identity import derive_id
 from serving.integrations.a2a.tasks import OPEN_STATES, load_task
 from serving.integrations.operations import OperationCall, get_operation
-from serving.routes.rooms import load_room
+from serving.services.projects import list_accessible_projects
+from serving.services.rooms import get_room
 
 _STARTS_TASK = ("open_room", "submit_plan")
 
@@ -32,7 +33,7 @@ async def handle_message(message: Message, call: OperationCall) -> Task | Messag
     key = derive_id("a2a", call.access.caller.subject, message.message_id).hex
     skill, values = await _read_request(message, call)
     operation, call = get_operation(skill), replace(call, key=key)
-    arguments = await operation.authorize(values, call.access)
+    arguments = operation.parse_arguments(values)
     if operation.effect == "reads" or skill == "ask_twin":  # a twin repeats its stored answer
         return _reply(message, key, (await operation.function(arguments, call)).model_dump(mode="json"))
     receipts = ReceiptStore(call.replica.adapters.postgres)
@@ -69,11 +70,11 @@ async def _read_request(message: Message, call: OperationCall) -> tuple[str, dic
 async def _address_text(message: Message, call: OperationCall) -> dict[str, Any]:
     """Text alone revises the plan that it references. Otherwise it is a question for all members."""
     for room in message.reference_task_ids[:1]:
-        await load_task(room, call)  # checks access
-        state = (await load_room(room, call.replica, call.access)).build_state()
+        await load_task(room, call)  # reports a missing room as a missing task
+        state = await get_room(call.replica, call.access, room)
         if state.review:
             return {"skill": "submit_plan", "project": state.project, "title": f"Version {state.review.version + 1}"}
-    projects = await call.access.list_projects()
+    projects = await list_accessible_projects(call.replica, call.access)
     projects = [each for each in projects if each.id == message.context_id] or projects
     if len(projects) != 1:
         raise InvalidParamsError('Set `contextId` to the ID of one of your projects: {"skill": "list_projects"}.')

@@ -4,10 +4,9 @@ import asyncio
 from importlib import import_module
 from typing import Any
 
-from fastapi import APIRouter, Request, Response
+from fastapi import APIRouter, Depends, Request, Response
 
-from serving.api.dependencies import ReplicaDep
-from serving.auth.access import AccessDep
+from serving.api.dependencies import AccessDep, ReplicaDep, hold_stream
 
 router = APIRouter(include_in_schema=False)
 
@@ -19,7 +18,7 @@ async def get_agent_card(request: Request, replica: ReplicaDep) -> dict[str, Any
     return module.build_agent_card(f"{request.base_url}a2a", needs_token=replica.settings.auth.issuer is not None)
 
 
-@router.post("/a2a")
+@router.post("/a2a", dependencies=[Depends(hold_stream)])
 async def handle_a2a(request: Request, replica: ReplicaDep, access: AccessDep) -> Response:
     """Answer one JSON-RPC request. No state outlives it, so any replica can answer the next."""
     module = await asyncio.to_thread(import_module, "serving.integrations.a2a.handler")

@@ -11,10 +11,11 @@ from memory.journal.listings import Listings
 from memory.journal.receipts import ReceiptStore
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derive_id
-from serving.api.room_view import RoomView
 from serving.integrations.operations import OperationCall, build_room_report
-from serving.routes.rooms import load_room
 from serving.schemas.rooms import RoomState
+from serving.services.projects import list_accessible_projects
+from serving.services.rooms import get_room
+from serving.views.room_view import RoomView
 from serving.workers.recounts import read_stream
 
 OPEN_STATES = (TaskState.TASK_STATE_WORKING, TaskState.TASK_STATE_INPUT_REQUIRED)
@@ -29,17 +30,14 @@ async def load_task(room: str, call: OperationCall) -> Task:
     if not re.fullmatch(UID_PATTERN, room):
         raise TaskNotFoundError
     try:
-        await call.access.require("GET /rooms/{id}", id=room)
-        state = (await load_room(room, call.replica, call.access)).build_state()
+        state = await get_room(call.replica, call.access, room)
     except RequestError as error:
         if error.status in (403, 404):
             raise TaskNotFoundError from error
         raise
     task = await _build_task(state, call)
     if state.verdict:
-        name, result = (
-            ("review", state.review) if state.review else ("verdict", await build_room_report(state, call.replica))
-        )
+        name, result = ("review", state.review) if state.review else ("verdict", await build_room_report(state, call))
         parts = [new_data_part(result.model_dump(mode="json")), new_text_part(_describe_result(state))]
         task.artifacts.append(Artifact(artifact_id=f"{room}-{state.count}", name=name, parts=parts))
     return task
@@ -49,7 +47,7 @@ async def list_tasks(request: ListTasksRequest, call: OperationCall) -> ListTask
     """List the latest rooms of the caller's projects, the last updated first."""
     validate_page_size(size := request.page_size or _DEFAULT_PAGE_SIZE)
     adapters, tasks = call.replica.adapters, list[Task]()
-    for project in await call.access.list_projects():
+    for project in await list_accessible_projects(call.replica, call.access):
         for stream in await Listings(adapters.postgres, _LISTED_ROOMS, 0).list_rooms(project.id):
             if episodes := await read_stream(adapters.journal, stream):
                 tasks.append(await _build_task(RoomView(episodes).build_state(), call))

@@ -32,8 +32,8 @@ from parley.terms import Claim
 from parley.verdicts import Verdict
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import NOW, build_profile_draft
-from serving.api.room_view import RoomView
 from serving.erasure.redaction import RoomRedaction
+from serving.views.room_view import RoomView
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, issue, make_config, view_openly
 from tests.unit.negotiation.test_room_faults import CrashingJournal, SimulatedCrash
 

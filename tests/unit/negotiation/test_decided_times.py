@@ -7,7 +7,7 @@ import pytest
 from negotiation.people.submissions import Submission
 from parley.journal import Draft, EpisodeKind
 from parley.profile.bookings import Booking
-from serving.integrations.calendar_events import FeedEvent, build_calendar_events
+from serving.views.calendar_events import FeedEvent, build_calendar_events
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 
 TUESDAY = {"id": "tue", "label": "Tuesday", "start": "2026-06-16T10:00:00Z", "end": "2026-06-16T11:00:00Z"}

@@ -23,8 +23,8 @@ from parley.debate import Speech
 from parley.journal import Draft, EpisodeKind
 from parley.proposals import Proposal
 from parley.rooms.groups import Cluster
-from serving.api.room_view import RoomView
 from serving.erasure.redaction import RoomRedaction
+from serving.views.room_view import RoomView
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 
 DRIVERS, CYCLISTS = {"road": 5, "lane": 0, "park": 4, "tram": 4.5}, {"road": 0, "lane": 5, "park": 4, "tram": 4.5}

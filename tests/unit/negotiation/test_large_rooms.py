@@ -14,8 +14,8 @@ from parley.errors import RequestError
 from parley.journal import Draft, EpisodeKind
 from parley.options import Option
 from parley.proposals import Proposal
-from serving.api.room_view import RoomView
-from serving.integrations.calendar_events import build_calendar_events
+from serving.views.calendar_events import build_calendar_events
+from serving.views.room_view import RoomView
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, decide, issue, make_config, veto, view_openly
 
 PEOPLE = [f"p{number:02}" for number in range(30)]

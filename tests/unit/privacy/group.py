@@ -15,8 +15,8 @@ from negotiation.room import Room
 from parley.disclosure import DisclosureChange
 from parley.identity import room_address
 from parley.verdicts import Verdict
-from serving.api.room_view import RoomView
 from serving.schemas.rooms import RoomState
+from serving.views.room_view import RoomView
 from serving.workers.recounts import build_submission_draft
 from tests.unit.actors.world import PROJECT, TwinWorld
 

@@ -7,7 +7,7 @@ import pytest
 from icalendar import Calendar
 
 from parley.journal import EpisodeKind
-from serving.integrations.calendar_events import build_calendar_events, render_icalendar
+from serving.views.calendar_events import build_calendar_events, render_icalendar
 from serving.workers.webhook_sender import _build_event
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 

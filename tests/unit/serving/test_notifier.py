@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import AsyncGenerator
 
-from serving.api.notifier import JournalNotifier
+from serving.notifier import JournalNotifier
 
 
 async def emit(address: str) -> AsyncGenerator[str]:

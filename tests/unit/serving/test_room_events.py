@@ -6,7 +6,7 @@ from typing import Any, cast
 
 from negotiation.publication import Reader
 from parley.disclosure import Permissions
-from serving.routes import rooms
+from serving.services import rooms
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 
 

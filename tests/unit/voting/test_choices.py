@@ -8,7 +8,7 @@ import pytest
 from actors.voting.recommendation import Advice, RecommendationRecord, RecommendationRequest
 from parley.ballots import Stance
 from parley.errors import RequestError
-from serving.routes.recommendations import _interpret_words
+from serving.services.recommendations import _interpret_words
 from tests.fakes.twin_handle import make_handle
 from tests.profiles import NOW
 

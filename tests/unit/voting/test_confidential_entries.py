@@ -22,8 +22,8 @@ from parley.profile.values import Allergy, Availability
 from parley.questions.time import TimeIssue
 from parley.schedule import Recurrence
 from scenarios.simulation.room import build_profile_draft
-from serving.routes.rooms import build_room_request
 from serving.schemas.rooms import RoomIn
+from serving.services.rooms import build_room_request
 from tests.fakes.room_people import RoomHarness, make_config
 from tests.fakes.room_people import ScriptedTwin as RoomPerson
 from tests.profiles import NOW, make_entry

@@ -1,0 +1,123 @@
+"""Identifies the caller before any of the request body is read."""
+
+from ipaddress import ip_address
+
+from starlette.requests import HTTPConnection
+from starlette.routing import compile_path
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
+
+from parley.errors import RequestError
+from parley.settings import Settings
+from serving.api.problems import build_error_response
+from serving.auth.sessions import read_session
+from serving.auth.tokens import ANONYMOUS, OWNER, Caller, TokenVerifier, build_auth_error
+
+CALLER_KEY = "parley.caller"
+"""The ASGI scope key of the `Caller`."""
+
+RESOURCE_METADATA_PATH = "/.well-known/oauth-protected-resource"
+_BEARER = "bearer"
+_JWT_PREFIX = "eyJ"
+
+_PUBLIC_ROUTES = (
+    "GET /-/healthz",  # Ray Serve's own route, which Kubernetes probes.
+    "GET /",
+    "GET /page/{name:path}",
+    "GET /docs",
+    "GET /docs/show.js",
+    "GET /openapi.json",
+    "GET /auth",
+    "POST /auth/authorize",
+    "POST /auth/token",
+    "GET /.well-known/oauth-protected-resource{resource:path}",
+    "GET /.well-known/agent-card.json",
+    "GET /mode",
+    "GET /healthz",
+    "POST /auth/register",
+    "POST /auth/email",
+    "POST /auth/session/preview",
+    "POST /auth/session",
+    "POST /invitations/preview",
+    "POST /email/confirm",
+    "GET /email/unsubscribe/{token}",
+    "POST /email/unsubscribe/{token}",
+    "GET /calendar/{secret}.ics",
+)
+"""Requests that pass without credentials. This grants nothing: each operation still checks its rule.
+
+It is a list because Serve's proxy must not import the services. A test compares it with their rules.
+"""
+_PUBLIC_PATTERNS = [(method, compile_path(path)[0]) for method, path in map(str.split, _PUBLIC_ROUTES)]
+
+
+class AuthenticationMiddleware:
+    """Verifies bearer tokens and cookies. An invalid token never falls back to the local owner.
+
+    Browsers cannot set WebSocket headers, so they offer two subprotocols instead: `bearer` and the token.
+    """
+
+    def __init__(self, app: ASGIApp, settings: Settings) -> None:
+        self._app, self._settings = app, settings
+        self._verifier = TokenVerifier(settings.auth, settings.folder)
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Store the caller in the scope, or reject the request unless its route is public."""
+        if scope["type"] == "lifespan":
+            await self._app(scope, receive, send)
+            return
+        connection = HTTPConnection(scope)
+        try:
+            scope[CALLER_KEY] = await self._authenticate(connection)
+        except RequestError as error:
+            if not is_public(scope):
+                challenge = f'Bearer resource_metadata="{str(connection.base_url).rstrip("/")}{RESOURCE_METADATA_PATH}"'
+                await build_error_response(error, scope, {"WWW-Authenticate": challenge})(scope, receive, send)
+                return
+            scope[CALLER_KEY] = ANONYMOUS
+
+        async def send_with_subprotocol(message: Message) -> None:
+            if message["type"] == "websocket.accept" and _BEARER in scope.get("subprotocols", ()):
+                message["subprotocol"] = message.get("subprotocol") or _BEARER
+            await send(message)
+
+        await self._app(scope, receive, send_with_subprotocol)
+
+    async def _authenticate(self, connection: HTTPConnection) -> Caller:
+        token, required = read_bearer_token(connection), self._settings.auth.issuer is not None
+        # OpenAI's clients require an API key, so without sign-in a key that is not a JWT is ignored.
+        any_key = not required and connection.scope["path"].startswith("/v1/")
+        if token is not None and (token.startswith(_JWT_PREFIX) or not any_key):
+            return await self._verifier.verify(token)
+        if caller := read_session(connection):
+            return caller
+        if required:
+            raise build_auth_error("Sign in first.")
+        if not (self._settings.serve.published_locally or _is_local(connection)):
+            advice = "Run `parley serve --share`, or set PARLEY_AUTH__ISSUER."
+            raise RequestError("Without sign-in, only local requests are accepted.", 403, advice)
+        return OWNER
+
+
+def is_public(scope: Scope) -> bool:
+    """Return whether a request needs no credentials."""
+    return any(method == scope.get("method") and path.match(scope["path"]) for method, path in _PUBLIC_PATTERNS)
+
+
+def read_bearer_token(connection: HTTPConnection) -> str | None:
+    """Return the token from the Authorization header or the WebSocket subprotocols, if any."""
+    scheme, _, token = connection.headers.get("authorization", "").partition(" ")
+    if scheme.lower() == _BEARER:
+        return token.strip()
+    match connection.scope.get("subprotocols"):
+        case ["bearer", str(offered), *_]:
+            return offered.strip()
+        case _:
+            return None
+
+
+def _is_local(connection: HTTPConnection) -> bool:
+    """Check the client's address, because others bind a cluster's port. In-process calls have none."""
+    try:
+        return connection.client is None or ip_address(connection.client.host.removeprefix("::ffff:")).is_loopback
+    except ValueError:
+        return "x-forwarded-for" not in connection.headers

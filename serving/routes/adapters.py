@@ -1,0 +1,157 @@
+"""Endpoints for the operations that need more of HTTP than JSON: streams, files and cookies."""
+
+from collections.abc import Iterator
+from functools import partial
+from typing import IO, Annotated
+
+from fastapi import BackgroundTasks, File, Form, Header, Query, Request, Response, UploadFile
+from fastapi.responses import PlainTextResponse, StreamingResponse
+
+from memory.journal.registry import Person
+from parley.identity import UID_PATTERN
+from serving.api.bodies import CHUNK_BYTES
+from serving.api.dependencies import AccessDep, ReplicaDep
+from serving.api.sse import EventStream
+from serving.erasure.receipts import ErasureReceipt
+from serving.schemas.base import Uid
+from serving.schemas.chat import ChatIn, ChatOut
+from serving.schemas.ingestion import UploadOut, UploadStatus
+from serving.schemas.invitations import RegistrationIn, SignInEmailIn, SignInIn
+from serving.schemas.people import AuthSettingsOut, ImportOut
+from serving.services import auth, calendars, ingestion, monitoring, portability, rooms, sessions, uploads
+from serving.services.chat import send_message, stream_message
+from serving.services.openai_compat import completions
+from serving.services.openai_compat.schemas import Completion, CompletionIn
+
+
+class ZipStream(StreamingResponse):
+    """A streamed zip archive."""
+
+    media_type = "application/zip"
+
+
+class CalendarResponse(Response):
+    """An iCalendar file."""
+
+    media_type = "text/calendar"
+
+
+async def chat(
+    replica: ReplicaDep, access: AccessDep, uid: Uid, body: ChatIn, stream: bool = True
+) -> Response | ChatOut:
+    """Answer with server-sent events or with JSON."""
+    if stream:
+        return EventStream(await stream_message(replica, access, uid, body))
+    return await send_message(replica, access, uid, body)
+
+
+async def complete_chat(
+    replica: ReplicaDep,
+    access: AccessDep,
+    body: CompletionIn,
+    x_openwebui_chat_id: Annotated[
+        str, Header(description="The session. By default derived from the first message.")
+    ] = "",
+    x_openwebui_task: Annotated[str, Header(description="Marks an automatic request, such as for a title.")] = "",
+) -> EventStream | Completion:
+    """Read Open WebUI's headers, and answer with server-sent events or with JSON."""
+    task = x_openwebui_task.replace("{{TASK}}", "")  # Some versions send the unfilled placeholder.
+    answer = await completions.complete_chat(replica, access, body, x_openwebui_chat_id, task)
+    return answer if isinstance(answer, Completion) else EventStream(answer)
+
+
+async def stream_room_events(
+    replica: ReplicaDep, access: AccessDep, id: Uid, last_event_id: Annotated[int, Header(ge=0)] = 0
+) -> EventStream:
+    """Send server-sent events."""
+    return EventStream(await rooms.stream_room_events(replica, access, id, last_event_id), replica.stream_slots)
+
+
+async def upload(
+    replica: ReplicaDep,
+    access: AccessDep,
+    response: Response,
+    person: Annotated[str, Form(pattern=UID_PATTERN)],
+    files: Annotated[list[UploadFile], File(description="Files in any supported format, or zips of them.")],
+    project: Annotated[str | None, Form(pattern=UID_PATTERN, description="Share the files with this project.")] = None,
+    dry_run: Annotated[bool, Query(description="Parse and report (200) without storing anything.")] = False,
+) -> UploadOut | UploadStatus:
+    """Read a multipart form."""
+    if dry_run:
+        response.status_code = 200
+    named = [(each.filename or "unnamed", each.file) for each in files]
+    return await uploads.upload(replica, access, person, named, project, dry_run)
+
+
+async def import_person(
+    replica: ReplicaDep, access: AccessDep, uid: Uid, file: Annotated[UploadFile, File()]
+) -> ImportOut:
+    """Read a multipart form."""
+    return await portability.import_person(replica, access, uid, file.file)
+
+
+async def export_person(replica: ReplicaDep, access: AccessDep, uid: Uid) -> ZipStream:
+    """Send the archive as a download."""
+    file = await portability.export_person(replica, access, uid)
+    headers = {"Content-Disposition": f'attachment; filename="parley-{uid}.zip"', "Content-Length": str(file.tell())}
+    return ZipStream(_read_chunks(file), headers=headers)
+
+
+def _read_chunks(file: IO[bytes]) -> Iterator[bytes]:
+    with file:
+        file.seek(0)
+        yield from iter(partial(file.read, CHUNK_BYTES), b"")
+
+
+async def disconnect(
+    replica: ReplicaDep, access: AccessDep, uid: Uid, kind: str, name: str, erase: bool = False
+) -> Response | ErasureReceipt:
+    """Answer with 204 if there is no receipt."""
+    return await ingestion.disconnect(replica, access, uid, kind, name, erase) or Response(status_code=204)
+
+
+async def get_room_calendar(replica: ReplicaDep, access: AccessDep, id: Uid) -> CalendarResponse:
+    """Send the calendar as a download."""
+    headers = {"Content-Disposition": f'attachment; filename="parley-{id}.ics"'}
+    return CalendarResponse(await calendars.get_room_calendar(replica, access, id), headers=headers)
+
+
+async def get_metrics(replica: ReplicaDep, access: AccessDep, request: Request) -> PlainTextResponse:
+    """Name the version of Prometheus's format."""
+    text = await monitoring.get_metrics(replica, access, request.app.state.requests)
+    return PlainTextResponse(text, media_type="text/plain; version=0.0.4")
+
+
+async def get_auth_settings(replica: ReplicaDep, access: AccessDep, request: Request) -> AuthSettingsOut:
+    """Renew the cookie."""
+    settings = await auth.get_auth_settings(replica, access)
+    if settings.has_session:
+        request.session["id"] = access.caller.session
+    return settings
+
+
+async def register(replica: ReplicaDep, access: AccessDep, body: RegistrationIn, request: Request) -> Person:
+    """Set the cookie."""
+    person, session = await sessions.register(replica, access, body)
+    request.session.update(id=session, person=person.uid)
+    return person
+
+
+async def sign_in(replica: ReplicaDep, access: AccessDep, body: SignInIn, request: Request) -> Person:
+    """Set the cookie."""
+    person, session = await sessions.sign_in(replica, access, body)
+    request.session.update(id=session, person=person.uid)
+    return person
+
+
+async def sign_out(replica: ReplicaDep, access: AccessDep, request: Request) -> None:
+    """Clear the cookie."""
+    await sessions.sign_out(replica, access)
+    request.session.clear()
+
+
+async def request_sign_in_email(
+    replica: ReplicaDep, access: AccessDep, body: SignInEmailIn, tasks: BackgroundTasks
+) -> None:
+    """Send the mail after the response, whose timing would otherwise reveal that the address is known."""
+    await sessions.request_sign_in_email(replica, access, body, defer=tasks.add_task)

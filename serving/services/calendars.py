@@ -1,0 +1,58 @@
+"""Calendars: one room as an .ics file, and a person's decisions as a secret feed."""
+
+import asyncio
+from typing import Annotated
+
+from pydantic import Field
+
+from memory.subscriptions.calendar_feeds import CalendarFeedStore
+from parley.errors import RequestError
+from serving.auth.access import Access
+from serving.auth.rules import PUBLIC, in_room, is_self
+from serving.replica import Replica
+from serving.schemas.base import Schema, Uid
+from serving.services.operation import operation
+from serving.services.rooms import load_room_events
+from serving.views.calendar_events import FeedEvent, build_calendar_events, render_icalendar
+
+
+class CalendarFeed(Schema):
+    """A calendar subscription."""
+
+    url: str = Field(description="Shown only once. Anybody who has it can read the feed.")
+
+
+@operation(in_room("id"))
+async def get_room_calendar(replica: Replica, access: Access, id: Uid) -> bytes:
+    """Get a room's decided times as iCalendar. Importing it again updates the existing events."""
+    if not (events := build_calendar_events(await load_room_events(id, replica))):
+        advice = "Wait for its verdict. Only a winner with a day or a time goes into a calendar."
+        raise RequestError("The room has not decided on a time.", 409, advice)
+    return await asyncio.to_thread(render_icalendar, events)
+
+
+@operation(is_self("uid"))
+async def create_calendar_feed(replica: Replica, access: Access, uid: Uid, base_url: str) -> CalendarFeed:
+    """Create a secret feed URL for a person's decisions, revoking any earlier one."""
+    await replica.adapters.registry.get_person(uid)
+    secret = await CalendarFeedStore(replica.adapters.postgres).renew(uid)
+    return CalendarFeed(url=f"{base_url}/calendar/{secret}.ics")
+
+
+@operation(is_self("uid"))
+async def revoke_calendar_feed(replica: Replica, access: Access, uid: Uid) -> None:
+    """Revoke a person's feed URL."""
+    await replica.adapters.registry.get_person(uid)
+    await CalendarFeedStore(replica.adapters.postgres).revoke(uid)
+
+
+@operation(PUBLIC)
+async def get_calendar_feed(replica: Replica, access: Access, secret: Annotated[str, Field(max_length=100)]) -> bytes:
+    """Get a person's current decisions as iCalendar. The secret in the URL replaces the token."""
+    feeds = CalendarFeedStore(replica.adapters.postgres)
+    if (person := await feeds.find_owner(secret)) is None:
+        raise RequestError("There is no such feed.", 404, "Make a new one: POST /people/{uid}/calendar-feed.")
+    events: list[FeedEvent] = []
+    for room in await feeds.list_rooms(person):
+        events += build_calendar_events(await load_room_events(room, replica), person)
+    return await asyncio.to_thread(render_icalendar, events, "Parley")

@@ -1,0 +1,182 @@
+"""Operations to chat with a twin."""
+
+import asyncio
+import uuid
+from collections.abc import AsyncGenerator, AsyncIterator, Sequence
+from contextlib import aclosing
+
+from actors.chat.answer import Answer
+from actors.chat.conversation import make_answer_channel
+from actors.chat.retraction import build_edit_drafts
+from actors.twin import Twin
+from ingestion.events.normalise import ChatTurnInput
+from parley.clock import next_timestamp
+from parley.errors import RequestError, TwinError
+from parley.extraction import Author
+from parley.identity import derive_id, is_planner_id, make_chat_key, make_planner_id, new_transaction, twin_address
+from parley.log import bind_scope
+from serving.api.problems import Problem
+from serving.api.sse import StreamEvent
+from serving.auth.access import Access
+from serving.auth.rules import can_ask_twin, if_present, in_project
+from serving.replica import Replica
+from serving.schemas.base import Uid
+from serving.schemas.chat import ChatIn, ChatOut
+from serving.services.operation import operation
+from serving.services.projects import require_member
+
+_CAN_CHAT = can_ask_twin("uid") & if_present(in_project, "body.project")
+
+
+@operation(can_ask_twin("uid"))
+async def check_twin(replica: Replica, access: Access, uid: Uid) -> None:
+    """Check that a twin exists and that the caller may ask it, before a conversation begins."""
+    await replica.adapters.registry.get_person(uid)
+
+
+@operation(_CAN_CHAT)
+async def send_message(replica: Replica, access: Access, uid: Uid, body: ChatIn, *, as_guest: bool = False) -> ChatOut:
+    """Send a message to a twin. The message is stored before the answer begins.
+
+    The response is a stream of provisional `token` events, then `done` with the stored answer and its verified
+    evidence. With `stream=false` it is that answer as JSON. Repeating a `message_id` returns the same answer.
+    """
+    body = await sign_message(uid, body, access, as_guest=as_guest)
+    return await fetch_answer(uid, body.session_id, await store_message(uid, body, replica), replica)
+
+
+@operation(_CAN_CHAT)
+async def stream_message(replica: Replica, access: Access, uid: Uid, body: ChatIn) -> AsyncGenerator[StreamEvent]:
+    """Store a message for a twin, and return the events of its answer."""
+    body = await sign_message(uid, body, access)
+    return stream_answer(uid, body.session_id, await store_message(uid, body, replica), replica)
+
+
+async def sign_message(uid: str, message: ChatIn, access: Access, *, as_guest: bool = False) -> ChatIn:
+    """Return a message for `uid`'s twin with the caller as its sender. Each guest gets a separate session.
+
+    Args:
+        as_guest: A caller with the person's own rights asks as a planner of the person's projects. A program that
+            holds those rights is still not the person, so what it says must not reach their profile.
+
+    Raises:
+        RequestError: Such a caller names a project of which the person is not a member (404).
+    """
+    caller, has_own_rights = access.caller, access.may_speak_as(uid)
+    if has_own_rights and not as_guest:
+        return message if caller.owner else _set_sender(message, None, message.session_id)
+    projects = await access.list_projects()
+    shared = [each for each in projects if uid in each.members and message.project in (None, each.id)]
+    asker, session = make_planner_id(each.id for each in shared), message.session_id
+    if not has_own_rights:
+        session = derive_id("session", caller.subject, session).hex
+        if caller.person and all(caller.person in each.members for each in shared):
+            asker = caller.person
+    elif message.project and not shared:
+        raise RequestError(f"{uid} is not in the project {message.project}.", 404, "Name another project, or none.")
+    return _set_sender(message, asker, f"guest-{session}")
+
+
+def _set_sender(message: ChatIn, asker: str | None, session_id: str) -> ChatIn:
+    return message.model_copy(update={"asker": asker, "session_id": session_id})
+
+
+async def store_message(uid: str, body: ChatIn, replica: Replica, replaces: Sequence[str] = ()) -> str:
+    """Store a signed message and return its ID. An edited message retracts the events that it `replaces`.
+
+    Args:
+        replaces: The journal IDs of those events.
+    """
+    message_id = body.message_id or uuid.uuid4().hex
+    with bind_scope(transaction=(transaction := new_transaction()), twin=uid):
+        await _append_turn(uid, body, message_id, transaction, replica, replaces)
+    return message_id
+
+
+async def fetch_answer(uid: str, session_id: str, message_id: str, replica: Replica) -> ChatOut:
+    """Wait for the twin's complete answer to a stored message."""
+    return _present_answer(message_id, await replica.twin(uid).call(Twin.reply, session_id, message_id))
+
+
+async def _append_turn(
+    uid: str, body: ChatIn, message_id: str, transaction: str, replica: Replica, replaces: Sequence[str]
+) -> None:
+    """Validate the sender and the project, and append the message to the journal."""
+    adapters = replica.adapters
+    person = await adapters.registry.get_person(uid)
+    asker = body.asker or uid
+    if body.project is not None:
+        await require_member(replica, uid, body.project)
+    if asker != uid and not is_planner_id(asker):
+        await adapters.registry.get_person(asker)
+    role = "person" if asker == uid else "guest"
+    if body.tool and role == "guest":
+        raise RequestError("Only a twin's own person may call its tools.", 403, "Send the message without `tool`.")
+    await _check_message_id(uid, body, message_id, asker, replica)
+    last, at = await adapters.journal.get_last_turn(uid, body.session_id)
+    turn = ChatTurnInput(
+        person=Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone),
+        role=role,
+        sender=asker,
+        session_id=body.session_id,
+        message_id=message_id,
+        turn=last + 1,
+        content=body.message,
+        said_at=await adapters.documents.next_timestamp(uid, next_timestamp(adapters.clock, at)),
+        project=body.project,
+    )
+    drafts = await replica.build_chat_drafts(turn)
+    if body.tool:
+        call = {"tool": body.tool.model_dump(), "extract": False}
+        drafts = [draft.model_copy(update={"payload": draft.payload | call}) for draft in drafts]
+    await adapters.journal.append_if_new(build_edit_drafts(drafts[0], replaces) if replaces else drafts, transaction)
+    await _check_message_id(uid, body, message_id, asker, replica)
+
+
+async def _check_message_id(uid: str, body: ChatIn, message_id: str, sender: str, replica: Replica) -> None:
+    """Raise a 409 if the ID belongs to a message with another text or sender.
+
+    It is called before and after the write, because of two concurrent messages only the first is stored.
+    """
+    if not body.message_id:  # A generated ID cannot collide.
+        return
+    keys = [make_chat_key(body.session_id, message_id, role) for role in ("person", "guest")]
+    found = [await replica.adapters.journal.find(twin_address(uid), key) for key in keys]
+    stored = sorted((turn for turn in found if turn is not None), key=lambda turn: turn.version)
+    sent = {"content": body.message, "sender": sender, "tool": body.tool and body.tool.model_dump()}
+    if stored and any(stored[0].payload.get(name) != value for name, value in sent.items()):
+        raise RequestError(
+            f"message_id {message_id!r} is already used in this session", 409, "Give a new message its own id."
+        )
+
+
+async def stream_answer(uid: str, session_id: str, message_id: str, replica: Replica) -> AsyncGenerator[StreamEvent]:
+    """Yield best-effort `token` events for a stored message, then one `done` or `error` event."""
+    async with replica.adapters.streams.subscribe(make_answer_channel(uid, session_id, message_id)) as tokens:
+        reply = asyncio.create_task(replica.twin(uid).call(Twin.reply, session_id, message_id))
+        async with aclosing(_read_until_done(reply, tokens)) as received:
+            async for token in received:
+                yield StreamEvent("token", {"text": token})
+        try:
+            done = _present_answer(message_id, await reply)
+        except (TwinError, RequestError) as error:
+            yield StreamEvent("error", Problem.from_error(error).model_dump())
+            return
+    yield StreamEvent("done", done.model_dump(mode="json"))
+
+
+async def _read_until_done(reply: "asyncio.Task[Answer]", tokens: AsyncIterator[str]) -> AsyncGenerator[str]:
+    """Yield tokens until the reply is complete. Losing Redis ends the tokens but not the reply."""
+    while True:
+        next_token = asyncio.ensure_future(anext(tokens, None))
+        await asyncio.wait({next_token, reply}, return_when=asyncio.FIRST_COMPLETED)
+        if not next_token.done():
+            next_token.cancel()
+            return
+        if (token := next_token.result()) is None:
+            return
+        yield token
+
+
+def _present_answer(message_id: str, answer: Answer) -> ChatOut:
+    return ChatOut(message_id=message_id, answer=answer.text, **answer.model_dump(exclude={"text", "pending"}))

@@ -1,0 +1,220 @@
+"""Builds the journal events by which a twin learns from its person's votes and choices."""
+
+import asyncio
+from collections.abc import Sequence
+from datetime import datetime
+from typing import get_args
+
+from actors.prediction.crowd import format_issue_question
+from actors.twin import Twin
+from actors.voting.answers import record_answer
+from actors.voting.recommendation import rate_option
+from ingestion.extraction.privacy import is_private
+from negotiation.history import RoomHistory
+from negotiation.people.submissions import Submission
+from parley.ballots import SealedPosition, SealedStance
+from parley.clock import next_timestamp
+from parley.errors import VoteError
+from parley.identity import derive_id, room_address, twin_address
+from parley.journal import Draft, EpisodeKind
+from parley.options import Candidate, Option
+from parley.outcomes import PendingReason
+from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
+from parley.proposals import Proposal
+from parley.questions import Issue
+from serving.replica import Replica
+
+_PREDICTION_TIMEOUT_S = 20
+_RECENT_EVENTS = 100  # Searched for the latest message or choice.
+
+
+async def build_vote_drafts(
+    replica: Replica, submission: Submission, proposal: Proposal, options: Sequence[Option], why: str = ""
+) -> list[Draft]:
+    """Build the `choice` events from which a twin learns its person's vote, one for each issue that the vote scores.
+
+    Each holds the twin's prediction beside the person's scores. A twin ignores a room's own votes when predicting for
+    it, so its accuracy is measured the same way whether it voted before or after its person. An earlier choice on the
+    same issue is retracted.
+
+    Args:
+        submission: The person's vote, with marks on candidates or scores by option ID.
+        proposal: The room's question, with the issues and their candidates.
+        options: The complete answers on the ballot, each with one choice per issue. They map the option IDs in
+            `submission.scores` to candidates.
+        why: The person's reason, stored with the first event only.
+    """
+    uid, room = submission.person or "", room_address(proposal.room)
+    scored = {issue: scores for issue in proposal.issues if (scores := _score_candidates(submission, issue, options))}
+    expected = await predict_stances(replica, uid, proposal) if scored else {}
+    drafts: list[Draft] = []
+    for issue, scores in scored.items():
+        task = f"{issue.name}: " if issue.subject_kind == "task" else ""
+        rated = (
+            rate_option(task + each.label, score, expected.get((issue.name, each.id))) for each, score in scores.items()
+        )
+        decision = Decision(
+            subject=f"{room}#{issue.name}",
+            question=format_issue_question(proposal, issue),
+            options=tuple(rated),
+            at=await next_event_time(replica, uid),
+            why="" if drafts else why,
+            shared_in=proposal.project,
+        )
+        drafts += await build_decision_drafts(replica, uid, decision)
+    return drafts
+
+
+async def build_answer_drafts(replica: Replica, answer: Submission, proposal: Proposal) -> list[Draft]:
+    """Build the events by which a twin remembers an answer about its person's constraints.
+
+    One "no" to several things does not say which of them is impossible, so it holds only in its room.
+    """
+    if proposal.plan or sum(mark.says == "impossible" for mark in answer.marks) > 1:
+        return []
+    uid, drafts = answer.person or "", list[Draft]()
+    subjects = {
+        (issue.name, candidate.id): issue.find_subject(candidate)
+        for issue in proposal.issues
+        for candidate in issue.candidates
+    }
+    for mark in answer.marks:
+        constraints = [id for id in mark.evidence if id not in get_args(PendingReason)]
+        if constraints and (subject := subjects.get((mark.issue, mark.candidate))):
+            at = await next_event_time(replica, uid)
+            decision = record_answer(subject, constraints, at, possible=mark.says == "fine", room=proposal.room)
+            drafts += await build_decision_drafts(replica, uid, decision)
+    return drafts
+
+
+async def build_plan_answer_drafts(replica: Replica, answer: Submission, history: RoomHistory) -> list[Draft]:
+    """Remember an answer about a plan for each item in doubt, so that a revision which keeps it does not ask again.
+
+    A "no" does not say which item is impossible. It only takes back an earlier "yes" in the same room.
+    """
+    uid, proposal = answer.person or "", history.get_config().proposal
+    if proposal.plan is None or answer.kind != "answer":
+        return []
+    if any(mark.says == "impossible" for mark in answer.marks):
+        choices = await replica.feedback.list_events(EpisodeKind.CHOICE, uid)
+        given = (each for each in choices if (each.payload.get("answer") or {}).get("room") == proposal.room)
+        return [_build_withdrawal(each, replica) for each in given]
+    cleared = {id for mark in answer.marks for id in mark.evidence}
+    positions = filter(None, (each.read(SealedPosition, "position:").get(uid) for each in history.rounds))
+    doubts = [each for position in positions for each in position.objections if each.evidence_id in cleared]
+    drafts: list[Draft] = []
+    for item in proposal.plan.items:
+        if ids := sorted({each.evidence_id for each in doubts if each.candidate == item.id}):
+            decision = record_answer(item, ids, await next_event_time(replica, uid), possible=True, room=proposal.room)
+            drafts += await build_decision_drafts(replica, uid, decision)
+    return drafts
+
+
+async def build_withdrawal_drafts(
+    replica: Replica, before: Submission, submission: Submission, proposal: Proposal, options: Sequence[Option]
+) -> list[Draft]:
+    """Build retractions for the issues that the vote `before` scored and its replacement omits.
+
+    Args:
+        submission: The vote that replaces `before`.
+        proposal: The room's question, with the issues and their candidates.
+        options: The complete answers on the ballot, which map the option IDs in both votes to candidates.
+    """
+    omitted = {
+        f"{room_address(proposal.room)}#{issue.name}"
+        for issue in proposal.issues
+        if _score_candidates(before, issue, options) and not _score_candidates(submission, issue, options)
+    }
+    return [
+        _build_withdrawal(choice, replica)
+        for choice in await replica.feedback.list_events(EpisodeKind.CHOICE, submission.person or "")
+        if choice.payload["subject"] in omitted
+    ]
+
+
+def _build_withdrawal(choice: Draft, replica: Replica) -> Draft:
+    return Draft(
+        stream=choice.stream,
+        kind=EpisodeKind.RETRACTED,
+        key=_withdrawal_key(choice),
+        occurred_at=replica.adapters.clock.now(),
+        payload={"item": choice.key, "ids": [str(choice.id)]},
+    )
+
+
+def _withdrawal_key(choice: Draft) -> str:
+    return f"retracted:withdrawn:{choice.id}"
+
+
+def _score_candidates(submission: Submission, issue: Issue, options: Sequence[Option]) -> dict[Candidate, float]:
+    """Score candidates by their own mark, else by their best option, else as passed over."""
+    marks = [mark for mark in submission.marks if mark.issue == issue.name and mark.says in ("chosen", "scored")]
+    picked = not issue.picks_several and any(mark.says == "chosen" for mark in marks)
+    scores = {candidate.id: NOT_CHOSEN_SCORE for candidate in issue.candidates if picked}
+    for option in sorted(
+        (option for option in options if option.id in submission.scores), key=lambda each: submission.scores[each.id]
+    ):
+        parts = (one.id for choice in option.choices if choice.issue == issue.name for one in choice.candidates)
+        scores |= dict.fromkeys(parts, submission.scores[option.id])
+    scores |= {mark.candidate: mark.score for mark in marks}
+    return {
+        each: scores[each.id]
+        for each in (*issue.candidates, *submission.proposed.get(issue.name, ()))
+        if each.id in scores
+    }
+
+
+async def predict_stances(replica: Replica, uid: str, proposal: Proposal) -> dict[tuple[str, str], SealedStance]:
+    """Return the twin's stances by (issue, candidate); none if it is unavailable, so voting still works."""
+    listed = proposal.close(proposal.issues)
+    try:
+        position = await asyncio.wait_for(replica.twin(uid).call(Twin.preview_position, listed), _PREDICTION_TIMEOUT_S)
+    except (VoteError, TimeoutError):
+        return {}
+    return {(each.issue, stance.option): stance for each in position.stances for stance in each.stances}
+
+
+async def build_decision_drafts(replica: Replica, uid: str, decision: Decision, own_words: str = "") -> list[Draft]:
+    """Build the event of a choice, and the retraction of earlier choices on the same subject.
+
+    The twin later extracts statements from the reason, and from `own_words` if the person described their choice.
+    The same choice again gives the same event. A changed mind is measured against what the twin expected at first.
+    """
+    choices = await replica.feedback.list_events(EpisodeKind.CHOICE, uid)
+    earlier = [choice for choice in choices if choice.payload["subject"] == decision.subject]
+    if earlier:
+        last = Decision.model_validate(earlier[-1].payload)
+        before = {option.label: option for option in last.options}
+        rated = tuple(
+            before.get(option.label, option).model_copy(update={"score": option.score}) for option in decision.options
+        )
+        if (rated, decision.why) == (last.options, last.why) and await _is_still_valid(replica, uid, earlier[-1]):
+            return [earlier[-1]]
+        decision = decision.model_copy(update={"options": rated})
+    text = f"{own_words}\n\n{decision.why}".strip()
+    payload = decision.model_copy(update={"extract": text, "private": is_private(text)}).model_dump(mode="json")
+    key = f"choice:{derive_id('choice', decision.subject, len(earlier), decision.options, decision.why).hex}"
+    choice = Draft(stream=twin_address(uid), kind=EpisodeKind.CHOICE, key=key, occurred_at=decision.at, payload=payload)
+    drafts = [choice]
+    if earlier:
+        retraction = {"item": key, "ids": [str(each.id) for each in earlier]}
+        drafts.append(
+            choice.model_copy(update={"kind": EpisodeKind.RETRACTED, "key": f"retracted:{key}", "payload": retraction})
+        )
+    return drafts
+
+
+async def _is_still_valid(replica: Replica, uid: str, choice: Draft) -> bool:
+    if await replica.adapters.journal.find(choice.stream, _withdrawal_key(choice)):
+        return False
+    corrections = await replica.feedback.list_events(EpisodeKind.CORRECTION, uid)
+    ended = (each.payload for each in corrections if each.payload["change"] in ("not_me", "not_any_more"))
+    return not any(str(choice.id) in each["evidence"] for each in ended)
+
+
+async def next_event_time(replica: Replica, uid: str) -> datetime:
+    """Return the current time, moved past the person's latest input even if the clock is frozen."""
+    adapters, stream = replica.adapters, twin_address(uid)
+    latest = await adapters.journal.read(stream, after=max(0, await adapters.journal.head(stream) - _RECENT_EVENTS))
+    times = (each.occurred_at for each in latest if each.kind in (EpisodeKind.CHAT_TURN, EpisodeKind.CHOICE))
+    return await adapters.documents.next_timestamp(uid, next_timestamp(adapters.clock, max(times, default=None)))

@@ -1,0 +1,112 @@
+"""Operations for a project's context: the entries that bind its rooms and recommendations."""
+
+from collections.abc import Sequence
+from typing import Annotated
+
+from pydantic import Field
+
+from memory.journal.project_context import ProjectNote
+from parley.context import ContextValue, ProjectBudget, ProjectDecision, ProjectShortlist, describe_context_value
+from parley.errors import RequestError
+from parley.identity import derive_id, new_transaction, project_address
+from parley.journal import Draft, EpisodeKind
+from serving.auth.access import Access
+from serving.auth.rules import in_project, is_member
+from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.replica import Replica
+from serving.schemas.base import Uid
+from serving.schemas.people import ContextIn, ContextOut
+from serving.services.listings import Limit, Offset
+from serving.services.operation import operation
+from serving.workers.recounts import MAX_RECENT_ROOMS, build_context_recounts
+
+
+@operation(in_project("id"))
+async def add_context(replica: Replica, access: Access, id: Uid, body: ContextIn) -> ContextOut:
+    """Add a note or a typed entry, and recount the project's open rooms. Adding it again has no effect.
+
+    A budget, shortlist or decision supersedes the earlier one for the same topic.
+    """
+    await replica.adapters.registry.get_project(id)
+    entries = await replica.context.store.list_entries(id, superseded=True)
+    text = body.text or (describe_context_value(body.value) if body.value else "")
+    copies = [each for each in entries if (each.text, each.value) == (text, body.value)]
+    for copy in (each for each in copies if not each.superseded_by):
+        if body.supersedes in (None, copy.id, *(each.id for each in entries if each.superseded_by == copy.id)):
+            return ContextOut(id=copy.id)
+    payload = {
+        "text": text,
+        "value": body.value and body.value.model_dump(mode="json"),
+        "replaces": [*_list_replaced(body, entries), *(each.id for each in copies if not each.superseded_by)],
+        "by": access.caller.person,
+    }
+    change = derive_id("context", body.model_dump_json(), *(each.id for each in entries[-1:])).hex
+    draft = Draft(
+        stream=project_address(id),
+        kind=EpisodeKind.CONTEXT,
+        key=f"context:{change}",
+        occurred_at=replica.adapters.clock.now(),
+        payload={name: value for name, value in payload.items() if value},
+    )
+    await _store_and_recount(id, replica, draft)
+    return ContextOut(id=str(draft.id))
+
+
+@operation(in_project("id"))
+async def list_context(
+    replica: Replica,
+    access: Access,
+    id: Uid,
+    limit: Limit = 50,
+    offset: Offset = 0,
+    superseded: Annotated[bool, Field(description="Include the entries that were replaced.")] = False,
+) -> list[ProjectNote]:
+    """List a project's notes and typed entries, newest first. Shared documents are excluded."""
+    await replica.adapters.registry.get_project(id)
+    return (await replica.context.store.list_entries(id, superseded=superseded))[::-1][offset : offset + limit]
+
+
+@operation(is_member("id"), limit="erasures")
+async def erase_all_context(replica: Replica, access: Access, id: Uid) -> ErasureReceipt:
+    """Erase all of a project's entries, including their quotes in rooms, recommendations and answers."""
+    receipt = await replica.erase(ErasureTarget(what="context", of=id))
+    await _store_and_recount(id, replica)
+    return receipt
+
+
+@operation(is_member("id"), limit="erasures")
+async def erase_context(replica: Replica, access: Access, id: Uid, note: Uid) -> ErasureReceipt:
+    """Erase one entry with the earlier versions that it superseded, and recount the project's open rooms."""
+    receipt = await replica.erase(ErasureTarget(what="context", of=id, name=note))
+    await _store_and_recount(id, replica)
+    return receipt
+
+
+def _list_replaced(body: ContextIn, entries: Sequence[ProjectNote]) -> list[str]:
+    current, slot = {each.id: each for each in entries if not each.superseded_by}, _get_slot(body.value)
+    if body.supersedes and body.supersedes not in current:
+        raise RequestError(
+            "The entry to supersede does not exist, or has been replaced.",
+            409,
+            "Take its ID from GET /projects/{id}/context.",
+        )
+    return [id for id, each in current.items() if id == body.supersedes or (slot and slot == _get_slot(each.value))]
+
+
+def _get_slot(value: ContextValue | None) -> tuple[str, ...] | None:
+    """Of the entries with the same slot, only the latest holds."""
+    match value:
+        case ProjectBudget():
+            return "budget", (value.topic or "").casefold(), value.limit.per or "group"
+        case ProjectShortlist() | ProjectDecision():
+            return "options", (value.topic or "").casefold()
+        case _:
+            return None
+
+
+async def _store_and_recount(project: str, replica: Replica, *entries: Draft) -> None:
+    """Commit entries together with the recounts, which the projector then starts."""
+    adapters, transaction = replica.adapters, new_transaction()
+    rooms = await replica.context.store.list_open_rooms(project, MAX_RECENT_ROOMS)
+    if drafts := [*entries, *await build_context_recounts(rooms, transaction, adapters.journal, adapters.clock)]:
+        await adapters.journal.append(drafts, transaction)

@@ -1,0 +1,202 @@
+"""Operations for disclosure settings, the disclosure log and private notices."""
+
+from collections.abc import Iterable, Sequence
+from typing import Annotated
+
+from pydantic import Field
+
+from actors.profile.disclosure import DisclosureOverview
+from actors.twin import Twin
+from actors.voting.probing import PRICE_WINDOW
+from negotiation.config import read_config
+from negotiation.history import RoomHistory, RoundRecord
+from parley.ballots import SealedBallot, SealedPosition, SealedStance
+from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, collect_evidence
+from parley.identity import new_transaction, room_address, sanitize_title, twin_address
+from parley.journal import Episode
+from parley.options import Option
+from parley.profile.description import describe_value
+from parley.profile.entries import Profile
+from parley.proposals import Proposal, format_option
+from serving.auth.access import Access
+from serving.auth.rules import in_room, is_self
+from serving.replica import Replica
+from serving.schemas.base import Uid
+from serving.schemas.disclosure import DisclosureIn, LoggedDisclosure, Notice, OwnReason, OwnStance
+from serving.services.operation import operation
+from serving.services.projects import require_member
+from serving.services.rooms import load_own_room
+from serving.views.profile_view import load_evidence
+from serving.workers.recounts import has_ended, read_stream
+
+_MAX_CHECKED_ROOMS = 10
+
+
+@operation(is_self("uid"))
+async def get_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid) -> DisclosureOverview:
+    """Get a person's disclosure settings for a project, and the resulting level of each entry."""
+    await replica.adapters.registry.get_person(uid)
+    return await replica.twin(uid).call(Twin.get_disclosure, id)
+
+
+@operation(is_self("uid"))
+async def change_disclosure(
+    replica: Replica, access: Access, uid: Uid, id: Uid, body: DisclosureIn
+) -> DisclosureOverview:
+    """Set what a twin may name and use in a project's rooms.
+
+    By default the ballot is secret, and entries count but are never named. Withdrawing a permission also hides the
+    information in earlier rooms.
+    """
+    await replica.adapters.registry.get_person(uid)
+    if body.open_ballot or "named" in (*body.categories.values(), *body.entries.values()):
+        await require_member(replica, uid, id)  # A former member may only restrict.
+    return await replica.twin(uid).call(
+        Twin.change_disclosure, DisclosureChange(project=id, **body.model_dump()), new_transaction()
+    )
+
+
+@operation(is_self("uid") & in_room("id"))
+async def list_own_reasons(replica: Replica, access: Access, uid: Uid, id: Uid) -> list[OwnStance]:
+    """List your twin's score for each candidate, with its evidence. Nobody else can read this."""
+    view = await load_own_room(uid, id, replica)
+    history = view.history
+    record = next((each for each in reversed(history.rounds) if f"position:{uid}" in each.events), None)
+    if record is None:
+        return []
+    position = view.get_round(record).disclose(record.read(SealedPosition, "position:")[uid])
+    stances = {(each.issue, stance.option): stance for each in position.stances for stance in each.stances}
+    evidence = await load_evidence(replica, twin_address(uid), sorted(collect_evidence(stances.values())))
+    descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
+    reasons = [OwnReason(description=descriptions.get(each.id, ""), evidence=each) for each in evidence]
+    return [
+        _present_stance(issue.name, candidate.label, stances[issue.name, candidate.id], reasons)
+        for issue in history.build_proposal(record).issues
+        for candidate in issue.candidates
+        if (issue.name, candidate.id) in stances
+    ]
+
+
+@operation(is_self("uid"))
+async def list_disclosures(
+    replica: Replica,
+    access: Access,
+    uid: Uid,
+    limit: Annotated[int, Field(ge=1, le=500, description="Maximum number of rooms.")] = 50,
+) -> list[LoggedDisclosure]:
+    """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
+    await replica.adapters.registry.get_person(uid)
+    by_room: dict[str, list[Episode]] = {}
+    for event in await replica.feedback.list_disclosures(uid):
+        by_room.setdefault(event.payload["room"], []).append(event)
+    descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
+    return [await _summarise_room(events, descriptions, replica) for events in [*by_room.values()][:limit]]
+
+
+@operation(is_self("uid"))
+async def list_notices(replica: Replica, access: Access, uid: Uid) -> list[Notice]:
+    """List private warnings: decisions that may break a constraint, and rooms that probe one."""
+    await replica.adapters.registry.get_person(uid)
+    descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
+    return [*await _list_conflicts(uid, descriptions, replica), *await _list_probes(uid, descriptions, replica)]
+
+
+def _describe_entries(profile: Profile) -> dict[str, str]:
+    entries = {entry.id: describe_value(entry.value, profile.timezone) for entry in profile.entries}
+    return entries | {id: decision.description for id, decision in profile.decisions.items()}
+
+
+def _present_stance(issue: str, label: str, stance: SealedStance, reasons: Sequence[OwnReason]) -> OwnStance:
+    ids = collect_evidence([stance])
+    return OwnStance(
+        issue=issue,
+        candidate=stance.option,
+        label=label,
+        score=stance.score,
+        status=stance.status,
+        reasons=[reason for reason in reasons if reason.evidence.id in ids],
+        disclosed=list(stance.reasons),
+    )
+
+
+async def _summarise_room(
+    events: Sequence[Episode], descriptions: dict[str, str], replica: Replica
+) -> LoggedDisclosure:
+    records = [DisclosureRecord.model_validate(event.payload) for event in events]
+    opening = await replica.adapters.journal.find(room_address(records[0].room), "charter")
+
+    def describe(ids: Iterable[str]) -> list[str]:
+        return sorted({descriptions.get(id, "An appointment, or something since removed") for id in ids})
+
+    return LoggedDisclosure(
+        room_id=records[0].room,
+        project=records[0].project,
+        at=events[0].occurred_at,
+        question=read_config(opening.payload).proposal.question if opening else None,
+        brief=records[0].room.startswith(BRIEF_PREFIX),
+        audience=sorted({person for record in records for person in record.audience}),
+        room_size=max((record.room_size for record in records if record.room_size), default=None),
+        open_ballot=any(record.open_ballot for record in records),
+        named=describe(id for record in records for id in record.named),
+        checked=describe(use.evidence_id for record in records for use in record.limits if not use.suspended),
+    )
+
+
+async def _list_probes(uid: str, descriptions: dict[str, str], replica: Replica) -> list[Notice]:
+    """One notice per project and constraint, for the latest room."""
+    notices, now = dict[tuple[str, str], Notice](), replica.adapters.clock.now()
+    for event in await replica.feedback.list_disclosures(uid):
+        record = DisclosureRecord.model_validate(event.payload)
+        for use in record.limits:
+            if (use.suspended or use.refused) and use.evidence_id in descriptions and now - use.at < PRICE_WINDOW:
+                cause = "Many rooms in one day have tested" if use.suspended else "Closely spaced prices have tested"
+                text = (
+                    f"{cause} “{descriptions[use.evidence_id]}”. Your twin now asks you instead of answering. "
+                    "Your answers can reveal it too. If it is no secret, let your twin name it."
+                )
+                notice = Notice(
+                    kind="probing", room_id=record.room, project=record.project, entry=use.evidence_id, text=text
+                )
+                notices.setdefault((record.project, use.evidence_id), notice)
+    return list(notices.values())
+
+
+async def _list_conflicts(uid: str, descriptions: dict[str, str], replica: Replica) -> list[Notice]:
+    journal, notices = replica.adapters.journal, list[Notice]()
+    for room in await journal.list_person_rooms(uid, _MAX_CHECKED_ROOMS):
+        history = RoomHistory(await read_stream(journal, room))
+        record = (history.completed_rounds or history.rounds)[-1]
+        if (
+            record.verdict is None
+            or (winner := record.verdict.winner) is None
+            or has_ended(history, replica.adapters.clock.now())
+        ):
+            continue
+        proposal = history.build_proposal(record)
+        if history.status != "cancelled" and uid in history.list_overruled(record):
+            notices.append(_report_overruled(uid, record, proposal, winner, descriptions))
+        for entry in await replica.twin(uid).call(Twin.find_conflicts, proposal, winner):
+            text = (
+                f"The room chose “{format_option(winner, proposal.issues)}”, which may conflict with "
+                f"“{descriptions.get(entry.id, '')}”. That did not count there, and nobody else was told. "
+                "Let it count in this project, and the room is recounted."
+            )
+            notices.append(
+                Notice(kind="conflict", room_id=proposal.room, project=proposal.project, entry=entry.id, text=text)
+            )
+    return notices
+
+
+def _report_overruled(
+    uid: str, record: RoundRecord, proposal: Proposal, winner: Option, descriptions: dict[str, str]
+) -> Notice:
+    ballot = record.read(SealedBallot, "ballot:sealed:").get(uid)
+    stance = ballot and ballot.find_stance(winner.id)
+    entry = stance.veto.evidence_id if stance and stance.veto else ""
+    cause = f", which rests on “{descriptions[entry]}”" if entry in descriptions else ""
+    text = (
+        f"On “{sanitize_title(proposal.question, 'a question')}”, "
+        f"the room chose “{format_option(winner, proposal.issues)}” against your veto{cause}. "
+        "Nothing is booked for you. If it is possible after all, vote for it."
+    )
+    return Notice(kind="overruled", room_id=proposal.room, project=proposal.project, entry=entry, text=text)

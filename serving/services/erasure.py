@@ -1,0 +1,54 @@
+"""Operations that erase data from every store. Repeating a call returns the same receipt."""
+
+from typing import Annotated
+
+from pydantic import Field
+
+from actors.profile.memories import cite_memory, make_style_memory_id
+from actors.twin import Twin
+from parley.records import Evidence
+from serving.auth.access import Access
+from serving.auth.rules import is_self, owns_upload
+from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.replica import Replica
+from serving.schemas.base import Uid
+from serving.services.operation import operation
+
+MemoryId = Annotated[str, Field(max_length=64, description="The ID of a memory, a profile entry or evidence.")]
+
+
+@operation(is_self("uid"), limit="erasures")
+async def erase_person(replica: Replica, access: Access, uid: Uid) -> ErasureReceipt:
+    """Erase a person permanently. Rooms keep their verdicts, with the person under a pseudonym."""
+    return await replica.erase(ErasureTarget(what="person", of=uid))
+
+
+@operation(owns_upload("id"), limit="erasures")
+async def erase_upload(replica: Replica, access: Access, id: Uid) -> ErasureReceipt:
+    """Erase an upload's files, all data extracted from them, and answers and reasons based on it."""
+    return await replica.erase(ErasureTarget(what="upload", name=id))
+
+
+@operation(is_self("uid"))
+async def list_memories(
+    replica: Replica,
+    access: Access,
+    uid: Uid,
+    about: Annotated[str, Field(max_length=500, description="A search query. If omitted, newest first.")] = "",
+    limit: Annotated[int, Field(ge=1, le=1000)] = 100,
+) -> list[Evidence]:
+    """List or search a twin's memories, with the IDs needed to erase them."""
+    await replica.adapters.registry.get_person(uid)
+    if about:
+        memories = await replica.twin(uid).call(Twin.search_memories, about, limit)
+    else:
+        memories = sorted(
+            await replica.stores.recall.list_memories(uid), key=lambda each: (each.metadata["created_at"], each.id)
+        )[::-1]
+    return [cite_memory(each) for each in memories if each.metadata["journal_id"] != make_style_memory_id(uid)][:limit]
+
+
+@operation(is_self("uid"), limit="erasures")
+async def erase_memory(replica: Replica, access: Access, uid: Uid, id: MemoryId) -> ErasureReceipt:
+    """Erase a memory's sentences wherever the person wrote them. Files keep only their other text."""
+    return await replica.erase(ErasureTarget(what="memory", of=uid, name=id))

@@ -1,0 +1,68 @@
+"""The health check."""
+
+import asyncio
+from collections.abc import Awaitable
+from importlib.metadata import version
+
+from memory.monitoring.metrics import MetricsStore
+from parley.errors import SyncError, TwinError
+from serving.auth.access import Access
+from serving.auth.rules import PUBLIC
+from serving.replica import Replica
+from serving.schemas.monitoring import Health, ProjectionLag
+from serving.services.operation import operation
+from serving.workers.nightly_jobs import PERIODIC_TASKS
+
+_VERSION = version("parley")
+_MAX_LAG_S = 30.0  # Allows for loading a twin on a busy machine.
+_PROBE_TIMEOUT_S = 3.0
+_PROBE_SHA256 = "0" * 64
+
+
+@operation(PUBLIC)
+async def get_health(replica: Replica, access: Access) -> Health:
+    """Check the stores and the projection lag. A store that hangs is reported as unavailable.
+
+    Responds with 503 if Postgres is unavailable. Any other failure gives the status `degraded`.
+    """
+    adapters, stores = replica.adapters, replica.stores
+    lag, succeeded, redis, graph, memories, originals = await asyncio.gather(
+        _probe(adapters.outbox.measure_lag()),
+        _probe(MetricsStore(adapters.postgres).get_last_successes()),
+        _probe(adapters.streams.is_alive()),
+        _probe(stores.graph.list_facts("project-healthz", adapters.clock.now())),
+        _probe(replica.probe_memories()),
+        _probe(adapters.originals.read_variants(_PROBE_SHA256)),
+    )
+    available = {
+        "postgres": lag is not None,
+        "redis": bool(redis),
+        "graph": graph is not None,
+        "memories": memories is not None,
+    }
+    if replica.settings.s3.bucket:
+        available["originals"] = originals is not None
+    if lag is None:  # Without Postgres nothing can be stored.
+        unavailable = ", ".join(name for name, is_up in available.items() if not is_up)
+        raise SyncError(f"No answer from: {unavailable}", retryable=True)
+    model = adapters.llm.name or "composed"
+    abilities = await _probe(adapters.abilities.load()) if adapters.llm.name else None
+    is_lagging = lag.attempts > 0 or lag.oldest_s > _MAX_LAG_S
+    return Health(
+        status="ok" if all(available.values()) and not is_lagging else "degraded",
+        lag=ProjectionLag(rows=lag.rows, oldest_s=lag.oldest_s, attempts=lag.attempts, error=lag.error_code),
+        stores=available,
+        model=model,
+        abilities={str(job): passed for job, passed in (abilities or {}).items()},
+        version=_VERSION,
+        last_success={task: (succeeded or {}).get(task) for task in PERIODIC_TASKS},
+    )
+
+
+async def _probe[T](request: Awaitable[T]) -> T | None:
+    """Return the result, or None on failure or timeout."""
+    try:
+        async with asyncio.timeout(_PROBE_TIMEOUT_S):
+            return await request
+    except (TwinError, TimeoutError):
+        return None

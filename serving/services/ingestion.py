@@ -1,0 +1,183 @@
+"""Operations for ingestion progress, dead letters and connectors."""
+
+import asyncio
+from typing import Annotated, Any
+
+from pydantic import Field
+
+from ingestion.connectors.kinds import CONNECTOR_KINDS, validate_connection
+from ingestion.live_calendars import LIVE_KINDS, end_coverage
+from memory.jobs import NewJob, count_jobs, enqueue
+from memory.journal.connections import ConnectionKey, SourceConnection
+from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
+from memory.journal.uploads import DeadLetter
+from parley.errors import RequestError
+from parley.identity import UID_PATTERN
+from serving.auth.access import Access
+from serving.auth.rules import OPERATOR, is_self, owns_dead_letter
+from serving.auth.tokens import Caller
+from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.ingestion_composition import load_connectors
+from serving.replica import Replica
+from serving.schemas.base import Uid
+from serving.schemas.ingestion import (
+    ConnectionIn,
+    ConnectionOut,
+    DeadLetterOut,
+    IngestionOut,
+    JobsOut,
+    RedriveOut,
+    SourceCounts,
+)
+from serving.services.operation import operation
+from serving.workers.hosts import wake_projector
+from serving.workers.nightly_jobs import RECONCILE, SUMMARISE, TRIM
+
+PersonFilter = Annotated[str | None, Field(pattern=UID_PATTERN, description="Restrict to this person.")]
+
+
+@operation(is_self("uid"))
+async def get_ingestion_status(replica: Replica, access: Access, uid: Uid) -> IngestionOut:
+    """Get a person's ingestion progress by source."""
+    await replica.adapters.registry.get_person(uid)
+    sources: dict[str, dict[str, int]] = {}
+    for row in await replica.adapters.documents.count_by_source(uid):
+        counts = sources.setdefault(row.source or "unread", {"files": 0, "items": 0, "done": 0})
+        counts[row.state] = counts.get(row.state, 0) + row.files
+        counts["files"] += row.files
+        counts["items"] += row.items
+        counts["done"] += row.done
+    return IngestionOut(
+        person=uid,
+        sources={name: SourceCounts.model_validate(counts) for name, counts in sources.items()},
+        connections=[_present_connection(each) for each in await replica.adapters.connections.list_for_person(uid)],
+        names_waiting=await replica.adapters.names.count_pending(uid) if replica.settings.ingestion.entities else 0,
+        dead_letters=await replica.adapters.documents.count_dead_letters(uid),
+    )
+
+
+@operation(OPERATOR)
+async def get_job_counts(replica: Replica, access: Access) -> JobsOut:
+    """Get the number of jobs in the queue, by state."""
+    counts = await replica.adapters.postgres.run(count_jobs)
+    return JobsOut(**counts.model_dump(), dead_letters=await replica.adapters.documents.count_dead_letters())
+
+
+@operation(OPERATOR)
+async def run_task(replica: Replica, access: Access, task: str) -> JobsOut:
+    """Queue a periodic task now: `trim`, `summarise`, `find_names` or `reconcile`."""
+    if task not in (TRIM, SUMMARISE, EXTRACT_ENTITIES_TASK, RECONCILE):
+        raise RequestError(
+            f"Unknown task {task!r}.", 404, f"Use {TRIM}, {SUMMARISE}, {EXTRACT_ENTITIES_TASK} or {RECONCILE}."
+        )
+
+    async def work(connection: Any) -> None:
+        await enqueue(connection, [NewJob(task=task, dedupe_key=task)])
+
+    await replica.adapters.postgres.run(work)
+    return await get_job_counts(replica, access)
+
+
+@operation(OPERATOR | is_self("person"))
+async def list_dead_letters(replica: Replica, access: Access, person: PersonFilter = None) -> list[DeadLetterOut]:
+    """List permanently failed jobs, oldest first.
+
+    Operators see the codes, but not the names and reasons, which may quote personal data.
+    """
+    return [
+        _present_dead_letter(each, access.caller) for each in await replica.adapters.documents.list_dead_letters(person)
+    ]
+
+
+@operation(OPERATOR | owns_dead_letter("id"))
+async def redrive(replica: Replica, access: Access, id: str) -> RedriveOut:
+    """Queue a dead-lettered job again."""
+    if not await replica.adapters.documents.redrive(id):
+        raise RequestError(f"There is no dead letter {id!r}.", 404, "GET /dead-letters lists them.")
+    await wake_projector(replica.settings)
+    return RedriveOut(redriven=1)
+
+
+@operation(OPERATOR | is_self("person"))
+async def redrive_all(replica: Replica, access: Access, person: PersonFilter = None) -> RedriveOut:
+    """Queue all dead-lettered jobs again, or only one person's."""
+    count = 0
+    for letter in await replica.adapters.documents.list_dead_letters(person, limit=None):
+        count += await replica.adapters.documents.redrive(letter.id)
+    await wake_projector(replica.settings)
+    return RedriveOut(redriven=count)
+
+
+@operation(is_self("uid"), limit="uploads")
+async def connect(
+    replica: Replica, access: Access, uid: Uid, kind: str, name: str, body: ConnectionIn
+) -> ConnectionOut:
+    """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
+
+    `name` identifies it at the service: an X handle, a Telegram chat, a calendar ID or a URL.
+    For `ical` and `caldav` it is a label, and the secret URL goes into `wanted.url`.
+    """
+    await replica.adapters.registry.get_person(uid)
+    if kind == "telegram" and not (access.caller.owner or body.wanted.get("session")):
+        raise RequestError("Only the owner may use the server's Telegram account.", 403, "Give wanted.session.")
+    return await store_connection(uid, kind, name, body, replica)
+
+
+async def store_connection(uid: str, kind: str, name: str, body: ConnectionIn, replica: Replica) -> ConnectionOut:
+    """Validate a source's configuration, and store it for polling."""
+    connectors = await asyncio.to_thread(lambda: load_connectors(replica.settings))
+    config = validate_connection(connectors, kind, name, body.wanted, body.every_s)
+    connection = ConnectionKey(person=uid, kind=kind, name=name)
+    await replica.adapters.connections.put(connection, config.wanted, config.secret, config.every_s)
+    stored = await replica.adapters.connections.find(connection)
+    assert stored is not None
+    return _present_connection(stored)
+
+
+@operation(is_self("uid"), limit="uploads")
+async def poll_source(replica: Replica, access: Access, uid: Uid, kind: str, name: str) -> ConnectionOut:
+    """Fetch a connected source now."""
+    connection = ConnectionKey(person=uid, kind=kind, name=name)
+    if not await replica.adapters.connections.poll_now(connection):
+        raise _build_not_found(connection)
+    stored = await replica.adapters.connections.find(connection)
+    assert stored is not None
+    return _present_connection(stored)
+
+
+@operation(is_self("uid"), limit="erasures")
+async def disconnect(
+    replica: Replica, access: Access, uid: Uid, kind: str, name: str, erase: bool = False
+) -> ErasureReceipt | None:
+    """Disconnect a source and delete its credentials. Imported data is kept (204).
+
+    With `erase=true` the data is erased too, even if the source was disconnected earlier.
+    """
+    connection = ConnectionKey(person=uid, kind=kind, name=name)
+    if kind in LIVE_KINDS:  # Also without a connection, which an imported twin may lack.
+        await replica.adapters.registry.get_person(uid)
+        await end_coverage(replica.adapters.journal, connection, replica.adapters.clock.now())
+    if erase:
+        return await replica.erase(ErasureTarget(what="source", of=uid, name=f"{kind}/{name}"))
+    if not await replica.adapters.connections.delete(connection):
+        raise _build_not_found(connection)
+    return None
+
+
+def _build_not_found(name: ConnectionKey) -> RequestError:
+    return RequestError(
+        f"{name.person} has no source {name.kind} {name.name!r}",
+        404,
+        f"Connect it first; kinds: {', '.join(sorted(CONNECTOR_KINDS))}.",
+    )
+
+
+def _present_connection(stored: SourceConnection) -> ConnectionOut:
+    """Convert a connection to its API form, without its credentials."""
+    return ConnectionOut(**stored.model_dump(exclude={"secret", "cursor"}))
+
+
+def _present_dead_letter(letter: DeadLetter, reader: Caller) -> DeadLetterOut:
+    if not reader.owner and (letter.person is None or letter.person != reader.person):
+        letter = letter.model_copy(update={"name": "", "reason": "Visible only to its owner. See `code`."})
+    return DeadLetterOut(**letter.model_dump(exclude={"args"}))

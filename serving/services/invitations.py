@@ -1,0 +1,133 @@
+"""Operations to ask a question first, and to invite people to it with one link."""
+
+from datetime import timedelta
+
+from memory.accounts.links import InvitationLink
+from memory.journal.membership import MembershipStore
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
+from negotiation.history import RoomHistory
+from negotiation.people.ballot_form import BallotForm
+from negotiation.people.participation import check_can_join
+from negotiation.publication import Reader
+from negotiation.understanding import describe_understanding
+from parley.errors import RequestError
+from parley.identity import MAX_MEMBERS
+from parley.settings import Settings
+from serving.auth.access import Access
+from serving.auth.rules import PUBLIC, if_present, in_room, is_member, is_self
+from serving.replica import Replica
+from serving.runtime.record import find_base_url
+from serving.schemas.base import Uid
+from serving.schemas.invitations import (
+    InvitationOut,
+    LinkIn,
+    LinkOut,
+    LinkTokenIn,
+    QuestionDraftIn,
+    QuestionDraftOut,
+    draw_qr_code,
+)
+from serving.services.operation import operation
+from serving.services.participants import fill_ballot
+from serving.services.room_submissions import seat_member
+from serving.services.rooms import load_room_events, require_manager
+from serving.views.room_view import RoomView
+
+
+@operation(is_self("uid"), limit="rooms")
+async def preview_question(replica: Replica, access: Access, uid: Uid, body: QuestionDraftIn) -> QuestionDraftOut:
+    """Show how a question is understood, before there is a project for it."""
+    person, now = await replica.adapters.registry.get_person(uid), replica.adapters.clock.now()
+    request = RoomRequest(project="preview", question=body.question, participants=(uid,))
+    environment = RoomEnvironment(room="preview", names={uid: person.name}, asked_at=now, timezone=person.timezone)
+    config = build_room_config(
+        request, environment, await replica.parser.parse(make_parse_request(request, environment))
+    )
+    issues = tuple(BallotForm(config.proposal, (), uid).issues)
+    understanding = describe_understanding(config).model_copy(update={"issues": issues})
+    return QuestionDraftOut(title=config.title, understanding=understanding)
+
+
+@operation(is_member("id") & if_present(in_room, "body.room"), limit="rooms")
+async def create_link(replica: Replica, access: Access, id: Uid, body: LinkIn, base_url: str) -> LinkOut:
+    """Create a link with which anybody can join the project. Only its opener may invite to a room."""
+    await replica.adapters.registry.get_project(id)
+    if body.room:
+        config = RoomHistory(await load_room_events(body.room, replica)).get_config()
+        require_manager(config, access)
+        if config.proposal.project != id:
+            raise RequestError("The room belongs to another project.", 422, "Create the link in the room's project.")
+    link = await replica.links.create(id, body.room, access.caller.person, timedelta(days=body.days))
+    return _present_link(link, find_link_base(replica.settings, base_url))
+
+
+@operation(is_member("id"))
+async def list_links(replica: Replica, access: Access, id: Uid, base_url: str) -> list[LinkOut]:
+    """List the working links to the project, and your own links to its rooms."""
+    base = find_link_base(replica.settings, base_url)
+    return [
+        _present_link(each, base)
+        for each in await replica.links.list_working(id)
+        if each.room is None or (access.may_speak_as(each.person) if each.person else access.caller.succeeds_owner)
+    ]
+
+
+@operation(is_member("id"))
+async def revoke_link(replica: Replica, access: Access, id: Uid, link: Uid) -> None:
+    """Revoke a link. Those who have joined stay."""
+    await replica.links.revoke(id, link)
+
+
+@operation(PUBLIC)
+async def preview_invitation(replica: Replica, access: Access, body: LinkTokenIn) -> InvitationOut:
+    """Show what a link invites to. If you are signed in, your twin fills in the ballot for you alone."""
+    link, registry = await replica.links.get(body.token), replica.adapters.registry
+    await replica.limiter.spend(f"link {link.id}", "requests")
+    project, caller = await registry.get_project(link.project), await access.identify()
+    person = caller.person if await registry.list_people([caller.person or ""]) else None
+    invitation = InvitationOut(
+        project=project.id,
+        title=project.title,
+        invited_by=(await registry.get_person(link.person or project.members[0])).name,
+        has_joined=person in project.members,
+    )
+    if history := await load_invited_room(link, person, replica):
+        proposal, verdict = history.get_config().proposal, (history.completed_rounds or history.rounds)[-1].verdict
+        invitation.room, invitation.question, invitation.timezone = link.room, proposal.question, proposal.timezone
+        invitation.has_joined &= person in proposal.participants
+        invitation.turnout = verdict.turnout if verdict else None
+        invitation.ballot = await fill_ballot(history, person, replica)
+    return invitation
+
+
+@operation(is_self("uid"))
+async def accept_invitation(replica: Replica, access: Access, uid: Uid, body: LinkTokenIn) -> None:
+    """Join the project of a link, and take a seat in its room. Safe to repeat."""
+    link = await replica.links.get(body.token)
+    history = await load_invited_room(link, uid, replica)
+    await MembershipStore(replica.adapters.postgres).join(link.project, uid, MAX_MEMBERS)
+    if history:
+        await seat_member(uid, history, replica)
+
+
+async def load_invited_room(link: InvitationLink, person: str | None, replica: Replica) -> RoomHistory | None:
+    """Return a link's room, if it has one. Raises RequestError (409) if the person, or a newcomer, gets no seat."""
+    if link.room is None:
+        return None
+    history = (await RoomView.load(await load_room_events(link.room, replica), Reader(), replica.twin)).history
+    config = history.get_config()
+    if person not in config.proposal.participants:
+        if history.is_cancelled or config.has_erased_people or person in config.names:
+            raise RequestError("You can no longer join this room.", 409, "Ask whoever sent you the link.")
+        check_can_join(config)
+    return history
+
+
+def find_link_base(settings: Settings, base_url: str) -> str:
+    """Return the server's address for a link that is shown to the caller. Never use it for e-mail."""
+    return find_base_url(settings) if settings.share or settings.public_url else base_url
+
+
+def _present_link(link: InvitationLink, base: str) -> LinkOut:
+    url = f"{base}/#/join/{link.secret}"
+    return LinkOut(id=link.id, room=link.room, expires_at=link.expires_at, url=url, qr_code=draw_qr_code(url))

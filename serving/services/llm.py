@@ -1,0 +1,126 @@
+"""Operations to connect and test an LLM, and to let it read earlier imports."""
+
+from dataclasses import asdict
+
+from memory.llm.rereading import RereadingStore
+from parley.errors import RequestError
+from parley.settings import Settings
+from serving.auth.access import Access
+from serving.auth.rules import OPERATOR_IN_PERSON, PUBLIC, is_self
+from serving.doctor import check_llm, require_response
+from serving.llm_connection import LlmConnection
+from serving.replica import Replica
+from serving.rereading.estimate import estimate_tokens
+from serving.schemas.base import Uid
+from serving.schemas.settings import FindingOut, LlmIn, LlmOut, ModeOut, RereadingOut
+from serving.services.operation import operation
+
+
+@operation(PUBLIC)
+async def get_mode(replica: Replica, access: Access) -> ModeOut:
+    """Get the name of the LLM in use, and which jobs it can do."""
+    model = replica.adapters.llm.name
+    abilities = await replica.adapters.abilities.load() if model else {}
+    return ModeOut(model=model, abilities={str(job): passed for job, passed in abilities.items()})
+
+
+@operation(OPERATOR_IN_PERSON)
+async def get_llm(replica: Replica, access: Access) -> LlmOut:
+    """Get the LLM in use, without its key."""
+    llm = replica.adapters.llm
+    await llm.refresh()
+    stored = "stored" if llm.name else "unreadable" if llm.is_unreadable else "none"
+    price_read, price_written = llm.prices or (None, None)
+    return LlmOut(
+        source="environment" if replica.settings.has_model else stored,
+        base_url=None if replica.settings.has_model else llm.settings.openai_base_url,
+        name=llm.name,
+        has_key=llm.settings.openai_api_key is not None,
+        price_read=price_read,
+        price_written=price_written,
+    )
+
+
+@operation(OPERATOR_IN_PERSON)
+async def connect_llm(replica: Replica, access: Access, body: LlmIn) -> LlmOut:
+    """Use an LLM from now on, without a restart. Nothing changes unless it answers a short request."""
+    llm, base_url = replica.adapters.llm, str(body.base_url).rstrip("/")
+    await llm.refresh()
+    _require_editable(replica.settings)
+    stored_key = llm.settings.openai_api_key if base_url == llm.settings.openai_base_url else None
+    api_key = body.api_key or (stored_key.get_secret_value() if stored_key else None)
+    connection = LlmConnection.model_validate(dict(body) | {"base_url": base_url, "api_key": api_key})
+    settings = connection.apply(replica.settings)
+    if settings.model.name != body.name:
+        advice = "Enter that name, or remove the variable and restart."
+        raise RequestError(f"PARLEY_MODEL__NAME sets the model to {settings.model.name}.", 409, advice)
+    await require_response(settings)
+    await llm.save(connection)
+    return await get_llm(replica, access)
+
+
+@operation(OPERATOR_IN_PERSON)
+async def disconnect_llm(replica: Replica, access: Access) -> None:
+    """Delete the stored connection and its key, and return to offline mode."""
+    await replica.adapters.llm.refresh()
+    _require_editable(replica.settings)
+    await replica.adapters.llm.save(None)
+
+
+@operation(OPERATOR_IN_PERSON)
+async def run_llm_checks(replica: Replica, access: Access) -> list[FindingOut]:
+    """Run the LLM checks of `parley doctor`, which can take minutes. A job whose test fails then runs offline."""
+    adapters = replica.adapters
+    await adapters.llm.refresh()
+    _require_llm(adapters.llm.settings)
+    return [FindingOut(**asdict(each)) async for each in check_llm(adapters.llm.settings, adapters.postgres)]
+
+
+@operation(is_self("uid"))
+async def get_rereading(replica: Replica, access: Access, uid: Uid) -> RereadingOut:
+    """Get the cost and progress of reading offline imports again. This sends nothing to the LLM."""
+    adapters, llm = replica.adapters, replica.adapters.llm
+    await adapters.registry.get_person(uid)
+    files = await RereadingStore(adapters.postgres).list_files(uid)
+    unread = [file for file in files if file.unread_chars]
+    read_chars = sum(file.read_chars for file in files)
+    input_tokens, output_tokens = estimate_tokens(unread)
+    spent = await adapters.ledger.get_cost_today(uid)
+    return RereadingOut(
+        model=llm.name,
+        files=len(unread),
+        running=any(file.is_queued for file in unread),
+        progress=read_chars / max(1, read_chars + sum(file.unread_chars for file in unread)),
+        input_tokens=input_tokens,
+        output_tokens=output_tokens,
+        cost=(input_tokens * llm.prices[0] + output_tokens * llm.prices[1]) / 1e6 if llm.prices else None,
+        tokens_left_today=max(0, llm.settings.model.tokens_per_day - spent.tokens),
+        error=next((file.error for file in unread if file.error), None),
+    )
+
+
+@operation(is_self("uid"), limit="uploads")
+async def start_rereading(replica: Replica, access: Access, uid: Uid) -> RereadingOut:
+    """Start or continue reading offline imports with the LLM. Corrections stay, and nothing forgotten returns."""
+    _require_llm(replica.adapters.llm.settings)
+    await replica.adapters.registry.get_person(uid)
+    store = RereadingStore(replica.adapters.postgres)
+    await store.start(uid, [file for file in await store.list_files(uid) if file.unread_chars])
+    return await get_rereading(replica, access, uid)
+
+
+@operation(is_self("uid"))
+async def pause_rereading(replica: Replica, access: Access, uid: Uid) -> None:
+    """Pause after the current document or batch of messages."""
+    await RereadingStore(replica.adapters.postgres).pause(uid)
+
+
+def _require_editable(environment: Settings) -> None:
+    if environment.has_model:
+        advice = "Change it there, or remove OPENAI_API_KEY and OPENAI_BASE_URL and restart."
+        raise RequestError("The LLM is set in the server's environment.", 409, advice)
+
+
+def _require_llm(settings: Settings) -> None:
+    if not settings.has_model:
+        raise RequestError("No LLM is connected.", 409, "The operator can connect one in the settings.")

@@ -1,0 +1,132 @@
+"""Operations for a person's inbox and e-mail settings."""
+
+import re
+import secrets
+from typing import Annotated
+
+from pydantic import Field
+
+from memory.notifications.addresses import AddressStore
+from memory.notifications.inbox import NOTIFICATION_KINDS, InboxStore
+from parley.errors import RequestError
+from parley.identity import parse_owner
+from parley.settings.groups import EMAIL_PATTERN
+from parley.text.quotation import sanitise_name
+from serving.auth.access import Access
+from serving.auth.rules import PUBLIC, is_self
+from serving.notifications.content import ContentBuilder
+from serving.notifications.mailer import Mailer
+from serving.replica import Replica
+from serving.runtime.record import find_base_url
+from serving.schemas.base import Uid
+from serving.schemas.notifications import (
+    MAX_ID,
+    EmailAddressIn,
+    EmailKindsIn,
+    EmailSettingsOut,
+    EmailTokenIn,
+    Inbox,
+    MarkReadIn,
+    NotificationOut,
+)
+from serving.services.operation import operation
+
+UnsubscribeToken = Annotated[str, Field(pattern=r"^[A-Za-z0-9-]{1,100}$")]
+
+_CONFIRMATION = """This address was entered for the Parley account of "{name}".
+If that was you, confirm it within 24 hours:
+
+{base_url}/#/confirm-email/{token}
+
+If not, ignore this message. You will get no notifications.
+"""
+
+
+@operation(is_self("uid"))
+async def list_notifications(
+    replica: Replica,
+    access: Access,
+    uid: Uid,
+    limit: Annotated[int, Field(ge=0, le=50, description="0 returns only the unread count.")] = 20,
+    before: Annotated[int | None, Field(ge=0, le=MAX_ID, description="The last ID of the previous page.")] = None,
+) -> Inbox:
+    """List a person's notifications. Answered questions and replaced results are left out."""
+    adapters = replica.adapters
+    person, inbox = await adapters.registry.get_person(uid), InboxStore(adapters.postgres)
+    builder = ContentBuilder(adapters.journal, adapters.registry)
+    notifications = [
+        NotificationOut(
+            **each.model_dump(include={"id", "kind", "project", "created_at", "read"}),
+            **content.model_dump(),
+            room_id=each.stream and parse_owner(each.stream),
+        )
+        for each in await inbox.list_latest(uid, limit, before)
+        if (content := await builder.describe(each, person.timezone))
+    ]
+    return Inbox(unread=await inbox.count_unread(uid), notifications=notifications)
+
+
+@operation(is_self("uid"))
+async def mark_notifications_read(replica: Replica, access: Access, uid: Uid, body: MarkReadIn) -> None:
+    """Mark notifications as read."""
+    await replica.adapters.registry.get_person(uid)
+    await InboxStore(replica.adapters.postgres).mark_read(uid, body.up_to, body.room_id)
+
+
+@operation(is_self("uid"))
+async def get_email_settings(replica: Replica, access: Access, uid: Uid) -> EmailSettingsOut:
+    """Get a person's e-mail address and what is sent to it."""
+    await replica.adapters.registry.get_person(uid)
+    stored = await AddressStore(replica.adapters.postgres).load(uid)
+    return EmailSettingsOut(
+        available=Mailer(replica.settings).is_configured,
+        address=stored.address,
+        pending_address=stored.pending_address,
+        kinds=[kind for kind in NOTIFICATION_KINDS if kind not in stored.muted],
+        last_error=stored.last_error,
+    )
+
+
+@operation(is_self("uid"), limit="emails")
+async def request_email_address(replica: Replica, access: Access, uid: Uid, body: EmailAddressIn) -> EmailSettingsOut:
+    """Send a confirmation link to an address. Until it is used, the previous address applies."""
+    person, addresses = await replica.adapters.registry.get_person(uid), AddressStore(replica.adapters.postgres)
+    if not re.fullmatch(EMAIL_PATTERN, address := body.address.strip()):
+        raise RequestError("This is not an e-mail address that Parley can use.", 422, "Write it like ana@example.org.")
+    await replica.limiter.spend(f"confirmation to {address.lower()}", "emails")
+    name, token = sanitise_name(person.name, uid), secrets.token_urlsafe(32)
+    text = _CONFIRMATION.format(name=name, base_url=find_base_url(replica.settings), token=token)
+    await Mailer(replica.settings).send(address, "Confirm your e-mail address for Parley", text)
+    await addresses.request(uid, address, token)
+    return await get_email_settings(replica, access, uid)
+
+
+@operation(is_self("uid"))
+async def choose_email_kinds(replica: Replica, access: Access, uid: Uid, body: EmailKindsIn) -> EmailSettingsOut:
+    """Choose which notifications are sent by e-mail. It also applies to those that are waiting."""
+    await replica.adapters.registry.get_person(uid)
+    await AddressStore(replica.adapters.postgres).set_muted(uid, set(NOTIFICATION_KINDS) - set(body.kinds))
+    return await get_email_settings(replica, access, uid)
+
+
+@operation(is_self("uid"))
+async def remove_email_address(replica: Replica, access: Access, uid: Uid) -> None:
+    """Delete a person's e-mail address."""
+    await replica.adapters.registry.get_person(uid)
+    await AddressStore(replica.adapters.postgres).remove(uid)
+
+
+@operation(PUBLIC)
+async def confirm_email_address(replica: Replica, access: Access, body: EmailTokenIn) -> None:
+    """Confirm an address. This signs nobody in."""
+    if not await AddressStore(replica.adapters.postgres).confirm(body.token):
+        raise RequestError("This link has expired or was replaced.", 404, "Ask for a new one in your Parley inbox.")
+
+
+@operation(PUBLIC)
+async def unsubscribe(replica: Replica, access: Access, token: UnsubscribeToken) -> None:
+    """Turn off all notifications by e-mail (RFC 8058). The token is in every message."""
+    if not await AddressStore(replica.adapters.postgres).unsubscribe(token):
+        raise RequestError(
+            "This link is no longer valid.", 404, "Use the link in a newer message, or your Parley inbox."
+        )

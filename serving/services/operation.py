@@ -1,0 +1,53 @@
+"""Ties a service function to its access rule."""
+
+import inspect
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from typing import Concatenate
+
+from serving.auth.access import Access, AccessRule
+from serving.auth.rate_limits import RateName
+from serving.auth.rules import PUBLIC
+from serving.replica import Replica
+
+type ServiceFunction[**P, R] = Callable[Concatenate[Replica, Access, P], Awaitable[R]]
+
+
+class Operation[**P, R]:
+    """A service function that runs only for callers whom its rule allows."""
+
+    def __init__(self, function: ServiceFunction[P, R], rule: AccessRule, limit: RateName | None) -> None:
+        self._function, self.rule, self.limit = function, rule, limit
+        self.name, self.description = function.__name__, inspect.getdoc(function)
+        self.signature = inspect.signature(function)
+
+    async def __call__(self, replica: Replica, access: Access, *args: P.args, **kwargs: P.kwargs) -> R:
+        """Check the rule against the very arguments that the function gets, then run it.
+
+        Raises:
+            RequestError: The caller is signed out (401), is not allowed (403) or has reached the limit (429).
+        """
+        if self.rule is not PUBLIC:
+            call = self.signature.bind(replica, access, *args, **kwargs)
+            call.apply_defaults()
+            await access.require(self.rule, **call.arguments)
+        if self.limit:
+            await access.spend(self.limit)
+        return await self._function(replica, access, *args, **kwargs)
+
+
+@dataclass(frozen=True)
+class operation:
+    """Decorator that makes an `Operation` of a function whose first parameters are `replica` and `access`.
+
+    Attributes:
+        rule: Who may call it.
+        limit: The rate limit against which each allowed call counts.
+    """
+
+    rule: AccessRule
+    limit: RateName | None = None
+
+    def __call__[**P, R](self, function: ServiceFunction[P, R]) -> Operation[P, R]:
+        """Guard the function."""
+        return Operation(function, self.rule, self.limit)

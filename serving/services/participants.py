@@ -1,0 +1,94 @@
+"""Operations to change who takes part in a room, and to vote with yes, if need be, or no."""
+
+from negotiation.history import RoomHistory
+from negotiation.people.ballot_form import BallotForm, BallotSection, Stances
+from negotiation.people.participation import check_can_leave
+from negotiation.people.submissions import BallotPaper, Submission
+from parley.ballots import SealedPosition
+from serving.auth.access import Access
+from serving.auth.rules import in_room, is_self
+from serving.replica import Replica
+from serving.schemas.base import Uid
+from serving.schemas.rooms import BallotIn, ExpectedIn, SubmissionOut
+from serving.services.choices import predict_stances
+from serving.services.operation import operation
+from serving.services.room_submissions import build_ballot_paper, load_room_to_vote, seat_member, submit
+from serving.services.rooms import load_own_room, load_room_events, require_manager
+
+
+@operation(in_room("id"), limit="rooms")
+async def add_participant(replica: Replica, access: Access, id: Uid, uid: Uid, optional: bool | None = None) -> None:
+    """Give a member of the project a seat, or change whether they are `optional`, and recount.
+
+    The opener and planners may add anybody. New members may add themselves if the room was opened for all members.
+    Anybody may make themselves optional, but not required again.
+    """
+    history = RoomHistory(await load_room_events(id, replica))
+    config = history.get_config()
+    becomes_required = optional is False and uid in config.optional
+    if becomes_required or not (
+        access.may_speak_as(uid) and (config.admits(uid) or uid in config.proposal.participants)
+    ):
+        require_manager(config, access)
+    if uid not in config.proposal.participants:
+        await seat_member(uid, history, replica, optional=bool(optional))
+    elif optional not in (None, uid in config.optional):
+        await submit(Submission(kind="optional" if optional else "required", person=uid), history, replica)
+
+
+@operation(in_room("id"), limit="rooms")
+async def remove_participant(replica: Replica, access: Access, id: Uid, uid: Uid) -> None:
+    """Leave a room or, as its opener or a planner, remove somebody with their scores and vetoes."""
+    history = RoomHistory(await load_room_events(id, replica))
+    config = history.get_config()
+    if not access.may_speak_as(uid):
+        require_manager(config, access)
+    if uid in config.proposal.participants:
+        check_can_leave(config, uid)
+        await submit(Submission(kind="leave", person=uid), history, replica)
+
+
+@operation(in_room("id"), limit="rooms")
+async def set_expected_people(replica: Replica, access: Access, id: Uid, body: ExpectedIn) -> None:
+    """Change how many people a room expects, and recount. Only its opener and planners may do so."""
+    history = RoomHistory(await load_room_events(id, replica))
+    require_manager(config := history.get_config(), access)
+    if body.expected != config.expected:
+        await submit(Submission(kind="expect", expected=body.expected), history, replica)
+
+
+@operation(is_self("uid") & in_room("id"))
+async def get_ballot(replica: Replica, access: Access, id: Uid, uid: Uid) -> list[BallotSection]:
+    """Get your ballot, with your last answers and those that your twin suggests."""
+    return await fill_ballot((await load_own_room(uid, id, replica)).history, uid, replica)
+
+
+@operation(is_self("uid") & in_room("id"))
+async def put_ballot(replica: Replica, access: Access, id: Uid, uid: Uid, body: BallotIn) -> SubmissionOut:
+    """Vote with yes, if need be, or no, which score 5, 3 and 0. It replaces any earlier vote of yours."""
+    history = await load_room_to_vote(uid, id, replica)
+    form = _build_form(history, uid)
+    paper = BallotPaper(form.issues, build_ballot_paper(history).options)
+    return await submit(form.parse(body.answers, body.ideas), history, replica, paper=paper)
+
+
+async def fill_ballot(history: RoomHistory, person: str | None, replica: Replica) -> list[BallotSection]:
+    """Return a person's ballot, or a blank one for None. `history` must come from a `RoomView`."""
+    form = _build_form(history, person or "")
+    votes = [each for each in history.get_submissions().values() if (each.kind, each.person) == ("vote", person)]
+    stances = await _load_stances(history, form, person, replica) if person else {}
+    return form.list_sections(votes[-1].marks if votes else (), stances)
+
+
+def _build_form(history: RoomHistory, person: str) -> BallotForm:
+    return BallotForm(history.get_config().proposal, build_ballot_paper(history).issues, person)
+
+
+async def _load_stances(history: RoomHistory, form: BallotForm, person: str, replica: Replica) -> Stances:
+    """Ask the twin, which may cost an LLM call, only if the room itself does not."""
+    proposal = history.get_config().proposal
+    if person not in proposal.participants:
+        return await predict_stances(replica, person, proposal.model_copy(update={"issues": tuple(form.issues)}))
+    positions = (record.read(SealedPosition, "position:").get(person) for record in reversed(history.rounds))
+    latest = next(filter(None, positions), SealedPosition(person=person))
+    return {(each.issue, stance.option): stance for each in latest.stances for stance in each.stances}

@@ -1,0 +1,83 @@
+"""Operations for the planner's loop: get a brief, submit a plan, read the responses, submit a revision."""
+
+import asyncio
+from functools import partial
+from typing import Annotated
+
+from pydantic import Field
+
+from actors.twin import Twin
+from actors.voting.brief import MemberBrief
+from memory.journal.registry import Person
+from negotiation.config import RoomRequest
+from negotiation.plans.interface import PlanRequest
+from negotiation.review import PlanReview
+from parley.errors import RequestError, RetrievalError
+from parley.rooms.config import RoomConfig
+from serving.auth.access import Access
+from serving.auth.rules import if_present, in_project, in_room, shares_project
+from serving.replica import Replica
+from serving.schemas.base import Uid
+from serving.schemas.plans import Brief, BriefIn, PlanIn
+from serving.services.context import list_context
+from serving.services.operation import operation
+from serving.services.room_setup import configure_plan, load_plan_proposal
+from serving.services.rooms import ReadAs, create_room, load_room, wait_for_room
+
+WaitSeconds = Annotated[float, Field(ge=0, le=50, description="Seconds to wait for the responses.")]
+
+
+@operation(in_project("id"), limit="rooms")
+async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) -> Brief:
+    """Get what the members disclose of their needs and wants on a topic, and the project's context.
+
+    Members see in their disclosure log what was included.
+    """
+    registry = replica.adapters.registry
+    people = await registry.list_people([*(await registry.get_project(id)).members])
+    slots = asyncio.Semaphore(replica.settings.room.concurrent_twins)
+
+    async def ask(person: Person) -> MemberBrief:
+        try:
+            async with slots:
+                return await replica.twin(person.uid).call(Twin.brief, id, body.topic)
+        except RetrievalError:
+            return MemberBrief(person=person.uid, name=person.name, available=False)
+
+    return Brief(members=await asyncio.gather(*map(ask, people)), context=await list_context(replica, access, id))
+
+
+@operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
+async def submit_plan(replica: Replica, access: Access, body: PlanIn, idempotency_key: str | None = None) -> PlanReview:
+    """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
+
+    Each version is a room, in which people can vote and answer questions. Repeating a request with the same
+    `Idempotency-Key` returns the same one.
+    """
+    config = await create_room(body, partial(_configure, body, replica), replica, access, idempotency_key)
+    return await get_plan(replica, access, config.proposal.room)
+
+
+async def _configure(body: PlanIn, replica: Replica, room: str) -> RoomConfig:
+    members = (await replica.adapters.registry.get_project(body.project)).members
+    previous = await load_plan_proposal(body.revises, body.project, replica) if body.revises else None
+    people = body.participants or [each for each in members if previous is None or each in previous.participants]
+    request = RoomRequest(
+        project=body.project,
+        question=body.title,
+        participants=tuple(people),
+        **body.model_dump(include={"deadline_s", "vetoes", "veto_share"}),
+    )
+    plan = PlanRequest.model_validate(body.model_dump(include=set(PlanRequest.model_fields), exclude_none=True))
+    return await configure_plan(room, request, plan, previous, replica)
+
+
+@operation(in_room("id"))
+async def get_plan(
+    replica: Replica, access: Access, id: Uid, wait_s: WaitSeconds = 0, person: ReadAs = None
+) -> PlanReview:
+    """Get each twin's response to a plan, its objections and the changes that it asks for."""
+    await wait_for_room(replica, access, id, wait_s)
+    if (review := (await load_room(id, replica, access, person)).build_state().review) is None:
+        raise RequestError(f"The room {id!r} is not about a plan.", 404, f"Read it with GET /rooms/{id}.")
+    return review

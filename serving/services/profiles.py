@@ -1,0 +1,190 @@
+"""Operations to read, edit and correct a profile, and to rate and test a twin."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from statistics import fmean
+from typing import Annotated
+
+from pydantic import Field
+
+from actors.prediction.faithfulness import describe_tendencies
+from actors.profile.forms import Form
+from actors.profile.golden import GoldenFactResult, build_golden_set
+from actors.profile.voice import estimate_manner, measure_manner
+from actors.twin import Twin
+from ingestion.extraction.privacy import find_sensitive_topic
+from memory.monitoring.metrics import MetricsStore
+from parley.errors import RequestError
+from parley.identity import make_chat_key, new_transaction, twin_address
+from parley.journal import Draft, EpisodeKind
+from parley.profile.description import describe_value
+from parley.profile.entries import Statement
+from parley.profile.ratings import Rating
+from parley.style import compute_style_metrics, describe_style
+from serving.auth.access import Access
+from serving.auth.rules import is_self
+from serving.monitoring.faithfulness import load_faithfulness
+from serving.replica import Replica
+from serving.schemas.base import Timestamp, Uid
+from serving.schemas.profiles import (
+    MAX_SELFTEST_FACTS,
+    CorrectionIn,
+    CorrectionOut,
+    EntriesIn,
+    EntriesOut,
+    EntryIn,
+    ProfileEntryOut,
+    ProfileOut,
+    ProfileStats,
+    RatingIn,
+    RatingOut,
+    SelftestIn,
+)
+from serving.services.operation import operation
+from serving.views.profile_view import (
+    find_routines,
+    list_entries,
+    present_entry,
+)
+
+
+@operation(is_self("uid"))
+async def get_profile(
+    replica: Replica,
+    access: Access,
+    uid: Uid,
+    as_of: Annotated[Timestamp | None, Field(description="Return only the entries valid at this time.")] = None,
+) -> ProfileOut:
+    """Get a twin's profile entries with their evidence, its writing style and its accuracy."""
+    person = await replica.adapters.registry.get_person(uid)
+    stored = await replica.twin(uid).call(Twin.profile)
+    entries, stream = [*list_entries(stored), *find_routines(stored, replica.adapters.clock.now())], twin_address(uid)
+    counts = await replica.adapters.journal.count_by_kind(stream)
+    stats = ProfileStats(
+        entries=len(entries),
+        superseded=sum(entry.superseded for entry in entries),
+        documents=counts.get(EpisodeKind.DOCUMENT, 0),
+        chat_turns=counts.get(EpisodeKind.CHAT_TURN, 0),
+        busy_times=len(stored.busy),
+        position=await replica.adapters.leases.get_position(stream),
+        head=await replica.adapters.journal.head(stream),
+    )
+    style = await replica.twin(uid).call(Twin.voice)
+    return ProfileOut(
+        person=uid,
+        name=person.name,
+        voice=describe_style(style, person.name),
+        style=dict(compute_style_metrics(style)),
+        entries=[entry for entry in entries if as_of is None or entry.is_valid_at(as_of)],
+        manner=estimate_manner(style, stored.tuning),
+        tendencies=list(describe_tendencies([each for each in stored.decisions.values() if each.valid_until is None])),
+        faithfulness=(await load_faithfulness(replica.feedback, uid))[uid],
+        stats=stats,
+    )
+
+
+@operation(is_self("uid"))
+async def add_entries(replica: Replica, access: Access, uid: Uid, body: EntriesIn) -> EntriesOut:
+    """Add confirmed entries atomically. Each replaces any entry about the same thing. Safe to retry."""
+    return EntriesOut(entries=await _save(replica, uid, body.entries))
+
+
+@operation(is_self("uid"))
+async def replace_entry(replica: Replica, access: Access, uid: Uid, entry: Uid, body: EntryIn) -> ProfileEntryOut:
+    """Replace an entry with a confirmed one under a new ID, keeping the history. Safe to retry."""
+    (saved,) = await _save(replica, uid, [body], replaces=entry)
+    return saved
+
+
+@operation(is_self("uid"))
+async def remove_entry(replica: Replica, access: Access, uid: Uid, entry: Uid) -> CorrectionOut:
+    """Remove an entry and its repetitions. To erase it from the journal too, delete the memory."""
+    return await delete_entry(replica, access, uid, entry)
+
+
+async def _save(
+    replica: Replica, uid: str, entries: Sequence[EntryIn], replaces: str | None = None
+) -> list[ProfileEntryOut]:
+    person, now = await replica.adapters.registry.get_person(uid), replica.adapters.clock.now()
+    form = Form(
+        statements=tuple(_build_statement(entry, person.timezone, now) for entry in entries),
+        transaction=new_transaction(),
+        replaces=replaces,
+        makes_public=entries[0].private is False,
+    )
+    return [present_entry(entry, person.timezone) for entry in await replica.twin(uid).call(Twin.save_form, form)]
+
+
+def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
+    if entry.valid_until and entry.valid_until <= now:
+        raise RequestError("`valid_until` is in the past.", 422, "Give a future time, or delete the entry to end it.")
+    description = describe_value(entry.value, timezone)
+    topic = find_sensitive_topic(description)
+    return Statement(
+        value=entry.value,
+        quote=description,
+        status="confirmed",
+        origin="form",
+        stated_at=now,
+        valid_from=entry.valid_from or now,
+        valid_until=entry.valid_until,
+        private=bool(entry.private or topic),
+        private_about=topic,
+    )
+
+
+@operation(is_self("uid"))
+async def correct_entry(replica: Replica, access: Access, uid: Uid, entry: Uid, body: CorrectionIn) -> CorrectionOut:
+    """Correct an entry and its repetitions. Answers change at once, and affected rooms are recounted."""
+    await replica.adapters.registry.get_person(uid)
+    profile = await replica.twin(uid).call(Twin.correct, entry, body.change, new_transaction())
+    return CorrectionOut(
+        id=entry, change=body.change, entry=next((each for each in list_entries(profile) if each.id == entry), None)
+    )
+
+
+@operation(is_self("uid"))
+async def delete_entry(replica: Replica, access: Access, uid: Uid, entry: Uid) -> CorrectionOut:
+    """Mark an entry as never true. The file or message that it came from is kept."""
+    return await correct_entry(replica, access, uid, entry, CorrectionIn(change="not_me"))
+
+
+@operation(is_self("uid"))
+async def rate_answer(replica: Replica, access: Access, uid: Uid, body: RatingIn) -> RatingOut:
+    """Rate an answer's content and voice. Voice ratings adjust the style of later answers."""
+    adapters, stream, transaction = replica.adapters, twin_address(uid), new_transaction()
+    await adapters.registry.get_person(uid)
+    answer = await adapters.journal.find(stream, make_chat_key(body.session_id, body.message_id, "twin"))
+    if answer is None:
+        raise RequestError("The twin gave no such answer.", 404, "Give the session_id and message_id of the chat.")
+    ratings = body.model_dump(exclude={"session_id", "message_id"})
+    rating = Rating(evidence=(str(answer.id),), manner=measure_manner(answer.payload["content"]), **ratings)
+    draft = Draft(
+        stream=stream,
+        kind=EpisodeKind.RATING,
+        key=f"rating:{transaction}",
+        occurred_at=adapters.clock.now(),
+        payload=rating.model_dump(mode="json"),
+    )
+    await adapters.journal.append([draft], transaction)
+    twin = replica.twin(uid)
+    return RatingOut(
+        id=str(draft.id), manner=estimate_manner(await twin.call(Twin.voice), (await twin.call(Twin.profile)).tuning)
+    )
+
+
+@operation(is_self("uid"))
+async def run_selftest(replica: Replica, access: Access, uid: Uid, body: SelftestIn) -> list[GoldenFactResult]:
+    """Test a twin's recall of the given facts, or of the latest confirmed or corrected entries.
+
+    Only the recall rate is stored, for /metrics.
+    """
+    await replica.adapters.registry.get_person(uid)
+    twin = replica.twin(uid)
+    facts = build_golden_set(await twin.call(Twin.profile))[-MAX_SELFTEST_FACTS:] if body.facts is None else body.facts
+    results = [(await twin.call(Twin.examine, fact)).graded for fact in facts]
+    if results:
+        await MetricsStore(replica.adapters.postgres).record_evaluation(
+            "golden_recall", uid, fmean(result.recalled for result in results)
+        )
+    return results

@@ -1,0 +1,240 @@
+"""Operations for a twin's recommendations and its person's choices."""
+
+from collections.abc import Sequence
+from uuid import uuid4
+
+from actors.twin import Twin
+from actors.voting.answers import record_answer
+from actors.voting.recommendation import (
+    ISSUE_NAME,
+    Advice,
+    RecommendationRecord,
+    RecommendationRequest,
+    build_candidates,
+    build_proposal,
+    record_choice,
+    record_scores,
+)
+from memory.journal.registry import Person
+from negotiation.context.scope import name_issue
+from parley.context import describe_checks
+from parley.context_checks import fill_shortlists
+from parley.errors import RequestError
+from parley.identity import new_transaction, parse_owner, twin_address
+from parley.log import bind_scope
+from parley.options import NO_OPINION
+from parley.questions.yes_no import YesNoIssue
+from parley.text.quotation import FIRST_PERSON
+from parley.text.words import collect_stems, split_words
+from serving.auth.access import Access
+from serving.auth.rules import if_present, is_member, is_self, owns_recommendation
+from serving.replica import Replica
+from serving.schemas.base import Uid
+from serving.schemas.recommendations import (
+    ChoiceIn,
+    ChoiceOut,
+    OptionAnswerIn,
+    OptionAnswerOut,
+    Recommendation,
+    RecommendationIn,
+    RecommendationsOut,
+    StoredRecommendationsOut,
+)
+from serving.services.choices import build_decision_drafts, next_event_time
+from serving.services.operation import operation
+from serving.services.projects import require_member
+from serving.views.profile_view import load_evidence
+
+
+@operation(is_self("body.person") & if_present(is_member, "body.project"))
+async def recommend(replica: Replica, access: Access, body: RecommendationIn) -> RecommendationsOut:
+    """Rank options for a person, best first, with reasons and evidence."""
+    return await rank_options(body, replica)
+
+
+async def rank_options(body: RecommendationIn, replica: Replica, *, is_preview: bool = False) -> RecommendationsOut:
+    """Parse the options and let the twin rank them. A preview is not stored."""
+    person = await replica.adapters.registry.get_person(body.person)
+    if body.project is not None:
+        await require_member(replica, body.person, body.project)
+    request = RecommendationRequest(
+        id=uuid4().hex,
+        context=body.context,
+        options=tuple(body.options) if body.options is not None else None,
+        project=body.project,
+        asked_at=replica.adapters.clock.now(),
+        is_preview=is_preview,
+    )
+    with bind_scope(twin=person.uid):
+        request = await _parse_options(request, person.timezone, replica)
+        request = await _add_project_context(request, person, replica)
+    return await _present(await replica.twin(person.uid).call(Twin.recommend, request), person.uid, replica)
+
+
+@operation(owns_recommendation("id"))
+async def get_recommendation(replica: Replica, access: Access, id: Uid) -> StoredRecommendationsOut:
+    """Get an earlier ranking and the option that the person chose."""
+    uid, record = await _load_record(id, replica)
+    decisions = (await replica.twin(uid).call(Twin.profile)).decisions.values()
+    return StoredRecommendationsOut(
+        **dict(await _present(record, uid, replica)),
+        context=record.request.context,
+        chosen=next(
+            (each.best.label for each in decisions if each.subject == record.subject and each.polarity > 0), None
+        ),
+    )
+
+
+@operation(owns_recommendation("id"))
+async def choose(replica: Replica, access: Access, id: Uid, body: ChoiceIn) -> ChoiceOut:
+    """Record the person's choice, so that the twin learns from it. Choosing again replaces it."""
+    uid, record = await _load_record(id, replica)
+    labels = [item.label for item in record.advice]
+    text = " ".join((body.option or body.words or "").split())
+    matched_label, refused = _find_label(text, labels), {}
+    if body.words and matched_label is None:
+        matched_label, refused = await _interpret_words(text, record, uid, replica)
+    if body.option and matched_label is None:
+        raise RequestError("That option was not shown.", 422, f"Give one of {labels}, or your own choice as `words`.")
+    why = " ".join(
+        filter(
+            None,
+            [text if body.words and matched_label and matched_label.casefold() != text.casefold() else "", body.why],
+        )
+    )
+    at = await next_event_time(replica, uid)
+    refusal = record_scores(record, refused, why, at) if refused else None
+    decision = refusal or record_choice(record, matched_label or text, why, at)
+    own_words = text if matched_label is None and FIRST_PERSON.search(text) and text not in decision.why else ""
+    drafts = await build_decision_drafts(replica, uid, decision, own_words)
+    await replica.adapters.journal.append(drafts, new_transaction())
+    first = labels[0] if labels else None
+    return ChoiceOut(
+        id=str(drafts[0].id),
+        person=uid,
+        chosen=None if refusal else matched_label or text,
+        recommended=first,
+        matched=matched_label in labels[:1],
+    )
+
+
+@operation(owns_recommendation("id"))
+async def answer_recommendation(replica: Replica, access: Access, id: Uid, body: OptionAnswerIn) -> OptionAnswerOut:
+    """Answer the questions in an option's `checks`. Later recommendations and rooms use the answer."""
+    uid, record = await _load_record(id, replica)
+    asked = {item.label: item for item in record.advice if item.stance.unknown_constraints}
+    advice = asked.get(body.option)
+    if advice is None or advice.candidate is None:
+        raise RequestError("Nothing was asked about that option.", 422, f"Give one of {list(asked)}.")
+    at, possible = await next_event_time(replica, uid), body.answer == "yes"
+    drafts = await build_decision_drafts(
+        replica, uid, record_answer(advice.candidate, advice.stance.unknown_constraints, at, possible=possible)
+    )
+    await replica.adapters.journal.append(drafts, new_transaction())
+    return OptionAnswerOut(id=str(drafts[0].id))
+
+
+async def _parse_options(request: RecommendationRequest, timezone: str, replica: Replica) -> RecommendationRequest:
+    """Add the options' times, prices and attributes. Their labels stay as they were given."""
+    if not (given := build_candidates(request.options or ())):
+        return request
+    parsed = await replica.parser.parse_options(
+        request.context, [each.label for each in given], request.asked_at, timezone
+    )
+    (issue,) = parsed.issues
+    candidates = tuple(
+        plain.model_copy(update={"start": typed.start, "end": typed.end, "attributes": typed.attributes})
+        for plain, typed in zip(given, issue.candidates, strict=True)
+    )
+    fallbacks = (parsed.fallback,) if parsed.fallback else ()
+    return request.model_copy(
+        update={
+            "candidates": candidates,
+            "plan": issue.subject if isinstance(issue, YesNoIssue) else None,
+            "fallbacks": fallbacks,
+            "rejected": parsed.rejected,
+        }
+    )
+
+
+async def _add_project_context(
+    request: RecommendationRequest, person: Person, replica: Replica
+) -> RecommendationRequest:
+    """Read the project's context for the request. Without options, a shortlist supplies them."""
+    if not request.project or not (sources := await replica.context.load_sources(request.project, request.context)):
+        return request
+    members = (await replica.adapters.registry.get_project(request.project)).members
+    proposal = name_issue(build_proposal(request, person.uid, person.timezone))
+    context = await replica.context.reader.read(proposal.model_copy(update={"participants": members}), sources)
+    proposal = fill_shortlists(proposal.with_context(context))
+    if request.options is None and (listed := tuple(each.label for each in proposal.issues[0].candidates)):
+        request = await _parse_options(request.model_copy(update={"options": listed}), person.timezone, replica)
+        context = await replica.context.reader.judge_new_options(proposal)
+    rules = (rule.model_copy(update={"issues": (ISSUE_NAME,) if rule.issues else ()}) for rule in context.rules)
+    return request.model_copy(update={"project_context": context.model_copy(update={"rules": tuple(rules)})})
+
+
+async def _present(record: RecommendationRecord, uid: str, replica: Replica) -> RecommendationsOut:
+    return RecommendationsOut(
+        id=record.request.id,
+        person=uid,
+        recommendations=[await _present_advice(item, uid, replica) for item in record.advice],
+        **record.model_dump(include={"fallbacks", "rejected", "importing"}),
+    )
+
+
+async def _present_advice(advice: Advice, uid: str, replica: Replica) -> Recommendation:
+    stance = advice.stance
+    doubts = describe_checks(each for each in advice.context if each.status == "unknown")
+    is_violated = advice.is_ruled_out or any(check.status == "violated" for check in advice.checks)
+    return Recommendation(
+        option=advice.label,
+        evidence=await load_evidence(
+            replica, twin_address(uid), dict.fromkeys(stance.evidence + stance.unknown_constraints)
+        ),
+        unknowns=[*(check.question for check in advice.checks if check.question), *stance.unknowns, *doubts],
+        status="violated" if is_violated else "unknown" if doubts else stance.status,
+        context=list(advice.context),
+        checks=list(advice.checks),
+        **stance.model_dump(include={"score", "confidence", "reasons", "predicted"}),
+    )
+
+
+def _find_label(text: str, labels: Sequence[str]) -> str | None:
+    """Find the label that equals the text, or else the only one that has all of its words."""
+    exact = [label for label in labels if label.casefold() == text[:300].casefold()]
+    found = exact[:1] or [
+        label for label in labels if split_words(text) and set(split_words(text)) <= set(split_words(label))
+    ]
+    return found[0] if len(found) == 1 else None
+
+
+async def _interpret_words(
+    text: str, record: RecommendationRecord, uid: str, replica: Replica
+) -> tuple[str | None, dict[str, float]]:
+    """Return the option that the text chooses, or else a score of 0 for each that it turns down.
+
+    Raises:
+        RequestError: The text names an option, but it is not clear whether the person wants it.
+    """
+    mentioned = tuple(item.label for item in record.advice if collect_stems(item.label) & collect_stems(text))
+    if not mentioned:
+        return None, {}
+    scores = await replica.twin(uid).call(
+        Twin.score_reply, record.request.model_copy(update={"options": mentioned}), text
+    )
+    wanted = [label for label, score in scores.items() if score > NO_OPINION]
+    if len(wanted) == 1:
+        return wanted[0], {}
+    if max(scores.values()) < NO_OPINION:
+        return None, dict.fromkeys(scores, 0.0)
+    if any(collect_stems(label) <= collect_stems(text) for label in mentioned):
+        raise RequestError("It is not clear which option was chosen.", 422, "Give its label as `option`.")
+    return None, {}
+
+
+async def _load_record(id: str, replica: Replica) -> tuple[str, RecommendationRecord]:
+    """Return the owner's UID and the stored recommendation, or raise a 404."""
+    if (episode := await replica.feedback.find_recommendation(id)) is None:
+        raise RequestError(f"There is no recommendation {id!r}.", 404, "Ask for one: POST /recommendations/generate.")
+    return parse_owner(episode.stream), RecommendationRecord.from_episode(episode)

@@ -1,0 +1,125 @@
+"""Build the configuration of a new room, from a question or from a whole plan."""
+
+from statistics import mode
+
+from memory.journal.listings import Listings
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request, read_config
+from negotiation.context.reader import build_context, fit_prompt
+from negotiation.parsing.interface import ParsedQuestion
+from negotiation.parsing.offline.parser import split_proposal
+from negotiation.plans.interface import PlanRequest
+from negotiation.plans.reading import parse_plan
+from parley.errors import RequestError
+from parley.identity import room_address
+from parley.proposals import Proposal
+from parley.rooms.config import RoomConfig
+from serving.replica import Replica
+
+_MAX_CONTEXT_NOTES = 50
+_SEARCHED_ROOMS = 50  # for the latest plan
+
+
+async def configure_room(room: str, request: RoomRequest, replica: Replica) -> RoomConfig:
+    """Parse a question. If it is about a whole proposal, the room reviews that. Raises RequestError (400, 404, 422)."""
+    environment = await _load_environment(room, request, replica)
+    parse_request = make_parse_request(request, environment)
+    sources = await replica.context.load_sources(request.project, request.question)
+    parsed = await replica.parser.parse(parse_request.model_copy(update={"context": fit_prompt(sources)}))
+    if parsed.intent != "decision":
+        return await _configure_proposal(request, environment, parsed, replica)
+    config = build_room_config(request, environment, parsed)
+    read = build_context(config.proposal, sources, parsed.context)
+    return config.model_copy(update={"proposal": config.proposal.with_context(read)})
+
+
+async def configure_plan(
+    room: str, request: RoomRequest, plan: PlanRequest, previous: Proposal | None, replica: Replica
+) -> RoomConfig:
+    """Parse a plan, and build the configuration of the room in which the twins review it.
+
+    Raises RequestError (400, 404, 422).
+
+    Args:
+        room: The room's ID.
+        previous: The proposal of the plan that this one revises, if any.
+    """
+    environment = await _load_environment(room, request, replica)
+    parsed = await parse_plan(plan, make_parse_request(request, environment), replica.adapters.model, previous)
+    return _build_review_config(request, environment, parsed)
+
+
+async def load_plan_proposal(room: str, project: str, replica: Replica) -> Proposal:
+    """Return the proposal of one of the project's plans. Raises RequestError (404)."""
+    proposal = await _find_plan(room_address(room), replica)
+    if proposal is None or proposal.project != project:
+        raise RequestError(f"{project} has no plan {room!r}.", 404, "Give the `room_id` that POST /plans returned.")
+    return proposal
+
+
+def require_group(request: RoomRequest) -> RoomRequest:
+    """Return the request. Raises RequestError (422) for one participant, whose preferences it would only reveal."""
+    if len(request.participants) == 1:
+        raise RequestError(
+            "A room needs at least two people.",
+            422,
+            "Name more participants, or ask one person's twin: POST /recommendations/generate.",
+        )
+    return request
+
+
+async def _configure_proposal(
+    request: RoomRequest, environment: RoomEnvironment, parsed: ParsedQuestion, replica: Replica
+) -> RoomConfig:
+    previous = None if parsed.intent == "proposal" else await _find_latest_plan(request.project, replica)
+    if parsed.intent != "feedback":
+        title = parsed.title or (previous.issues[0].name if previous else "The proposal")
+        plan = PlanRequest(title=title, text=split_proposal(request.question)[1])
+        return await configure_plan(environment.room, request, plan, previous, replica)
+    if previous is None:
+        raise RequestError("The project has no recent proposal to ask about.", 400, "Submit one: POST /plans.")
+    return _build_review_config(request, environment, parsed.model_copy(update={"issues": previous.issues}))
+
+
+def _build_review_config(request: RoomRequest, environment: RoomEnvironment, parsed: ParsedQuestion) -> RoomConfig:
+    """There is no debate, because it is the planner who amends a plan."""
+    request = request if request.expected else require_group(request)
+    return build_room_config(request.model_copy(update={"mode": "poll", "issues": ()}), environment, parsed)
+
+
+async def _find_latest_plan(project: str, replica: Replica) -> Proposal | None:
+    for stream in await Listings(replica.adapters.postgres, _SEARCHED_ROOMS, 0).list_rooms(project):
+        if proposal := await _find_plan(stream, replica):
+            return proposal
+    return None
+
+
+async def _find_plan(stream: str, replica: Replica) -> Proposal | None:
+    opening = await replica.adapters.journal.find(stream, "charter")
+    proposal = read_config(opening.payload).proposal if opening else None
+    return proposal if proposal and proposal.plan else None
+
+
+async def _load_environment(room: str, request: RoomRequest, replica: Replica) -> RoomEnvironment:
+    adapters = replica.adapters
+    project = await adapters.registry.get_project(request.project)
+    people = await adapters.registry.list_people([*project.members, *request.participants])
+    known = {person.uid: person for person in people}
+    if unknown := [uid for uid in request.participants if uid not in known]:
+        raise RequestError(f"Unknown person: {unknown[0]}.", 404, f"Create them first: PUT /people/{unknown[0]}")
+    if non_members := [uid for uid in request.participants if uid not in project.members]:
+        raise RequestError(
+            f"{non_members[0]} is not a member of {project.id}", 422, f"Add them first: PUT /projects/{project.id}"
+        )
+    zones = [known[uid].timezone for uid in sorted(request.participants)]
+    return RoomEnvironment(
+        room=room,
+        names={person.uid: person.name for person in people},
+        asked_at=adapters.clock.now(),
+        timezone=mode(zones),
+        context=tuple(each.text for each in await replica.context.list_entries(project.id))[-_MAX_CONTEXT_NOTES:],
+        answer_s=replica.settings.room.answer_s,
+        speeches=replica.settings.room.speeches,
+        concurrent_twins=replica.settings.room.concurrent_twins,
+        debate_tokens=replica.settings.room.debate_tokens,
+        model=replica.adapters.llm.name,
+    )

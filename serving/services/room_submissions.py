@@ -1,0 +1,323 @@
+"""Operations to submit votes, answers and corrections to a room. Each starts a new round."""
+
+import asyncio
+from collections import defaultdict
+from textwrap import shorten
+from typing import get_args
+
+from actors.twin import Twin
+from negotiation.config import parse_correction, sanitize_name
+from negotiation.history import RoomHistory, RoundRecord
+from negotiation.mediation.standing import Standing
+from negotiation.options.amendments import list_amendable
+from negotiation.people.approvals import derive_question_id
+from negotiation.people.participation import check_can_join
+from negotiation.people.submissions import NO, YES, BallotPaper, Submission, has_confirmed_context
+from negotiation.understanding import Understanding, describe_understanding
+from parley.candidates import derive_candidate_id
+from parley.context_checks import fill_shortlists
+from parley.errors import RequestError
+from parley.identity import derive_id, is_pseudonym, new_transaction, twin_address
+from parley.journal import Draft
+from parley.outcomes import PendingReason, Question, QuestionPart
+from parley.ports import Clock
+from parley.proposals import Proposal
+from serving.api.withdrawal import withdraw_proposals
+from serving.auth.access import Access
+from serving.auth.rules import LOCAL_OWNER, in_room, is_self
+from serving.replica import Replica
+from serving.schemas.base import Uid
+from serving.schemas.rooms import RoomAnswerIn, SubmissionOut, UnderstandingIn, VoteIn, VotesIn
+from serving.services.choices import (
+    build_answer_drafts,
+    build_plan_answer_drafts,
+    build_vote_drafts,
+    build_withdrawal_drafts,
+)
+from serving.services.operation import operation
+from serving.services.projects import require_member
+from serving.services.rooms import build_issue_requests, load_own_room, load_room_events, require_manager
+from serving.views.profile_view import load_evidence
+from serving.views.room_view import RoomView
+from serving.workers.hosts import start_room
+from serving.workers.recounts import build_submission_draft
+
+MAX_SUBMISSIONS = 50
+"""The limit per kind, person and room."""
+
+_SEATING_KINDS = ("join", "leave", "expect", "optional", "required")  # Callers compare with the current state.
+
+
+@operation(in_room("id"), limit="rooms")
+async def correct_understanding(replica: Replica, access: Access, id: Uid, body: UnderstandingIn) -> Understanding:
+    """Confirm or correct a room's issues. Only its opener and the project's planners may do so."""
+    history = RoomHistory(await load_room_events(id, replica))
+    require_manager(config := history.get_config(), access)
+    issues = ()
+    if body.issues:
+        members = (await replica.adapters.registry.get_project(config.proposal.project)).members
+        for person in sorted({*config.proposal.participants} - {*members}):  # Former members get no new question.
+            await require_member(replica, person, config.proposal.project)
+        parsed = await parse_correction(config, build_issue_requests(body.issues), replica.parser)
+        issues, fallbacks = parsed.issues, (parsed.fallback,) if parsed.fallback else ()
+        config = config.model_copy(update={"fallbacks": fallbacks, "rejected": parsed.rejected})
+    await submit(Submission(kind="understanding", issues=issues), history, replica)
+    return describe_understanding(config.apply_review(issues))
+
+
+@operation(is_self("uid") & in_room("id"))
+async def cast_vote(replica: Replica, access: Access, id: Uid, uid: Uid, body: VoteIn) -> SubmissionOut:
+    """Vote in person, at any time. The vote replaces your twin's and any earlier one of yours."""
+    history = await load_room_to_vote(uid, id, replica)
+    return await submit(
+        build_ballot_paper(history).parse_vote(uid, body.option, body.scores), history, replica, body.why or ""
+    )
+
+
+@operation(LOCAL_OWNER)
+async def import_votes(replica: Replica, access: Access, id: Uid, body: VotesIn) -> list[SubmissionOut]:
+    """Enter votes that were collected elsewhere, all or none, and return those that are new.
+
+    They count like votes in person and cause one recount. The twins do not learn from them.
+    """
+    history = RoomHistory(await load_room_events(id, replica))
+    if others := body.scores.keys() - history.get_config().electors:
+        raise RequestError(f"{min(others)} is not a voter in this room.", 409, "Add them, or leave out their vote.")
+    _require_changeable(history, Submission(kind="vote"))
+    if drafts := await asyncio.to_thread(_build_imported_votes, body, history, replica.adapters.clock):
+        await replica.adapters.journal.append(drafts, new_transaction())
+        await asyncio.to_thread(start_room, replica.settings, id)
+    return [SubmissionOut(id=str(draft.id)) for draft in drafts]
+
+
+@operation(is_self("uid") & in_room("id"))
+async def list_room_questions(replica: Replica, access: Access, id: Uid, uid: Uid) -> list[Question]:
+    """List the room's open questions for this person. Only this route names their constraints.
+
+    It includes their twin's requests for permission to propose something private.
+    """
+    view = await load_own_room(uid, id, replica)
+    history = view.history
+    answered = {each.question for each in history.get_submissions().values()}
+    proposals = [each for each in await _ask_to_propose(uid, history, replica) if each.id not in answered]
+    asked = (_quote_claim(question, view) for question in history.list_open_questions(uid))
+    return [*proposals, *[await _name_constraints(question, replica) for question in asked]]
+
+
+@operation(is_self("uid") & in_room("id"))
+async def answer_room(replica: Replica, access: Access, id: Uid, uid: Uid, body: RoomAnswerIn) -> SubmissionOut:
+    """Answer a room's question, or change an answer. Late answers are accepted."""
+    history = (await load_own_room(uid, id, replica)).history
+    if (question := history.get_questions(*history.rounds).get(body.question)) is None:
+        if earlier := _find_answer(uid, body, history):
+            return SubmissionOut(id=earlier)
+        question = next(
+            (each for each in await _ask_to_propose(uid, history, replica) if each.id == body.question), None
+        )
+    if question is None or question.person != uid:
+        raise RequestError(f"{uid} was asked no such question.", 404, f"See GET /rooms/{id}/questions/{uid}.")
+    return await submit(build_ballot_paper(history).parse_answer(question, body.answer), history, replica)
+
+
+@operation(in_room("id"), limit="rooms")
+async def recount_room(replica: Replica, access: Access, id: Uid) -> SubmissionOut:
+    """Recount with the twins' current knowledge. Profile corrections trigger this automatically."""
+    return await submit(Submission(kind="recount"), RoomHistory(await load_room_events(id, replica)), replica)
+
+
+@operation(in_room("id"))
+async def cancel_room(replica: Replica, access: Access, id: Uid) -> SubmissionOut:
+    """Cancel a room permanently, even after its verdict. Only its opener and planners may do so."""
+    history = RoomHistory(await load_room_events(id, replica))
+    require_manager(history.get_config(), access)
+    return await submit(Submission(kind="cancel"), history, replica)
+
+
+async def load_room_to_vote(person: str, id: str, replica: Replica) -> RoomHistory:
+    """Return a room as a voter sees it. A new member first gets a seat. Raises RequestError (404, 409)."""
+    episodes = await load_room_events(id, replica)
+    history = RoomHistory(episodes)
+    config, registry = history.get_config(), replica.adapters.registry
+    if config.admits(person) and config.proposal.project in await registry.get_memberships(person):
+        await seat_member(person, history, replica)
+    if person not in config.proposal.participants or withdraw_proposals(episodes, {}) is not episodes:
+        history = (await load_own_room(person, id, replica)).history  # only proposals need the twins' permissions
+    if not history.get_config().is_elector(person):
+        raise RequestError(f"{person} is not a voter in this room.", 409, "Ask its planner for another room.")
+    return history
+
+
+async def seat_member(person: str, history: RoomHistory, replica: Replica, *, optional: bool = False) -> None:
+    """Add a member of the project to a room, unless they are in it. Raises RequestError (403, 409).
+
+    Args:
+        history: The room's events so far.
+        optional: The person need not attend.
+    """
+    config = history.get_config()
+    if person not in config.proposal.participants:
+        await require_member(replica, person, config.proposal.project)
+        check_can_join(config)
+        # One name per person and room, so that erasure finds every mention.
+        name = config.names.get(person) or sanitize_name((await replica.adapters.registry.get_person(person)).name)
+        await submit(Submission(kind="join", person=person, name=name, optional=optional), history, replica)
+
+
+def _require_changeable(history: RoomHistory, submission: Submission) -> None:
+    if history.is_cancelled:
+        raise RequestError("The room was cancelled.", 409, "Open a new one: POST /rooms.")
+    if (
+        history.completed_rounds
+        and history.get_config().has_erased_people
+        and not _is_allowed_after_erasure(submission)
+    ):
+        raise RequestError(
+            "A participant was erased: the verdict stays as it is.",
+            409,
+            "Remove the former member from the room, or open a new one.",
+        )
+
+
+def _name_submission(submission: Submission, earlier: int) -> str:
+    """Return an idempotency key that differs if the person returns to one of their `earlier` submissions."""
+    return derive_id("submission", str(earlier), submission.model_dump_json()).hex
+
+
+def _build_imported_votes(body: VotesIn, history: RoomHistory, clock: Clock) -> list[Draft]:
+    """Build an event for each vote that differs from its person's last one."""
+    paper, earlier = build_ballot_paper(history), defaultdict[str | None, list[Submission]](list)
+    for vote in (each for each in history.get_submissions().values() if each.kind == "vote"):
+        earlier[vote.person].append(vote)
+    return [
+        build_submission_draft(vote, _name_submission(vote, len(earlier[person])), history, clock)
+        for person, scores in body.scores.items()
+        if (vote := paper.parse_vote(person, None, scores)) not in earlier[person][-1:]
+    ]
+
+
+def _is_allowed_after_erasure(submission: Submission) -> bool:
+    return submission.kind == "cancel" or (submission.kind == "leave" and is_pseudonym(submission.person or ""))
+
+
+async def _ask_to_propose(person: str, history: RoomHistory, replica: Replica) -> list[Question]:
+    """Ask about each private idea. The room holds none of them until its person approves it."""
+    record = next((each for each in reversed(history.rounds) if "pool" in each.events), None)
+    if record is None or not (proposal := _open_deadlocked_issues(history, record)).open_issues or history.is_cancelled:
+        return []
+    ideas = await replica.twin(person).call(Twin.suggest_privately, proposal, history.build_proposal(record))
+    listed = {derive_candidate_id(x.label) for each in history.get_config().proposal.issues for x in each.candidates}
+    return [
+        Question(
+            id=derive_id("question", person, issue, candidate.id).hex[:16],
+            person=person,
+            kind="proposal",
+            text=f"May your twin propose “{candidate.label}”? Everybody in the project will see the option.",
+            answers=(YES, NO),
+            issue=issue,
+            candidate=candidate.id,
+            parts=(QuestionPart(issue=issue, candidate=candidate.id, label=candidate.label, evidence=()),),
+        )
+        for issue, candidates in ideas.items()
+        for candidate in candidates
+        if candidate.id not in listed  # such as one that the debate found to be closed
+    ]
+
+
+def _open_deadlocked_issues(history: RoomHistory, record: RoundRecord) -> Proposal:
+    """Return the question, with its lists of choices open if the debate has left the room deadlocked."""
+    config = history.get_config()
+    asked, ballots = fill_shortlists(config.proposal), record.ballots
+    if not (record.turns and record.verdict and Standing(config, record.options, ballots).is_deadlocked):
+        return asked
+    lists = [each for each in list_amendable(asked) if each.takes_ideas and each.is_swappable and not each.needs_prices]
+    issues = (each.model_copy(update={"candidates": ()}) if each in lists else each for each in asked.issues)
+    return asked.model_copy(update={"issues": tuple(issues)})
+
+
+def _quote_claim(question: Question, view: RoomView) -> Question:
+    """Add the words of the claim that a question is about, as far as their author allows now."""
+    for record in reversed(view.history.rounds):
+        for move in record.moves:
+            is_meant = move.claim and derive_question_id(move.claim, question.person) == question.id
+            if is_meant and (shown := view.get_round(record).publish_move(move)):
+                return question.model_copy(update={"text": f"{question.text} The report: “{shown.text}”"})
+    return question
+
+
+def _find_answer(person: str, body: RoomAnswerIn, history: RoomHistory) -> str | None:
+    """An approved idea is no longer asked about, but approving it again is a harmless retry."""
+    approved = (
+        id
+        for id, each in history.get_submissions().items()
+        if (each.person, each.question) == (person, body.question) and each.proposed
+    )
+    return next(approved, None) if body.answer.strip().casefold() == YES else None
+
+
+async def _name_constraints(question: Question, replica: Replica) -> Question:
+    """Add the person's own words. They are looked up each time, so that the room never holds them."""
+    ids = {id for part in question.parts for id in part.evidence}.difference(get_args(PendingReason))
+    evidence = await load_evidence(replica, twin_address(question.person), sorted(ids))
+    quotes = dict.fromkeys(f"“{shorten(each.quote, 200, placeholder='…')}”" for each in evidence)
+    return (
+        question.model_copy(update={"text": f"{question.text} Please check it against {' and '.join(quotes)}"})
+        if quotes
+        else question
+    )
+
+
+def build_ballot_paper(history: RoomHistory) -> BallotPaper:
+    """Use the latest round with options for the current issues, or else the issues alone."""
+    proposal = history.get_config().proposal
+    for record in reversed(history.rounds):
+        if record.options and history.get_config(record).proposal.issues == proposal.issues:
+            return BallotPaper(history.build_proposal(record).issues, record.options)
+    return BallotPaper(proposal.issues, ())
+
+
+async def submit(
+    submission: Submission,
+    history: RoomHistory,
+    replica: Replica,
+    why: str = "",
+    paper: BallotPaper | None = None,
+    name: str = "",
+) -> SubmissionOut:
+    """Store a submission and what the twin learns from it, then start the room. Safe to retry.
+
+    Args:
+        submission: A vote, an answer or another input to the room.
+        history: The room's events so far.
+        why: The person's reason for a vote.
+        paper: The issues and options that the submission refers to. By default it is built from `history`.
+        name: An idempotency key. A submission with one is stored only once, even if the person has submitted something
+            else since.
+    """
+    if name:
+        named = str(build_submission_draft(submission, name, history, replica.adapters.clock).id)
+        if named in history.get_submissions():
+            return SubmissionOut(id=named)
+    own = [(id, each) for id, each in history.get_submissions().items() if each.person == submission.person]
+    earlier = [(id, each) for id, each in own if each.kind == submission.kind]
+    is_renewal = submission.kind == "understanding" and not has_confirmed_context(history.get_submissions().values())
+    is_renewal = is_renewal or (submission.kind == "recount" and not history.has_new_submissions)
+    is_renewal = is_renewal or submission.kind in _SEATING_KINDS
+    if earlier and earlier[-1][1] == submission and not (is_renewal or name):
+        return SubmissionOut(id=earlier[-1][0])
+    _require_changeable(history, submission)
+    if len(earlier) >= MAX_SUBMISSIONS:
+        raise RequestError(
+            f"The limit of {MAX_SUBMISSIONS} submissions is reached.", 409, "Open a new one: POST /rooms."
+        )
+    name = name or _name_submission(submission, len(earlier))
+    draft = build_submission_draft(submission, name, history, replica.adapters.clock)
+    paper = paper or build_ballot_paper(history)
+    proposal = history.get_config().proposal.model_copy(update={"issues": tuple(paper.issues)})
+    learned = await build_vote_drafts(replica, submission, proposal, paper.options, why)
+    learned += await build_answer_drafts(replica, submission, proposal)
+    learned += await build_plan_answer_drafts(replica, submission, history)
+    if earlier and submission.kind == "vote":
+        learned += await build_withdrawal_drafts(replica, earlier[-1][1], submission, proposal, paper.options)
+    await replica.adapters.journal.append([draft, *learned], new_transaction())
+    await asyncio.to_thread(start_room, replica.settings, history.get_config().proposal.room)
+    return SubmissionOut(id=str(draft.id))

@@ -1,0 +1,292 @@
+"""Operations to open, read, follow and delete rooms."""
+
+import asyncio
+import uuid
+from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
+from contextlib import aclosing, suppress
+from typing import Annotated
+
+from pydantic import BaseModel, Field
+
+from negotiation.config import IssueRequest, RoomRequest, read_config
+from negotiation.history import RoomHistory
+from negotiation.journal import build_opening
+from negotiation.publication import Reader
+from negotiation.tally.audit import EventLookup, find_own_event
+from negotiation.understanding import Understanding, describe_understanding
+from negotiation.voting.registry import list_rules
+from parley.errors import RequestError
+from parley.identity import PersonId, derive_id, new_transaction, room_address
+from parley.journal import Draft, Episode, EpisodeKind
+from parley.log import bind_scope
+from parley.records import Evidence
+from parley.rooms.config import RoomConfig
+from parley.verdicts import Certificate
+from serving.api.sse import StreamEvent
+from serving.auth.access import Access
+from serving.auth.rules import SIGNED_IN, if_present, in_project, in_room, is_self, shares_project
+from serving.auth.tokens import OWNER
+from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.replica import Replica
+from serving.schemas.base import Timestamp, Uid
+from serving.schemas.rooms import IssueIn, OwnCertificate, OwnVeto, RoomIn, RoomOut, RoomState
+from serving.services.operation import operation
+from serving.services.room_setup import configure_room, require_group
+from serving.views.room_view import RoomView, identify_caller, identify_reader
+from serving.workers.hosts import start_room
+from serving.workers.recounts import read_stream
+
+_MAX_EVENT_DELAY_S = 10.0
+
+ReadAs = Annotated[PersonId | None, Field(description="Without sign-in: also show this participant's secret ballot.")]
+
+
+@operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
+async def open_room(replica: Replica, access: Access, body: RoomIn, idempotency_key: str | None = None) -> RoomOut:
+    """Open a room in which the twins of project members decide a question. Returns immediately.
+
+    Repeating a request with the same `Idempotency-Key` returns the same room.
+    """
+    request = build_room_request(body, access)
+    config = await create_room(
+        body, lambda room: configure_room(room, request, replica), replica, access, idempotency_key
+    )
+    understanding = describe_understanding(config)
+    return RoomOut(room_id=config.proposal.room, proposal_id=config.proposal.id, understanding=understanding)
+
+
+@operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
+async def preview_room(replica: Replica, access: Access, body: RoomIn) -> Understanding:
+    """Show how a question would be understood, without opening a room or asking any twin."""
+    config = await configure_room("preview", build_room_request(body, access), replica)
+    return describe_understanding(config)
+
+
+@operation(SIGNED_IN)
+async def list_voting_rules(replica: Replica, access: Access) -> dict[str, str]:
+    """List the voting rules that a room can use, as labels by name. They include the operator's plugins."""
+    return list_rules()
+
+
+async def create_room(
+    body: BaseModel,
+    configure: Callable[[str], Awaitable[RoomConfig]],
+    replica: Replica,
+    access: Access,
+    key: str | None,
+) -> RoomConfig:
+    """Journal and start a room, once per idempotency key and body.
+
+    Args:
+        body: The request's body. With `key` and the caller, it determines the room's ID.
+        configure: Takes the room's ID and returns its configuration. It is not called if the room exists.
+        key: The idempotency key. None always opens a new room.
+    """
+    room = derive_id("room", key or uuid.uuid4(), access.caller.person, body.model_dump_json()).hex[:16]
+    with bind_scope(transaction=(transaction := new_transaction()), room=room):
+        stored = await replica.adapters.journal.read(room_address(room), limit=1) if key else []
+        if not stored:  # a retry is not parsed again; of concurrent requests, the journal keeps the first
+            caller = access.caller
+            opener = {"opened_by": caller.person} if caller.person else {"opener": identify_caller(caller)}
+            config = (await configure(room)).model_copy(update=opener)
+            stored = await replica.adapters.journal.append([build_opening(config)], transaction)
+        await asyncio.to_thread(start_room, replica.settings, room)
+    return read_config(stored[0].payload)
+
+
+def build_room_request(body: RoomIn, access: Access | None = None) -> RoomRequest:
+    """Convert a request body to the negotiation layer's type.
+
+    Raises:
+        RequestError: There is only one participant (422). Such a room would only reveal their preferences, so
+            only they can open it, to wait for the `expected` others.
+    """
+    request = RoomRequest(
+        **body.model_dump(exclude={"issues", "rules"}), rules=body.rules, issues=build_issue_requests(body.issues or ())
+    )
+    awaits_others = body.expected and access and access.may_speak_as(body.participants[0])
+    return request if awaits_others else require_group(request)
+
+
+def build_issue_requests(issues: Sequence[IssueIn]) -> tuple[IssueRequest, ...]:
+    """Convert issues from the API to the negotiation layer's type."""
+    return tuple(IssueRequest.model_validate(issue.model_dump(exclude_none=True)) for issue in issues)
+
+
+@operation(in_room("id"))
+async def get_room(
+    replica: Replica,
+    access: Access,
+    id: Uid,
+    as_of: Annotated[Timestamp | None, Field(description="Return the state at this time.")] = None,
+    person: ReadAs = None,
+    all_ballots: Annotated[bool, Field(description="In a large room, list every open ballot, not only 24.")] = False,
+) -> RoomState:
+    """Get a room's phase, options, totals, visible ballots, debate and verdict."""
+    view = await load_room(id, replica, access, person)
+    if as_of:
+        if not (versions := [episode.version for episode in view.episodes if episode.occurred_at <= as_of]):
+            raise RequestError(f"The room {id!r} did not exist at that time.", 404, "Give a later as_of, or none.")
+        view = view.rewind_to(versions[-1])
+    state = view.build_state(all_ballots=all_ballots)
+    return state.model_copy(update={"cost": await replica.adapters.ledger.get_room_cost(id)})
+
+
+@operation(is_self("uid") & in_room("id"))
+async def get_own_certificate(replica: Replica, access: Access, uid: Uid, id: Uid) -> OwnCertificate:
+    """Get the latest verdict's certificate, with the file and quote behind each of your vetoes."""
+    if (verdict := (await load_own_room(uid, id, replica)).build_state().verdict) is None:
+        raise RequestError("The room has no verdict yet.", 409, f"Wait for it: GET /rooms/{id}/events.")
+    return await _add_own_evidence(verdict.certificate, uid, replica.adapters.journal.find_by_id)
+
+
+@operation(in_room("id"))
+async def stream_room_events(replica: Replica, access: Access, id: Uid, after: int) -> AsyncGenerator[StreamEvent]:
+    """Stream a room's visible events as server-sent events, from `Last-Event-ID` to its verdict."""
+    reader = identify_reader(RoomHistory(await load_room_events(id, replica)).get_config(), access.caller)
+    return _follow_while_allowed(id, _follow_events(id, after, reader, replica), access)
+
+
+@operation(in_room("id"), limit="erasures")
+async def delete_room(replica: Replica, access: Access, id: Uid) -> ErasureReceipt:
+    """Erase a room with its ballots, debate and verdicts. Only its opener and planners may do so."""
+    if opening := await replica.adapters.journal.find(room_address(id), "charter"):
+        require_manager(read_config(opening.payload), access)
+    return await replica.erase(ErasureTarget(what="room", name=id))
+
+
+def require_manager(config: RoomConfig, access: Access) -> None:
+    """Raise RequestError (403) unless the caller opened the room or is a planner of its project."""
+    caller = access.caller
+    opened_it = caller.person is not None and caller.person == config.opened_by
+    opened_it = opened_it or (caller.succeeds_owner and config.opener == identify_caller(OWNER))
+    if not (caller.owner or opened_it or config.proposal.project in caller.plans):
+        raise RequestError("Only the room's opener or a planner may do this.", 403, "Ask them, or open a new room.")
+
+
+async def _follow_while_allowed[T](room: str, events: AsyncGenerator[T], access: Access) -> AsyncGenerator[T]:
+    """Yield a room's events until the caller's token, membership or admission ends."""
+    async with aclosing(events):
+        async for event in events:
+            try:
+                await access.require(in_room("id"), id=room)
+            except RequestError:
+                return
+            yield event
+
+
+async def _follow_events(room: str, after: int, reader: Reader, replica: Replica) -> AsyncGenerator[StreamEvent]:
+    """Yield events until a verdict covers all submissions, or the room is deleted."""
+    journal, address, seen = replica.adapters.journal, room_address(room), 0
+    async for _ in replica.notifier.watch(address):
+        if not (head := await journal.head(address)):
+            return
+        if head == seen or not (episodes := await read_stream(journal, address)):
+            continue
+        view = await RoomView.load(episodes, reader, replica.twin)
+        for episode in view.episodes[max(after, seen) :]:
+            if (published := view.publish_event(episode)) is not None:
+                yield StreamEvent(episode.kind, published, str(episode.version))
+        seen = view.history.version
+        if view.history.is_settled:
+            return
+        await _wait_for_result(view.history, _MAX_EVENT_DELAY_S, replica)
+
+
+async def _wait_for_result(history: RoomHistory, seconds: float, replica: Replica) -> None:
+    """Let a large room run until its next verdict or wait, for up to `seconds`, because rereading it is expensive."""
+    if history.last is None or not history.get_config().is_large:
+        return
+    last = history.last
+    with suppress(TimeoutError):
+        async with asyncio.timeout(seconds), aclosing(replica.notifier.watch(last.stream)) as changes:
+            async for _ in changes:
+                while new := await replica.adapters.journal.read(last.stream, after=last.version):
+                    if any(each.kind in (EpisodeKind.VERDICT, EpisodeKind.WAITING) for each in new):
+                        return
+                    last = new[-1]
+
+
+@operation(in_room("id"))
+async def wait_for_room(
+    replica: Replica, access: Access, id: str, seconds: float, *, or_suspended: bool = False
+) -> None:
+    """Wait until a room has counted every submission, for about `seconds` at most.
+
+    Args:
+        id: The room's ID.
+        access: The caller's rights, which are checked again after waiting.
+        or_suspended: Also return when the room is waiting for people.
+
+    Raises:
+        RequestError: There is no such room (404), or the caller has lost access meanwhile (403).
+    """
+    if not seconds:
+        return
+    now = asyncio.get_running_loop().time
+    deadline = now() + seconds
+    async with aclosing(replica.notifier.watch(room_address(id), min(seconds, 5))) as changes:
+        async for _ in changes:
+            history = RoomHistory(await load_room_events(id, replica))
+            is_suspended = history.current.waiting and not history.has_new_submissions
+            if history.is_settled or (or_suspended and is_suspended) or now() >= deadline:
+                break
+            await _wait_for_result(history, deadline - now(), replica)
+    await access.require(in_room("id"), id=id)
+
+
+async def load_room(id: str, replica: Replica, access: Access, person: str | None = None) -> RoomView:
+    """Return a room as the caller may see it. Raises RequestError (403, 404).
+
+    Args:
+        person: Read the room as this person. Only the owner of a server without sign-in may name somebody else.
+    """
+    episodes = await load_room_events(id, replica)
+    reader = identify_reader(RoomHistory(episodes).get_config(), access.caller, person)
+    return await RoomView.load(episodes, reader, replica.twin)
+
+
+async def load_own_room(person: str, id: str, replica: Replica) -> RoomView:
+    """Return a room as one of its participants may see it. Raises RequestError (404)."""
+    episodes = await load_room_events(id, replica)
+    if person not in RoomHistory(episodes).get_config().proposal.participants:
+        raise RequestError(f"{person} is not a participant of this room.", 404, f"Its participants: GET /rooms/{id}.")
+    return await RoomView.load(episodes, Reader(person, insider=True), replica.twin)
+
+
+async def load_room_events(id: str, replica: Replica) -> list[Episode]:
+    """Return all of a room's events, unfiltered and oldest first. Raises RequestError (404)."""
+    episodes = await read_stream(replica.adapters.journal, room_address(id))
+    if not episodes:
+        raise RequestError(f"There is no room {id!r}.", 404, "Open one: POST /rooms.")
+    return episodes
+
+
+async def _add_own_evidence(certificate: Certificate, person: str, look_up: EventLookup) -> OwnCertificate:
+    own = [record for record in certificate.vetoes if record.person == person]
+    cited = {each: await find_own_event(person, each, look_up) for each in {record.veto.evidence_id for record in own}}
+    vetoes = [
+        OwnVeto(
+            option=each.option,
+            label=each.label,
+            reason=each.veto.reason,
+            evidence=_cite_veto(cited[each.veto.evidence_id]),
+        )
+        for each in own
+    ]
+    return OwnCertificate(certificate=certificate, own_vetoes=vetoes)
+
+
+def _cite_veto(event: Draft | None) -> Evidence | None:
+    if event is None or event.kind is EpisodeKind.CHOICE:
+        return None
+    payload, busy = event.payload, event.kind in (EpisodeKind.BUSY, EpisodeKind.BOOKING)
+    return Evidence(
+        id=str(event.id),
+        source="calendar" if busy else "preference",
+        whose="record" if busy else "own",
+        quote=payload.get("title" if busy else "quote", ""),
+        source_file=payload.get("source_file"),
+        valid_from=payload.get("start" if busy else "valid_from"),
+        span=payload.get("span"),
+    )

@@ -1,0 +1,149 @@
+"""Operations of built-in sign-in."""
+
+import logging
+import re
+import secrets
+from collections.abc import Awaitable, Callable
+from functools import partial
+from typing import NamedTuple
+from unicodedata import normalize
+
+from pydantic import ValidationError
+
+from memory.journal.registry import Person
+from memory.notifications.addresses import AddressStore
+from parley.errors import RequestError
+from parley.identity import derive_id
+from serving.api.problems import convert_validation_error
+from serving.auth.access import Access
+from serving.auth.rules import ANY_PERSON, PUBLIC, is_self
+from serving.auth.sessions import LINK_MINUTES, SignInToken, issue_sign_in_link, new_session_id, read_sign_in_token
+from serving.notifications.mailer import Mailer, MailError
+from serving.replica import Replica
+from serving.runtime.record import find_base_url
+from serving.schemas.base import Uid
+from serving.schemas.invitations import (
+    LinkTokenIn,
+    RegistrationIn,
+    ScannableLink,
+    SignInChoices,
+    SignInEmailIn,
+    SignInIn,
+    draw_qr_code,
+)
+from serving.services.invitations import find_link_base, load_invited_room
+from serving.services.operation import operation
+
+log = logging.getLogger(__name__)
+
+
+class StartedSession(NamedTuple):
+    """Who has signed in, and the ID of their new browser session."""
+
+    person: Person
+    id: str
+
+
+@operation(PUBLIC)
+async def register(replica: Replica, access: Access, body: RegistrationIn) -> StartedSession:
+    """Create a new person with an invitation link, whatever their name, and set their cookie."""
+    replica.require_built_in_sign_in()
+    link = await replica.links.get(body.token)
+    await load_invited_room(link, None, replica)
+    await replica.limiter.spend(f"link {link.id}", "registrations")
+    person, session = _make_person(body.name, body.timezone), new_session_id()
+    await replica.sessions.start(session, person, is_new=True)
+    return StartedSession(person, session)
+
+
+@operation(PUBLIC)
+async def preview_sign_in(replica: Replica, access: Access, body: LinkTokenIn) -> SignInChoices:
+    """Show whom a sign-in link is for, without using it up."""
+    replica.require_built_in_sign_in()
+    session, uid, _ = await _verify_token(body.token, replica)
+    if await replica.sessions.was_started(session):
+        raise RequestError("This sign-in link has been used.", 409, "Ask for a new one.")
+    registry = replica.adapters.registry
+    people = [await registry.get_person(uid)] if uid else await registry.list_people()
+    return SignInChoices(is_setup=uid is None, people={each.uid: each.name for each in people})
+
+
+@operation(PUBLIC)
+async def sign_in(replica: Replica, access: Access, body: SignInIn) -> StartedSession:
+    """Use a sign-in link, and set the cookie."""
+    replica.require_built_in_sign_in()
+    session, named, _ = await _verify_token(body.token, replica)
+    uid = named or body.person
+    person = await replica.adapters.registry.get_person(uid) if uid else _make_person(body.name or "", body.timezone)
+    await replica.sessions.start(session, person, is_new=uid is None, operator=named is None)
+    return StartedSession(person, session)
+
+
+@operation(ANY_PERSON)
+async def sign_out(replica: Replica, access: Access) -> None:
+    """End this browser's session."""
+    replica.require_built_in_sign_in()
+    await replica.sessions.end(access.caller.person or "", access.caller.session)
+
+
+@operation(is_self("uid"))
+async def sign_out_elsewhere(replica: Replica, access: Access, uid: Uid) -> None:
+    """End your sessions in all other browsers."""
+    replica.require_built_in_sign_in()
+    await replica.sessions.end(uid, access.caller.session, others=True)
+
+
+@operation(is_self("uid"))
+async def create_sign_in_link(replica: Replica, access: Access, uid: Uid, base_url: str) -> ScannableLink:
+    """Create a link that signs you in on another device."""
+    replica.require_built_in_sign_in()
+    if not access.caller.session:  # a token could outlast its expiry
+        raise RequestError("Only a signed-in browser can add a device.", 403, f"Run `parley sign-in {uid}`.")
+    url = issue_sign_in_link(replica.settings, find_link_base(replica.settings, base_url), uid, access.caller.session)
+    return ScannableLink(url=url, qr_code=draw_qr_code(url))
+
+
+@operation(PUBLIC)
+async def request_sign_in_email(
+    replica: Replica, access: Access, body: SignInEmailIn, *, defer: Callable[[Callable[[], Awaitable[None]]], None]
+) -> None:
+    """Send a sign-in link to a confirmed address, without revealing whether it is known."""
+    replica.require_built_in_sign_in()
+    if not Mailer(replica.settings).is_configured:
+        raise RequestError("This server cannot send e-mail.", 409, "Use “Add a device” where you are signed in.")
+    await replica.limiter.spend(f"sign-in {derive_id('address', body.address.lower())}", "emails")
+    defer(partial(_send_sign_in_links, body.address, replica))
+
+
+async def _verify_token(text: str, replica: Replica) -> SignInToken:
+    """A browser that was signed out must not come back through a link that it made beforehand."""
+    token = read_sign_in_token(replica.settings, text)
+    if token.issued_by:
+        issuer = await replica.sessions.find(token.issued_by)
+        if issuer is None or issuer.ended:
+            raise RequestError("The browser that made this sign-in link was signed out.", 404, "Ask for a new one.")
+    return token
+
+
+async def _send_sign_in_links(address: str, replica: Replica) -> None:
+    settings, adapters = replica.settings, replica.adapters
+    if not (uids := await AddressStore(adapters.postgres).find_people(address)):
+        return
+    links = [
+        f"Sign in as {person.name}:\n{issue_sign_in_link(settings, find_base_url(settings), person.uid)}"
+        for person in await adapters.registry.list_people(uids)
+    ]
+    note = f"A link works once, for {LINK_MINUTES} minutes. If you did not ask for it, ignore this message."
+    try:
+        await Mailer(settings).send(address, "Sign in to Parley", "\n\n".join([*links, note]))
+    except MailError as error:
+        log.warning("a sign-in link was not sent: %s", error)
+
+
+def _make_person(name: str, timezone: str) -> Person:
+    """The random suffix keeps a newcomer from claiming a UID that somebody has, or that a project has invited."""
+    words = re.findall("[a-z0-9]+", normalize("NFKD", name).encode("ascii", "ignore").decode().lower())
+    try:
+        return Person(uid=f"{'-'.join(words)[:40] or 'person'}-{secrets.token_hex(4)}", name=name, timezone=timezone)
+    except ValidationError as cause:
+        raise convert_validation_error(cause) from cause

@@ -1,0 +1,104 @@
+"""Uploads: the original is stored, and reading it is queued as a job."""
+
+from collections.abc import AsyncGenerator, Sequence
+from typing import BinaryIO
+
+from ingestion.parsers.base import RejectedInputError
+from ingestion.unpacking import UnpackedFile, Unpacker
+from memory.backlog.store import BacklogStore
+from memory.journal.registry import Person
+from memory.journal.uploads import NewUpload
+from parley.errors import RequestError
+from parley.identity import new_transaction
+from serving.auth.access import Access
+from serving.auth.rules import if_present, is_member, is_self, owns_upload
+from serving.backlog.progress import estimate_progress
+from serving.replica import Replica
+from serving.schemas.ingestion import FileStatus, UploadOut, UploadStatus
+from serving.services.operation import operation
+from serving.services.projects import require_member
+from serving.workers.hosts import wake_projector
+from serving.workers.received_files import describe_rejection, read_parts, store_part
+
+MAX_FILES = 200
+
+type NamedFile = tuple[str, BinaryIO]
+
+
+@operation(is_self("person") & if_present(is_member, "project"), limit="uploads")
+async def upload(
+    replica: Replica, access: Access, person: str, files: Sequence[NamedFile], project: str | None, dry_run: bool
+) -> UploadOut | UploadStatus:
+    """Store files and queue them for ingestion. Each supported member of a zip becomes a file.
+
+    An unreadable file is reported and does not stop the others. If none is readable, the response is a 4xx.
+    """
+    if len(files) > MAX_FILES:
+        raise RequestError(f"Too many files: {len(files)}.", 413, f"Send at most {MAX_FILES} per upload.")
+    owner = await replica.adapters.registry.get_person(person)
+    if project is not None:
+        await require_member(replica, person, project)
+    received = _ReceivedFiles(files, replica.settings.serve.max_upload_mb * 1024 * 1024)
+    if dry_run:
+        previews = [await _preview_part(replica, owner, part) async for part in received.parts()]
+        return UploadStatus(upload_id=None, person=person, done=True, left_out=received.skipped, files=previews)
+    documents = replica.adapters.documents
+    stored = [await store_part(documents, part) async for part in received.parts()]
+    new = NewUpload(person, project, stored, new_transaction(), received.skipped)
+    upload_id = await documents.create_upload(new)
+    await wake_projector(replica.settings)
+    return UploadOut(upload_id=upload_id)
+
+
+class _ReceivedFiles:
+    """Unpacks uploads, one file in memory at a time. `skipped` is complete once `parts` has ended."""
+
+    def __init__(self, files: Sequence[NamedFile], limit: int) -> None:
+        self._files, self._limit = files, limit
+        self.skipped: list[str] = []
+
+    async def parts(self) -> AsyncGenerator[UnpackedFile]:
+        """Yield every part. If all were rejected, raise the first error at the end."""
+        errors, any_accepted = list[RejectedInputError](), False
+        for name, file in self._files:
+            unpacked = Unpacker(name.replace("\x00", ""), file, self._limit)
+            async for part in read_parts(unpacked):
+                if part.error is None:
+                    any_accepted = True
+                else:
+                    errors.append(part.error)
+                yield part
+            self.skipped += unpacked.left_out
+        if errors and not any_accepted:
+            raise errors[0]
+
+
+async def _preview_part(replica: Replica, person: Person, part: UnpackedFile) -> FileStatus:
+    from serving.workers.tasks import preview_upload  # A replica starts without importing the parsers.
+
+    try:
+        if part.error is not None:
+            raise part.error
+        source, contents = await preview_upload(replica.settings, person, part.name, part.data)
+    except RejectedInputError as error:
+        result = {"state": "set_aside", "code": error.code, "reason": describe_rejection(error)}
+    else:
+        result = {"state": "seen", "source": source, **contents.model_dump()}
+    return FileStatus.model_validate({"name": part.name, **result})
+
+
+@operation(owns_upload("id"))
+async def get_upload(replica: Replica, access: Access, id: str) -> UploadStatus:
+    """Get the status of each file. Once a file is `ingested`, answers take it into account."""
+    status = await replica.adapters.documents.get_upload(id)
+    done = all(file.state in ("ingested", "set_aside") for file in status.files)
+    counts = {} if done else await BacklogStore(replica.adapters.postgres).count(id)
+    files = [
+        FileStatus(
+            **file.model_dump(exclude={"sha256"}),
+            progress=estimate_progress(file, counts.get(file.sha256, ()), replica.adapters.llm),
+        )
+        for file in status.files
+    ]
+    left_out, cost = list(status.left_out), await replica.adapters.ledger.get_upload_cost(id)
+    return UploadStatus(upload_id=id, person=status.person, done=done, left_out=left_out, files=files, cost=cost)

@@ -1,0 +1,97 @@
+"""Operations that manage a project's webhooks. `serving.workers.webhook_sender` delivers them."""
+
+import asyncio
+from contextlib import suppress
+from urllib.parse import urljoin
+
+from pydantic import ConfigDict, Field
+
+from ingestion.connectors.web.ssrf import MAX_URL_LENGTH, AddressGuard, ResolutionError, WebAddress, resolve
+from ingestion.parsers.base import RejectedInputError
+from memory.subscriptions.webhooks import Webhook, WebhookStore
+from parley.errors import RequestError
+from serving.auth.access import Access
+from serving.auth.rules import in_project
+from serving.replica import Replica
+from serving.schemas.base import FreeText, Schema, Uid
+from serving.schemas.ingestion import RedriveOut
+from serving.services.operation import operation
+
+_MAX_WEBHOOKS = 10
+_DNS_TIMEOUT_S = 3.0
+
+
+class WebhookIn(Schema):
+    """The URL to which verdicts are posted."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"url": "https://planner.example/parley"}]})
+    url: FreeText = Field(max_length=MAX_URL_LENGTH)
+
+
+class WebhookOut(WebhookIn):
+    """A registered webhook."""
+
+    id: str
+    secret: str = Field(description="The signing secret, for any Standard Webhooks library.")
+
+
+@operation(in_project("id"))
+async def add_webhook(replica: Replica, access: Access, id: Uid, body: WebhookIn) -> WebhookOut:
+    """Post each of the project's verdicts to a public URL as a signed `room.decided` event.
+
+    Adding the same URL again returns the same webhook and secret.
+    """
+    await replica.adapters.registry.get_project(id)
+    url, webhooks = (
+        await _validate_url(body.url, replica.settings.webhooks.networks),
+        WebhookStore(replica.adapters.postgres),
+    )
+    if sum(each.url != url for each in await webhooks.list_for_project(id)) >= _MAX_WEBHOOKS:
+        raise RequestError(f"A project has at most {_MAX_WEBHOOKS} webhooks.", 409, "Remove one first.")
+    caller = access.caller
+    member, planner = (None, caller.planner_id) if id in caller.plans else (caller.person, None)
+    webhook, secret = await webhooks.add(id, url, caller.subject, member, planner)
+    return WebhookOut(id=webhook, url=url, secret=secret)
+
+
+async def _validate_url(url: str, allowed: str) -> str:
+    """Reject invalid and private URLs (422). Unresolved names pass, as each delivery checks again."""
+    if (address := WebAddress.parse(url)) is None:
+        raise RequestError("The URL is invalid.", 422, "Give it as https://host/path, without user and password.")
+    try:
+        with suppress(ResolutionError, TimeoutError):
+            await asyncio.wait_for(
+                AddressGuard.from_networks(allowed).resolve_allowed(address.host, address.port, resolve), _DNS_TIMEOUT_S
+            )
+    except RejectedInputError as error:
+        advice = "Use a public address, or have its network added to PARLEY_WEBHOOKS__NETWORKS."
+        raise RejectedInputError(error.code, str(error), advice) from None
+    return str(address)
+
+
+@operation(in_project("id"))
+async def list_webhooks(replica: Replica, access: Access, id: Uid) -> list[Webhook]:
+    """List webhooks with their delivery status. URL paths are omitted because they may be secret."""
+    await replica.adapters.registry.get_project(id)
+    found = await WebhookStore(replica.adapters.postgres).list_for_project(id)
+    return [each.model_copy(update={"url": urljoin(each.url, "/")}) for each in found]
+
+
+@operation(in_project("id"))
+async def redrive_webhook(replica: Replica, access: Access, id: Uid, webhook: Uid) -> RedriveOut:
+    """Retry a webhook's undelivered events now."""
+    return RedriveOut(redriven=await (await _require_webhook(id, webhook, replica)).redrive(webhook))
+
+
+@operation(in_project("id"))
+async def remove_webhook(replica: Replica, access: Access, id: Uid, webhook: Uid) -> None:
+    """Remove a webhook and discard its pending deliveries."""
+    await (await _require_webhook(id, webhook, replica)).delete(webhook)
+
+
+async def _require_webhook(project: str, webhook: str, replica: Replica) -> WebhookStore:
+    """Return the webhook store, or raise a 404 if the project has no such webhook."""
+    webhooks = WebhookStore(replica.adapters.postgres)
+    if not any(each.id == webhook for each in await webhooks.list_for_project(project)):
+        raise RequestError("The project has no such webhook.", 404, f"GET /projects/{project}/webhooks lists them.")
+    return webhooks

@@ -1,0 +1,177 @@
+"""Converts a room's decided times to iCalendar events (RFC 5545 and RFC 7986)."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import UTC, date, datetime, time, timedelta
+from typing import TYPE_CHECKING, Literal
+from zoneinfo import ZoneInfo
+
+from negotiation.history import RoomHistory, RoundRecord
+from negotiation.outcomes.bookings import build_slot
+from parley.identity import sanitize_title
+from parley.journal import Episode, EpisodeKind
+from parley.options import Candidate, Choice, Option
+from parley.profile.bookings import derive_event_uid
+from parley.proposals import format_option
+from parley.questions import Issue
+from parley.questions.yes_no import YesNoIssue
+from parley.schedule import Interval, write_rule
+from serving.views.room_view import RoomView
+
+if TYPE_CHECKING:
+    from icalendar import Calendar
+
+
+@dataclass(frozen=True)
+class FeedEvent:
+    """One calendar event.
+
+    Attributes:
+        start: A date for an all-day event, which must not shift between time zones; otherwise a UTC datetime.
+            A series starts in its own zone, so that it keeps its hour when the clocks change.
+        end: Exclusive, of the same type as `start`. None if unknown.
+        sequence: Increases whenever the event changes.
+        rrule: The RFC 5545 rule of a series.
+    """
+
+    uid: str
+    summary: str
+    description: str
+    start: date
+    end: date | None
+    status: Literal["CONFIRMED", "TENTATIVE", "CANCELLED"]
+    changed_at: datetime = field(compare=False)
+    sequence: int = field(default=0, compare=False)
+    rrule: str | None = None
+
+
+def build_calendar_events(episodes: Sequence[Episode], person: str | None = None) -> list[FeedEvent]:
+    """Build an event for every time that a room has decided. Those that no longer apply are cancelled.
+
+    Reasons are never included, because third parties store calendars.
+
+    Args:
+        episodes: All of the room's journal events.
+        person: If given, include only what this person attends.
+    """
+    return RoomCalendar(RoomView(episodes)).list_events(person)
+
+
+class RoomCalendar:
+    """Replays a room's verdicts and actions once, for the calendars of any number of its people."""
+
+    def __init__(self, view: RoomView) -> None:
+        self._changes: list[tuple[datetime, list[tuple[FeedEvent, set[str]]]]] = []
+        records = {record.events["verdict"].version: record for record in view.history.completed_rounds}
+        decided, cancelled, chosen_in = list[tuple[FeedEvent, set[str]]](), False, None
+        for change in (each for each in view.episodes if each.kind is EpisodeKind.ACTION or each.version in records):
+            if change.kind is EpisodeKind.ACTION:
+                cancelled = change.payload["status"] == "cancelled"
+            else:
+                if chosen_in is None or "alternative" not in change.payload:
+                    chosen_in = records[change.version]
+                decided = list(_build_verdict_events(view.history, records[change.version], chosen_in))
+            self._changes.append((change.occurred_at, [] if cancelled else decided))
+
+    def list_events(self, person: str | None = None) -> list[FeedEvent]:
+        """Return the events that a person attends, or all. Those that no longer apply are cancelled."""
+        known: dict[str, FeedEvent] = {}
+        for sequence, (at, decided) in enumerate(self._changes):
+            current = {uid: replace(event, status="CANCELLED") for uid, event in known.items()}
+            current |= {event.uid: event for event, people in decided if person is None or person in people}
+            for uid, event in current.items():
+                if event != known.get(uid):
+                    known[uid] = replace(event, sequence=sequence, changed_at=at)
+        return list(known.values())
+
+
+def _build_verdict_events(
+    history: RoomHistory, record: RoundRecord, chosen_in: RoundRecord
+) -> Iterator[tuple[FeedEvent, set[str]]]:
+    """Yield one verdict's events with their people. UIDs depend on the room and issue, so a new date moves the event.
+
+    An accepted decision may have been `chosen_in` an earlier round, with other issues and options.
+    """
+    config, verdict = history.get_config(chosen_in), record.verdict
+    assert verdict is not None
+    proposal = config.proposal
+    positions, zone = Counter[str](), ZoneInfo(proposal.timezone)
+    tentative = verdict.outcome in ("tied", "decided_by_few") or verdict.provisional
+    present = set(history.get_config(record).proposal.participants)
+    chosen = [(history.get_option(each.option, chosen_in), present & set(each.people)) for each in verdict.subgroups]
+    if verdict.winner:
+        chosen = [(verdict.winner, present - history.list_overruled(record))]
+    for option, people in chosen:
+        issues = {issue.name: issue for issue in (*proposal.issues, *history.build_proposal(chosen_in).issues)}
+        times = [
+            (choice.issue, each, _find_first_time(each, option, zone))
+            for choice in option.choices
+            for each in _list_attended(choice, issues[choice.issue])
+        ]
+        several = sum(first is not None for _, _, first in times) > 1
+        for issue, candidate, first in times:
+            positions[issue] += 1
+            if first is not None:
+                event = FeedEvent(
+                    derive_event_uid(proposal.room, issue, positions[issue]),
+                    sanitize_title(issue if several else config.title or proposal.question, "Decision"),
+                    sanitize_title(format_option(option, proposal.issues), ""),
+                    *first,
+                    status="TENTATIVE" if tentative else "CONFIRMED",
+                    changed_at=record.events["verdict"].occurred_at,
+                    rrule=write_rule(candidate.series, zone) if candidate.series else None,
+                )
+                yield event, set(filter(issues[issue].concerns, people))
+
+
+def _list_attended(choice: Choice, issue: Issue) -> Sequence[Candidate]:
+    """The "yes" to "Shall we meet every Monday?" stands for that meeting."""
+    if isinstance(issue, YesNoIssue) and choice.label.casefold() == "yes":
+        return [issue.subject]
+    return choice.candidates
+
+
+def _find_first_time(candidate: Candidate, option: Option, zone: ZoneInfo) -> tuple[date, date | None] | None:
+    if candidate.start and candidate.end and candidate.start < candidate.end:
+        slot = build_slot(Interval(start=candidate.start, end=candidate.end), option, zone)
+        start, end = slot.start, slot.end
+        return (start.date(), end.date()) if slot.all_day else (start.astimezone(UTC), end.astimezone(UTC))
+    if candidate.start:
+        return candidate.start.astimezone(UTC), None
+    if not (times := candidate.list_times(zone)):
+        return None
+    start, end = times[0].start, times[0].end
+    return (start.date(), end.date()) if start.time() == end.time() == time.min else (start, end)
+
+
+def render_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -> bytes:
+    """Serialise events as an iCalendar file.
+
+    Args:
+        feed_name: Set this only for a subscription. Some programs import a named file as a separate calendar.
+    """
+    return build_icalendar(events, feed_name).to_ical()
+
+
+def build_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -> "Calendar":
+    """Build a calendar of events.
+
+    Args:
+        feed_name: Set this only for a subscription. Some programs import a named file as a separate calendar.
+    """
+    from icalendar import Calendar, Event, vRecur  # a replica starts without it
+
+    calendar = Calendar(version="2.0", prodid="-//Parley//Decisions//EN")
+    if feed_name is not None:
+        calendar.calendar_name = feed_name
+        calendar.add("refresh-interval", timedelta(hours=1), {"VALUE": "DURATION"})
+    for each in events:
+        properties = {name: value for name, value in vars(each).items() if name not in ("changed_at", "rrule")}
+        event = Event.new(**properties, stamp=each.changed_at, last_modified=each.changed_at)
+        if each.rrule:
+            event.add("rrule", vRecur.from_ical(each.rrule))
+        calendar.add_component(event)
+    if years := [each.start.year for each in calendar.events if "rrule" in each]:
+        calendar.add_missing_timezones(date(min(years) - 1, 1, 1), date(max(years) + 11, 1, 1))
+    return calendar

@@ -1,0 +1,204 @@
+"""Converts profile entries, calendar routines and journal events to their API form."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator
+from datetime import datetime, timedelta
+from itertools import pairwise
+from zoneinfo import ZoneInfo
+
+from actors.chat.retrieval import as_stored
+from actors.profile.memories import build_memories, cite_memory
+from parley.identity import parse_owner
+from parley.journal import Episode, EpisodeKind
+from parley.profile import entries as typed
+from parley.profile.calendars import Busy, KnownBusy
+from parley.profile.claims import identify_claim
+from parley.profile.decisions import Decision
+from parley.profile.description import describe_value
+from parley.profile.entries import Profile, Statement
+from parley.profile.summary import summarise_value
+from parley.profile.values import Preference
+from parley.records import Evidence
+from serving.replica import Replica
+from serving.schemas.profiles import ProfileEntryOut
+
+_UNCONFIRMED_PENALTY = 0.14  # Of an entry that was extracted once and never confirmed.
+_MIN_ROUTINE_WEEKS = 3
+
+
+def find_routines(profile: Profile, now: datetime) -> Iterator[ProfileEntryOut]:
+    """Yield a read-only entry for each weekly appointment with the same title, weekday and time.
+
+    A routine whose last occurrence ended before `now` is marked as superseded.
+    """
+    zone = ZoneInfo(profile.timezone)
+    by_label: dict[str, list[KnownBusy]] = defaultdict(list)
+    for appointment in (each for each in profile.busy if not (each.busy.unsure or each.is_booking)):
+        start, end = (
+            at if appointment.busy.all_day else at.astimezone(zone)
+            for at in (appointment.busy.start, appointment.busy.end)
+        )
+        hours = "" if appointment.busy.all_day else f" {start:%H:%M} to {end:%H:%M}"
+        by_label[f"{start:%A}s{hours} ({appointment.busy.title})"].append(appointment)
+    for label, series in by_label.items():
+        weekly = [b.busy for a, b in pairwise(series) if round((b.busy.start - a.busy.start) / timedelta(weeks=1)) == 1]
+        if len(weekly) >= _MIN_ROUTINE_WEEKS - 1:
+            yield _present_routine(label, series[0], weekly[-1].end if weekly[-1].end <= now else None)
+
+
+def _present_routine(label: str, first: KnownBusy, ended: datetime | None) -> ProfileEntryOut:
+    busy = first.busy
+    return ProfileEntryOut(
+        id=first.evidence_id,
+        description=f"Busy {label}",
+        status="confirmed",
+        origin="calendar",
+        kind="availability",
+        object=label,
+        polarity=-1,
+        strength=1.0,
+        confidence=1.0,
+        confirmed=False,
+        private=True,  # As for any appointment, the time counts but the title is never shown.
+        private_about="other",
+        valid_from=busy.start,
+        dated_by="calendar",
+        superseded=ended is not None,
+        superseded_at=ended,
+        evidence=Evidence(
+            id=first.evidence_id,
+            source="calendar",
+            whose="record",
+            quote=label,
+            source_file=busy.source_file,
+            valid_from=busy.start,
+            span=busy.span,
+        ),
+    )
+
+
+def list_entries(profile: typed.Profile) -> list[ProfileEntryOut]:
+    """List the statements, then the choices, including superseded ones."""
+    mentions = Counter(map(identify_claim, profile.entries))
+    statements = [
+        present_entry(entry, profile.timezone, mentions[identify_claim(entry)], entry.id in profile.corrected)
+        for entry in profile.entries
+    ]
+    return statements + [_present_choice(id, each, id in profile.corrected) for id, each in profile.decisions.items()]
+
+
+def _present_choice(id: str, decision: Decision, confirmed: bool) -> ProfileEntryOut:
+    return ProfileEntryOut(
+        id=id,
+        description=decision.description,
+        status="confirmed",
+        origin="choice",
+        valid_until=decision.valid_until,
+        kind="choice",
+        object=decision.best.label,
+        polarity=decision.polarity,
+        strength=decision.strength,
+        confidence=1.0,
+        confirmed=confirmed,
+        private=decision.private,
+        valid_from=decision.at,
+        dated_by="message",
+        superseded=decision.valid_until is not None,
+        superseded_at=decision.valid_until,
+        evidence=_cite_decision(id, decision),
+    )
+
+
+def present_entry(
+    entry: typed.ProfileEntry, timezone: str, mentions: int = 1, corrected: bool = False
+) -> ProfileEntryOut:
+    """Convert an entry, which the person stated `mentions` times, to its API form.
+
+    An entry that they `corrected` counts as confirmed.
+    """
+    confirmed = corrected or entry.status == "confirmed"
+    summary = summarise_value(entry.value, timezone)
+    if entry.value.type in ("allergy", "diet") and f"{summary.object}s" in entry.quote.lower():
+        summary = summary._replace(object=f"{summary.object}s")  # clients expect the person's own word
+    return ProfileEntryOut(
+        **summary._asdict(),
+        **entry.model_dump(include={"id", "status", "origin", "private", "valid_from", "valid_until", "dated_by"}),
+        value=entry.value,
+        description=describe_value(entry.value, timezone),
+        confidence=1.0 if confirmed else round(1 - _UNCONFIRMED_PENALTY / mentions, 3),
+        confirmed=confirmed,
+        private_about=(entry.private_about or "other") if entry.private else None,
+        ranked=entry.value.rank if isinstance(entry.value, Preference) else None,
+        superseded=entry.superseded_at is not None,
+        superseded_at=entry.superseded_at,
+        evidence=_cite_statement(entry.id, entry),
+    )
+
+
+async def load_evidence(replica: Replica, stream: str, ids: Iterable[str]) -> list[Evidence]:
+    """Load the evidence for event or passage IDs, in order, skipping those not in `stream`."""
+    found, uid = list[Evidence](), parse_owner(stream)
+    for id in ids:
+        episode = await replica.adapters.journal.find_by_id(id.split(":", 1)[0])
+        if episode is not None and episode.stream == stream:
+            passages = map(cite_memory, (as_stored(uid, memory) for memory in build_memories(uid, [episode])))
+            passage = next((each for each in passages if each.id == id and each.source != "preference"), None)
+            found.append(passage or _cite_event(episode))
+    return found
+
+
+def _cite_event(episode: Episode) -> Evidence:
+    payload = {key: value for key, value in episode.payload.items() if key != "project"}
+    evidence_id = str(episode.id)
+    match episode.kind:
+        case EpisodeKind.PREFERENCE:
+            return _cite_statement(evidence_id, Statement.model_validate(payload, extra="ignore"))
+        case EpisodeKind.CHOICE:
+            return _cite_decision(evidence_id, Decision.model_validate(payload))
+        case EpisodeKind.BUSY:
+            busy = Busy.model_validate({key: value for key, value in payload.items() if key in Busy.model_fields})
+            return Evidence(
+                id=evidence_id,
+                source="calendar",
+                whose="record",
+                quote=f"{busy.title}: {busy.start:%Y-%m-%d %H:%M} to {busy.end:%Y-%m-%d %H:%M} {busy.start:%Z}",
+                source_file=busy.source_file,
+                valid_from=busy.start,
+                span=busy.span,
+            )
+        case EpisodeKind.BOOKING:
+            return Evidence(id=evidence_id, source="calendar", whose="record", quote=payload["title"])
+        case EpisodeKind.CALENDAR:
+            quote = f"calendar from {payload['start']} to {payload['end']}"
+            return Evidence(
+                id=evidence_id, source="calendar", whose="record", quote=quote, source_file=payload.get("name")
+            )
+        case _:
+            quote = str(payload.get("content") or payload.get("text") or "")
+            source = "chat" if episode.kind is EpisodeKind.CHAT_TURN else "document"
+            return Evidence(
+                id=evidence_id,
+                source=source,
+                quote=quote,
+                whose="unknown",
+                source_file=payload.get("name"),
+                valid_from=episode.occurred_at,
+            )
+
+
+def _cite_statement(evidence_id: str, statement: typed.Statement) -> Evidence:
+    return Evidence(
+        id=evidence_id,
+        source="preference",
+        whose="own",
+        quote=statement.quote,
+        source_file=statement.source_file,
+        valid_from=statement.valid_from,
+        span=statement.span,
+    )
+
+
+def _cite_decision(evidence_id: str, decision: Decision) -> Evidence:
+    return Evidence(
+        id=evidence_id, source="preference", whose="own", quote=decision.description, valid_from=decision.at
+    )
