@@ -1,6 +1,6 @@
 // The entry point: loads the session and routes the URL fragment to a view.
 //
-// A view is `async ({me, id, signal})
+// A view is a function from a `ViewContext` to the children of <main>.
 
 import { accountView } from "./account/account.js";
 import { completeSignIn, isSignedIn, loadSession } from "./account/session.js";
@@ -54,10 +54,13 @@ const VIEWS = new Map([
 
 const main = document.querySelector("main");
 const navigation = document.getElementById("navigation");
+/** @type {AbortController} */
 let viewController;
 
+/** @param {string} name @param {Child} label @param {string} current */
 const link = (name, label, current) => h("a", { href: `#/${name}`, "aria-current": name === current && "page" }, label);
 
+/** @param {Session} me @param {string} current @param {HTMLSpanElement} badge */
 const renderMasthead = (me, current, badge) => [
   link("chat", "My twin", current),
   link("projects", "Our projects", current),
@@ -72,6 +75,7 @@ const renderMasthead = (me, current, badge) => [
   ),
 ];
 
+/** @param {string} current */
 const renderTabs = (current) =>
   h(
     "nav.tabs",
@@ -79,6 +83,7 @@ const renderTabs = (current) =>
     [...VIEWS].map(([name, { tab }]) => tab && link(name, tab, current)),
   );
 
+/** @param {AbortSignal} signal */
 async function renderView(signal) {
   const me = await loadSession();
   setViewerZone(me.timezone);
@@ -93,6 +98,7 @@ async function renderView(signal) {
   return [tab && renderTabs(name), await draw({ me, id: decodeURIComponent(id), signal })];
 }
 
+/** @param {Problem} error */
 function renderError(error) {
   if (!(error instanceof Problem)) Promise.reject(error); // A bug: report it to the console too.
   return [

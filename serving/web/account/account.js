@@ -1,6 +1,6 @@
 // The account view: name, calendar feed, export, import and erasure.
 
-import { del, download, fieldProblem, path, post, put, upload } from "../lib/api.js";
+import { del, download, fieldProblem, post, put, upload } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import {
   actions,
@@ -20,6 +20,7 @@ import { capitalise, formatNumber, splitItems } from "../lib/format.js";
 import { signOut } from "./session.js";
 import { confirmSignOut, renderDevices } from "./sign-in.js";
 
+/** @param {ViewContext} context */
 export function accountView({ me }) {
   return [
     h(
@@ -39,7 +40,7 @@ export function accountView({ me }) {
       "Your data",
       "Export it as a zip that you can read or import into another Parley, or erase it.",
       actions(
-        button("Export everything", () => download(path`people/${me.uid}/export`, `parley-${me.uid}.zip`)),
+        button("Export everything", () => download("/people/{uid}/export", { uid: me.uid }, `parley-${me.uid}.zip`)),
         button("Import an export", () => openImportDialog(me)),
         button("Erase my account", () => openEraseDialog(me)),
       ),
@@ -51,9 +52,14 @@ export function accountView({ me }) {
   ];
 }
 
+/** @param {Session} me */
 function renderDetailsForm(me) {
+  /** @param {Fields} data */
   const save = async (data) => {
-    await put(path`people/${me.uid}`, { ...Object.fromEntries(data), aliases: splitItems(data.get("aliases"), ",") });
+    await put("/people/{uid}", {
+      uid: me.uid,
+      body: { name: data.get("name"), timezone: data.get("timezone"), aliases: splitItems(data.get("aliases"), ",") },
+    });
     toast("Saved.");
     navigate();
   };
@@ -74,41 +80,43 @@ function renderDetailsForm(me) {
   );
 }
 
+/** @param {Session} me */
 function renderFeed(me) {
-  const endpoint = path`people/${me.uid}/calendar-feed`;
   const output = h("div");
   const create = async () => {
-    const url = input("feed", { readonly: true, value: (await post(endpoint)).url });
+    const url = input("feed", {
+      readonly: true,
+      value: (await post("/people/{uid}/calendar-feed", { uid: me.uid })).url,
+    });
     fill(output, field("Your feed link", url, "Shown only now. In your calendar, choose “subscribe” or “from URL”."));
     url.select();
   };
   const revoke = async () => {
-    await del(endpoint);
+    await del("/people/{uid}/calendar-feed", { uid: me.uid });
     fill(output);
     toast("The link was revoked.");
   };
   return h(".stack", actions(button("Create a feed link", create), quietButton("Revoke link", revoke)), output);
 }
 
+/** @param {Session} me */
 function openImportDialog(me) {
   const progress = h("progress", { value: 0, "aria-label": "Upload progress" });
-  const send = async (data) => {
-    await upload(path`people/${me.uid}/import`, data, (share) => (progress.value = share));
+  const picker = input("file", { type: "file", accept: ".zip", required: true });
+  const send = async () => {
+    const body = { file: picker.files[0] };
+    await upload("/people/{uid}/import", { uid: me.uid, body }, (share) => (progress.value = share));
     toast("Import complete.");
   };
-  openFormDialog(
-    "Import an export",
-    send,
-    field("Zip file", input("file", { type: "file", accept: ".zip", required: true })),
-    progress,
-    submitButton("Import"),
-  );
+  openFormDialog("Import an export", send, field("Zip file", picker), progress, submitButton("Import"));
 }
 
+/** @param {Session} me */
 function openEraseDialog(me) {
+  /** @param {Fields} data */
   const confirm = async (data) => {
     if (data.get("uid").trim() !== me.uid) throw fieldProblem("uid", `Type “${me.uid}” to confirm.`);
-    showReceipt(await del(path`people/${me.uid}`)).addEventListener("close", signOut);
+    showReceipt(await del("/people/{uid}", { uid: me.uid })).addEventListener("close", () => signOut());
   };
   openFormDialog(
     "Erase your account and your twin?",
@@ -122,7 +130,9 @@ function openEraseDialog(me) {
   );
 }
 
+/** @param {Api.ErasureReceipt} receipt */
 function showReceipt({ id, removed, remains }) {
+  /** @param {[string, number]} entry */
   const row = ([store, total]) =>
     total > 0 && h("li.spread", h("span", capitalise(store.replaceAll("_", " "))), formatNumber(total));
   return openDialog(

@@ -1,10 +1,11 @@
 // The session: the local owner acting as a person, or the holder of a cookie or a token.
 
-import { Problem, del, get, path, post, put, token } from "../lib/api.js";
+import { Problem, del, get, post, put, token } from "../lib/api.js";
 import { navigate, randomId } from "../lib/dom.js";
 import { toast } from "../lib/widgets.js";
 import { slugify } from "../lib/format.js";
 
+/** @type {Api.AuthSettingsOut} */
 let auth;
 
 export const isSignedIn = () => Boolean(token.get() || auth?.has_session);
@@ -13,20 +14,23 @@ export const getTimezone = () => Intl.DateTimeFormat().resolvedOptions().timeZon
 /**
  * Return `GET /me` with `auth` (the sign-in settings) and, once registered, the person's `uid`, `name` and so on.
  * The local owner also gets `people`. Before sign-in there is only `auth`, `signedOut` and a link's `offered` token.
+ * @returns {Promise<Session>}
  */
 export async function loadSession() {
-  if (!auth || auth.issuer === "local") auth = await get("auth"); // Only the server can see the cookie.
+  if (!auth || auth.issuer === "local") auth = await get("/auth"); // Only the server can see the cookie.
   const offered = location.hash.match(/^#token=(.+)/)?.[1];
   if (offered) history.replaceState(null, "", "#/");
-  const caller = !offered && (isSignedIn() || !auth.required) && (await get("me").catch(handleRejectedToken));
+  const caller = !offered && (isSignedIn() || !auth.required) && (await get("/me").catch(handleRejectedToken));
   if (!caller) return { auth, signedOut: true, offered };
-  if (!caller.owner) return { auth, ...caller, ...(caller.registered && (await get(path`people/${caller.person}`))) };
-  const people = await get("people");
+  if (!caller.owner)
+    return { auth, ...caller, ...(caller.registered && (await get("/people/{uid}", { uid: caller.person }))) };
+  const people = await get("/people");
   const uid = sessionStorage.getItem("person") ?? localStorage.getItem("person");
   if (uid) sessionStorage.setItem("person", uid);
   return { auth, ...caller, people, ...people.find((each) => each.uid === uid) };
 }
 
+/** @param {Problem} error */
 function handleRejectedToken(error) {
   if (error.status !== 401) throw error;
   token.drop();
@@ -34,28 +38,36 @@ function handleRejectedToken(error) {
   toast(error.message, "bad");
 }
 
-/** Act as a person in this tab and in new ones. Other open tabs are unaffected. */
+/**
+ * Act as a person in this tab and in new ones. Other open tabs are unaffected.
+ * @param {string} uid
+ */
 export function actAs(uid) {
   for (const storage of [sessionStorage, localStorage]) storage.setItem("person", uid);
 }
 
-/** Register the holder of a token, or a new person for the local owner. Return their UID. */
+/**
+ * Register the holder of a token, or a new person for the local owner. Return their UID.
+ * @param {Session} me @param {string} name
+ */
 export async function createPerson(me, name) {
   const plain = slugify(name) || "person";
   const uid = me.person ?? (me.people.some((each) => each.uid === plain) ? `${plain}-${randomId(3)}` : plain);
-  await put(path`people/${uid}`, { name, timezone: getTimezone() });
+  await put("/people/{uid}", { uid, body: { name, timezone: getTimezone() } });
   if (me.owner) actAs(uid);
   return uid;
 }
 
+/** @param {{ next?: string }} options */
 export async function signOut({ next = "#/" } = {}) {
   token.drop();
-  if ((await get("auth")).has_session) await del("auth/session");
+  if ((await get("/auth")).has_session) await del("/auth/session");
   localStorage.setItem("prompt", "login"); // The provider's session remains, so force the next user to authenticate.
   actAs("");
   navigate(next);
 }
 
+/** @param {Uint8Array<ArrayBuffer>} bytes */
 const base64url = (bytes) =>
   btoa(String.fromCharCode(...bytes))
     .replaceAll("+", "-")
@@ -75,7 +87,7 @@ export async function signIn() {
     redirect_uri: getRedirectUri(),
     prompt: localStorage.getItem("prompt"),
   };
-  location.assign((await post("auth/authorize", body)).url);
+  location.assign((await post("/auth/authorize", { body })).url);
 }
 
 /** After the redirect back, exchange the code for a token and restore the original fragment. */
@@ -89,6 +101,6 @@ export async function completeSignIn() {
     throw new Problem({ detail: "This sign-in was not started here. Please sign in again." });
   if (!params.has("code")) throw new Problem({ detail: params.get("error_description") ?? "You were not signed in." });
   const body = { code: params.get("code"), code_verifier: verifier, redirect_uri: getRedirectUri() };
-  token.set((await post("auth/token", body)).access_token);
+  token.set((await post("/auth/token", { body })).access_token);
   localStorage.removeItem("prompt");
 }

@@ -2,7 +2,7 @@
 
 import { askQuestion, questionField } from "../invitations/ask.js";
 import { renderScannableLink } from "../invitations/share.js";
-import { del, path, post, token } from "../lib/api.js";
+import { del, post, token } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import {
   actions,
@@ -20,6 +20,9 @@ import {
 } from "../lib/widgets.js";
 import { getTimezone, signIn, signOut } from "./session.js";
 
+/** @import { Problem } from "../lib/api.js" */
+
+/** @param {Child} hint */
 export const nameField = (hint) =>
   field(
     "What is your name?",
@@ -27,8 +30,12 @@ export const nameField = (hint) =>
     hint,
   );
 
-/** A newcomer's name and first question. `create(name)` registers them. Without a question they go to `next`. */
+/**
+ * A newcomer's name and first question. `create(name)` registers them. Without a question they go to `next`.
+ * @param {(name: string) => Promise<unknown>} create @param {string} next
+ */
 export function renderRegistration(create, next = "#/limits") {
+  /** @param {Fields} data */
   const start = async (data) => {
     await create(data.get("name").trim());
     if (data.get("question").trim()) askQuestion(data.get("question"));
@@ -45,6 +52,7 @@ export function renderRegistration(create, next = "#/limits") {
   );
 }
 
+/** @param {Session} me */
 export function renderSignInOptions(me) {
   const { issuer, client_id, needs_setup, sends_email } = me.auth;
   if (client_id && !me.offered) return button("Continue to sign-in", signIn, { class: "primary" });
@@ -60,8 +68,9 @@ export function renderSignInOptions(me) {
 
 function renderEmailSignIn() {
   const status = h("p", { role: "status" });
+  /** @param {Fields} data */
   const send = async (data) => {
-    await post("auth/email", Object.fromEntries(data));
+    await post("/auth/email", { body: { address: data.get("address") } });
     localStorage.setItem("after-sign-in", location.hash);
     fill(status, "If you have confirmed this address here, a link is on its way. Open it on this device.");
   };
@@ -75,8 +84,12 @@ function renderEmailSignIn() {
   ];
 }
 
-/** A link only fills in the field. It could hold an attacker's token, who could then read the user's messages. */
+/**
+ * A link only fills in the field. It could hold an attacker's token, who could then read the user's messages.
+ * @param {Session} me
+ */
 function renderTokenForm({ auth, offered }) {
+  /** @param {Fields} data */
   const enter = (data) => {
     token.set(data.get("token").trim());
     navigate();
@@ -87,6 +100,7 @@ function renderTokenForm({ auth, offered }) {
   return form(enter, field("Your token", pasted, hint), submitButton("Sign in"));
 }
 
+/** @param {Problem} error */
 export function renderDeadLink(error) {
   if (![404, 409, 422].includes(error.status)) throw error;
   return h(
@@ -97,12 +111,19 @@ export function renderDeadLink(error) {
   );
 }
 
-/** The link is used only by a click: mail scanners open links, and it may be somebody else's. */
+/**
+ * The link is used only by a click: mail scanners open links, and it may be somebody else's.
+ * @param {ViewContext} context
+ */
 export const signInView = ({ id }) =>
-  post("auth/session/preview", { token: id }).then((choices) => renderChoices(id, choices), renderDeadLink);
+  post("/auth/session/preview", { body: { token: id } }).then((choices) => renderChoices(id, choices), renderDeadLink);
 
+/** @param {string} id @param {Api.SignInChoices} choices */
 function renderChoices(id, { is_setup, people }) {
-  const start = (body) => post("auth/session", { token: id, timezone: getTimezone(), ...body }).then(token.drop);
+  /** @param {Partial<Api.SignInIn>} body */
+  const start = (body) =>
+    post("/auth/session", { body: { token: id, timezone: getTimezone(), ...body } }).then(token.drop);
+  /** @param {string} person */
   const continueAs = async (person) => {
     await start({ person });
     location.replace(localStorage.getItem("after-sign-in") || "#/projects");
@@ -119,6 +140,7 @@ function renderChoices(id, { is_setup, people }) {
     );
   }
   const registration = renderRegistration((name) => start({ name }));
+  /** @param {[string, string]} entry @param {number} index */
   const choice = ([uid, name], index) => button([personBadge(name, index), h("small.uid", uid)], () => continueAs(uid));
   return h(
     ".narrow",
@@ -137,6 +159,7 @@ function renderChoices(id, { is_setup, people }) {
   );
 }
 
+/** @param {Session} me @param {string} [next] */
 export function confirmSignOut(me, next) {
   if (!me.auth.has_session) return signOut({ next });
   openFormDialog(
@@ -150,6 +173,7 @@ export function confirmSignOut(me, next) {
   );
 }
 
+/** @param {Session} me */
 export function renderDevices(me) {
   const add = async () =>
     openDialog(
@@ -160,7 +184,7 @@ export function renderDevices(me) {
           "p",
           "Scan the code with your other device. It signs in as you, so do not pass it on. It works once, for 15 minutes.",
         ),
-        renderScannableLink("Sign-in link", await post(path`people/${me.uid}/sign-in-links`)),
+        renderScannableLink("Sign-in link", await post("/people/{uid}/sign-in-links", { uid: me.uid })),
       ),
     );
   return section(
@@ -169,7 +193,7 @@ export function renderDevices(me) {
     actions(
       button("Add a device", add),
       quietButton("Sign out everywhere else", () =>
-        del(path`people/${me.uid}/browser-sessions`).then(() => toast("Your other devices are signed out.")),
+        del("/people/{uid}/browser-sessions", { uid: me.uid }).then(() => toast("Your other devices are signed out.")),
       ),
     ),
   );

@@ -21,6 +21,7 @@ const STEPS = [
   ],
 ];
 
+/** @param {Session} me */
 export function welcomeView(me) {
   return [
     h(
@@ -42,6 +43,7 @@ export function welcomeView(me) {
   ];
 }
 
+/** @param {Session} me */
 function renderFirstStep(me) {
   const next = location.hash.length > "#/".length ? location.hash : undefined; // a link to a project or room comes first
   const invitationHint =
@@ -60,8 +62,12 @@ function renderFirstStep(me) {
   ];
 }
 
-/** Buttons with which the local owner can act as any of `people`. */
+/**
+ * Buttons with which the local owner can act as any of `people`.
+ * @param {string} label @param {Api.Person[]} people
+ */
 export function renderPersonSwitcher(label, people) {
+  /** @param {string} uid */
   const choose = (uid) => {
     actAs(uid);
     navigate();

@@ -12,6 +12,7 @@ import { groupSizeField } from "../room/participation.js";
 const USUAL_GROUP_SIZE = 4;
 let handedOver = "";
 
+/** @param {string} text @param {{ required?: boolean, hint?: string }} options */
 export const questionField = (text, { required = true, hint } = {}) =>
   field(
     "What shall we decide?",
@@ -31,17 +32,22 @@ export const questionField = (text, { required = true, hint } = {}) =>
     hint,
   );
 
-/** Continue with a question that was typed in another view. Without `project`, it gets a new one. */
+/**
+ * Continue with a question that was typed in another view. Without `project`, it gets a new one.
+ * @param {string} question @param {string} project
+ */
 export function askQuestion(question, project = "") {
   handedOver = question;
   navigate(path`#/ask/${project}`);
 }
 
+/** @param {ViewContext} context */
 export async function askView({ me, id }) {
   const view = h(".narrow");
   const groups = id
     ? []
-    : (await get(path`people/${me.uid}/projects`)).filter(({ members }) => Object.keys(members).length > 1);
+    : (await get("/people/{uid}/projects", { uid: me.uid })).filter(({ members }) => Object.keys(members).length > 1);
+  /** @param {string} text */
   const showQuestion = (text) =>
     fill(
       view,
@@ -60,8 +66,9 @@ export async function askView({ me, id }) {
           actions(groups.map((each) => h("a.button", { href: path`#/projects/${each.id}` }, each.title))),
         ),
     );
+  /** @param {string} question */
   const showReview = async (question) => {
-    const draft = await post(path`people/${me.uid}/question-drafts`, { question });
+    const draft = await post("/people/{uid}/question-drafts", { uid: me.uid, body: { question } });
     const heading = h("h1", { tabindex: -1 }, question);
     fill(
       view,
@@ -80,9 +87,17 @@ export async function askView({ me, id }) {
   return view;
 }
 
+/**
+ * @param {Session} me
+ * @param {string} given
+ * @param {string} question
+ * @param {Api.QuestionDraftOut} draft
+ * @param {Action} goBack
+ */
 function renderReview(me, given, question, { title, understanding }, goBack) {
   const project = given || `${slugify(title) || "project"}-${randomId(4)}`;
   const attempt = randomId(); // A retry finds the same room.
+  /** @type {ReturnType<typeof createIssueEditor>} */
   let editor;
   const edit = () => {
     editor = createIssueEditor(understanding.issues.map(toIssueRequest));
@@ -95,24 +110,26 @@ function renderReview(me, given, question, { title, understanding }, goBack) {
     renderUnderstanding(understanding, me.timezone),
     actions(button("Edit the options", edit)),
   );
+  /** @param {Fields} data */
   const create = async (data) => {
-    if (!given) await put(path`projects/${project}`, { title: data.get("title"), members: [me.uid] });
+    if (!given) await put("/projects/{id}", { id: project, body: { title: data.get("title"), members: [me.uid] } });
     const hasTasks = understanding.issues.some(({ kind }) => kind === "assignment");
+    /** @type {Api.RoomIn} */
     const request = {
       project,
       question,
       participants: [me.uid],
-      expected: data.get("expected"),
+      expected: Number(data.get("expected")),
       issues: editor?.issues(),
       rule: hasTasks ? null : "approval",
     };
     const {
       room_id: room,
       understanding: { unused },
-    } = await post("rooms", request, { "idempotency-key": attempt });
+    } = await post("/rooms", { body: request, headers: { "idempotency-key": attempt } });
     if (unused.length && unused.every((part) => understanding.unused.includes(part)))
-      await put(path`rooms/${room}/understanding`, {});
-    await post(path`projects/${project}/links`, { room });
+      await put("/rooms/{id}/understanding", { id: room, body: {} });
+    await post("/projects/{id}/links", { id: project, body: { room } });
     navigate(path`#/rooms/${room}`);
   };
   return form(
@@ -132,8 +149,10 @@ function renderReview(me, given, question, { title, understanding }, goBack) {
   );
 }
 
+/** @param {Api.Understanding} understanding @param {string} timezone */
 function renderUnderstanding(understanding, timezone) {
   const { issues, text } = understanding;
+  /** @param {Api.Issue} issue */
   const renderIssue = ({ name, kind, candidates }) =>
     h(
       "div",

@@ -8,9 +8,14 @@ import { form, personBadge, quietButton, submitButton, toast } from "../lib/widg
 import { createBallot } from "../room/ballot.js";
 import { describeTurnout } from "../room/participation.js";
 
+/** @param {ViewContext} context */
 export const joinView = ({ me, id: token }) =>
-  post("invitations/preview", { token }).then((invitation) => renderInvitation(me, token, invitation), renderDeadLink);
+  post("/invitations/preview", { body: { token } }).then(
+    (invitation) => renderInvitation(me, token, invitation),
+    renderDeadLink,
+  );
 
+/** @param {Session} me @param {string} token @param {Api.InvitationOut} invitation */
 function renderInvitation(
   me,
   token,
@@ -22,14 +27,18 @@ function renderInvitation(
     return h("h1", question ?? title);
   }
   const ballot = createBallot();
+  /** @param {string} name */
   const register = async (name) =>
-    me.signedOut ? (await post("auth/register", { token, name, timezone: getTimezone() })).uid : createPerson(me, name);
+    me.signedOut
+      ? (await post("/auth/register", { body: { token, name, timezone: getTimezone() } })).uid
+      : createPerson(me, name);
   let { uid } = me;
+  /** @param {Fields} data */
   const join = async (data) => {
     const answers = !ballot.isEmpty() && ballot.read();
     uid ??= await register(data.get("name"));
-    await post(path`people/${uid}/invitations`, { token });
-    if (answers) await put(path`rooms/${room}/ballots/${uid}`, answers);
+    await post("/people/{uid}/invitations", { uid, body: { token } });
+    if (answers) await put("/rooms/{id}/ballots/{uid}", { id: room, uid, body: answers });
     toast(answers ? "Your answer is in." : `You have joined ${title}.`);
     enter();
   };

@@ -5,6 +5,7 @@ import { fill, h } from "../lib/dom.js";
 import { actions, button, field, input, quietButton, toast } from "../lib/widgets.js";
 import { formatDate } from "../lib/format.js";
 
+/** @param {string} label @param {Api.ScannableLink} link @param {Child[]} buttons */
 export function renderScannableLink(label, { url, qr_code }, ...buttons) {
   const address = input("link", { readonly: true, value: url, onfocus: () => address.select() });
   const copy = async () => {
@@ -23,9 +24,13 @@ export function renderScannableLink(label, { url, qr_code }, ...buttons) {
   );
 }
 
-/** The link to a project or, with `room`, to one of its rooms. `subject` accompanies it in messages. */
+/**
+ * The link to a project or, with `room`, to one of its rooms. `subject` accompanies it in messages.
+ * @param {Session} me @param {string} project @param {string} subject @param {string} room
+ */
 export function renderInvitationLink(me, project, subject, room = null) {
-  const [element, endpoint] = [h(".stack"), path`projects/${project}/links`];
+  const element = h(".stack");
+  /** @param {Api.LinkOut} link */
   const renderLink = (link) => [
     renderScannableLink(
       "Invitation link",
@@ -36,11 +41,11 @@ export function renderInvitationLink(me, project, subject, room = null) {
     h(
       ".spread",
       h("small", `Works until ${formatDate(link.expires_at)}.`),
-      quietButton("Revoke link", () => del(`${endpoint}/${link.id}`).then(load)),
+      quietButton("Revoke link", () => del("/projects/{id}/links/{link}", { id: project, link: link.id }).then(load)),
     ),
   ];
   const load = async () => {
-    const link = (await get(endpoint)).find((each) => each.room === room);
+    const link = (await get("/projects/{id}/links", { id: project })).find((each) => each.room === room);
     fill(
       element,
       me.owner &&
@@ -53,7 +58,11 @@ export function renderInvitationLink(me, project, subject, room = null) {
         ),
       link
         ? renderLink(link)
-        : actions(button("Create a link", () => post(endpoint, { room }).then(load), { class: "primary" })),
+        : actions(
+            button("Create a link", () => post("/projects/{id}/links", { id: project, body: { room } }).then(load), {
+              class: "primary",
+            }),
+          ),
       h("small", "Anybody with the link can join this project, and then sees its members, notes and decisions."),
     );
   };

@@ -1,46 +1,70 @@
 // DOM helpers. Strings always become text nodes, so nothing is ever parsed as HTML.
 
-const flattenChildren = (children) => children.flat(Infinity).filter((child) => child || child === 0);
+/** @param {Child} child @returns {(Node | string)[]} */
+function flattenChildren(child) {
+  if (Array.isArray(child)) return child.flatMap(flattenChildren);
+  if (child instanceof Node) return [child];
+  return child || child === 0 ? [String(child)] : [];
+}
+
+/** @param {Attributes | Child} value @returns {value is Attributes} */
+const isAttributes = (value) => value?.constructor === Object;
 
 /**
  * `h("a.card.stack", {href}, "Open")`. Attributes may be left out; `on…` are listeners, `--…` CSS variables.
  * Children nest in arrays, and false, null, undefined and "" are dropped.
+ * @template {string} Selector
+ * @param {Selector} selector @param {Attributes | Child} [first] @param {Child[]} children
  */
-export function h(selector, ...children) {
+export function h(selector, first, ...children) {
   const [tag, ...classes] = selector.split(".");
   const element = document.createElement(tag || "div");
-  const attributes = children[0]?.constructor === Object ? children.shift() : {};
+  const attributes = isAttributes(first) ? first : {};
   for (const [name, value] of Object.entries(attributes)) {
     if (value === false || value == null) continue;
-    if (name.startsWith("on")) element.addEventListener(name.slice(2), value);
-    else if (name.startsWith("--")) element.style.setProperty(name, value);
-    else element.setAttribute(name, value === true ? "" : value);
+    if (typeof value === "function") element.addEventListener(name.slice(2), /** @type {EventListener} */ (value));
+    else if (name.startsWith("--")) element.style.setProperty(name, String(value));
+    else element.setAttribute(name, value === true ? "" : String(value));
   }
   element.classList.add(...classes);
-  return fill(element, children);
+  return /** @type {ElementOf<Selector>} */ (fill(element, !isAttributes(first) && first, children));
 }
 
+/**
+ * @template {Element} E
+ * @param {E} element @param {Child[]} children
+ */
 export function fill(element, ...children) {
   element.replaceChildren(...flattenChildren(children));
   return element;
 }
 
+/** @param {Element} parent @param {string} selector */
+export const findAll = (parent, selector) =>
+  [...parent.querySelectorAll(selector)].filter((each) => each instanceof HTMLElement);
+
 const renderedData = new WeakMap();
 
-/** Fill `element` with `draw()` if `data` has changed, keeping the focus and open details. */
+/**
+ * Fill `element` with `draw()` if `data` has changed, keeping the focus and open details.
+ * @param {HTMLElement} element @param {unknown} data @param {() => Child} draw
+ */
 export function redraw(element, data, draw) {
   const fingerprint = JSON.stringify(data ?? null);
   if (renderedData.get(element) === fingerprint) return;
   renderedData.set(element, fingerprint);
-  const listFocusable = () => [...element.querySelectorAll("a, button, input, select, summary")];
-  const focused = listFocusable().indexOf(document.activeElement);
+  const listFocusable = () => findAll(element, "a, button, input, select, summary");
+  const focused = listFocusable().findIndex((each) => each === document.activeElement);
   const opened = [...element.querySelectorAll("details[id][open]")].map((details) => details.id);
   fill(element, draw());
   for (const id of opened) document.getElementById(id)?.setAttribute("open", "");
   if (focused >= 0) (listFocusable()[focused] ?? listFocusable().at(-1))?.focus({ preventScroll: true });
 }
 
-/** Wait, then throw an AbortError if `signal` has aborted, so that a loop ends with its view. */
+/**
+ * Wait, then throw an AbortError if `signal` has aborted, so that a loop ends with its view.
+ * @param {number} milliseconds @param {AbortSignal} signal
+ */
 export async function sleep(milliseconds, signal) {
   await new Promise((resolve) => setTimeout(resolve, milliseconds));
   signal.throwIfAborted();

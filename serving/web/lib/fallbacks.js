@@ -3,6 +3,7 @@
 import { h } from "./dom.js";
 import { pluralise } from "./format.js";
 
+/** @type {Record<string, string>} */
 export const JOBS = {
   extract: "reading your text",
   match: "judging options",
@@ -11,7 +12,10 @@ export const JOBS = {
   debate: "debating",
 };
 
-/** Notes on a response's `fallbacks` and on the LLM results that failed a check (`rejected`: reason -> count). */
+/**
+ * Notes on a response's `fallbacks` and on the LLM results that failed a check (`rejected`: reason -> count).
+ * @param {Pick<Api.ChatOut, "fallbacks" | "rejected">} chat
+ */
 export function renderFallbacks({ fallbacks = [], rejected = {} }) {
   const notes = [
     ...fallbacks.map(({ job, reason }) => `Offline mode was used for ${JOBS[job]}: ${reason}`),

@@ -2,11 +2,15 @@
 
 import { h, randomId } from "./dom.js";
 
+/** @import { Problem } from "./api.js" */
+
+/** @type {Record<string, string>} */
 const EXAMPLES = {
   email: "an e-mail address, such as ana@example.org",
   url: "a web address, such as https://example.org",
 };
 
+/** @param {HTMLInputElement} control */
 function describeInvalid(control) {
   const { validity, type, required, value, title } = control;
   if (!control.willValidate) return "";
@@ -20,7 +24,10 @@ function describeInvalid(control) {
   return validity.patternMismatch ? title || "This is not in the expected format." : control.validationMessage;
 }
 
-/** Show `[control, sentence]` pairs, each until its control is edited, and focus the first. */
+/**
+ * Show `[control, sentence]` pairs, each until its control is edited, and focus the first.
+ * @param {[HTMLInputElement, string][]} errors
+ */
 function show(errors) {
   for (const [control, sentence] of errors) {
     const note = h("p.error", { id: `error-${randomId()}`, role: "alert" }, sentence);
@@ -34,20 +41,26 @@ function show(errors) {
   return errors.length > 0;
 }
 
+/** @param {HTMLInputElement} control */
 function clear(control) {
   document.getElementById(control.getAttribute("aria-describedby"))?.remove();
   for (const name of ["aria-invalid", "aria-describedby"]) control.removeAttribute(name);
 }
 
-/** Check the constraints in the form's markup, and return whether any is broken. */
+/**
+ * Check the constraints in the form's markup, and return whether any is broken.
+ * @param {HTMLFormElement} form
+ */
 export function showInvalidFields(form) {
-  form.querySelectorAll("[aria-invalid]").forEach(clear);
-  return show(
-    [...form.elements].map((control) => [control, describeInvalid(control)]).filter(([, sentence]) => sentence),
-  );
+  const controls = /** @type {HTMLInputElement[]} */ ([...form.elements]);
+  controls.filter((control) => control.hasAttribute("aria-invalid")).forEach(clear);
+  return show(controls.filter(describeInvalid).map((control) => [control, describeInvalid(control)]));
 }
 
-/** Show a `Problem` at the controls that its errors name. Return the text that belongs to none of them. */
+/**
+ * Show a `Problem` at the controls that its errors name. Return the text that belongs to none of them.
+ * @param {HTMLFormElement} form @param {Problem} problem
+ */
 export function showProblem(form, { errors, message }) {
   const [placed, rest] = [new Map(), new Set()];
   for (const error of errors) {

@@ -2,14 +2,19 @@
 
 const LOCALE = "en-GB"; // The language of the page and of the server's labels.
 
+/** @type {string} */
 let timeZone; // The browser's until somebody is signed in.
+/** @param {string} zone */
 export const setViewerZone = (zone) => (timeZone = zone);
 export const getViewerZone = () => timeZone;
 
+/** @param {string} timestamp */
 export const formatDate = (timestamp) =>
   new Date(timestamp).toLocaleDateString(LOCALE, { dateStyle: "medium", timeZone });
+/** @param {string} timestamp */
 export const formatTime = (timestamp) =>
   new Date(timestamp).toLocaleString(LOCALE, { dateStyle: "medium", timeStyle: "short", timeZone });
+/** @param {string} start @param {string} end */
 export const formatRange = (start, end) =>
   new Intl.DateTimeFormat(LOCALE, {
     weekday: "short",
@@ -20,24 +25,37 @@ export const formatRange = (start, end) =>
     minute: "2-digit",
     timeZone,
   }).formatRange(new Date(start), new Date(end));
+/** @param {string} timestamp @param {string} timeZone */
 export const formatWeekday = (timestamp, timeZone) =>
   new Date(timestamp).toLocaleDateString(LOCALE, { weekday: "long", timeZone });
+/** @param {number} value */
 export const formatNumber = (value) => value.toLocaleString(LOCALE, { maximumFractionDigits: 1 });
+/** @param {number} fraction */
 export const formatPercent = (fraction) => `${Math.round(fraction * 100)}\u00a0%`;
+/** @param {number} value @param {string} one @param {string} many */
 export const pluralise = (value, one, many = `${one}s`) =>
   `${formatNumber(value)} ${formatNumber(value) === "1" ? one : many}`;
+/** @param {string[]} words */
 export const formatList = (words) => new Intl.ListFormat(LOCALE).format(new Set(words));
+/** @param {(string | number | boolean)[]} parts */
 export const joinParts = (...parts) => parts.filter(Boolean).join(" · ");
+/** @param {string} text */
 export const capitalise = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** Split text into trimmed, non-empty items. */
+/**
+ * Split text into trimmed, non-empty items.
+ * @param {string} text @param {string} separator
+ */
 export const splitItems = (text, separator = "\n") =>
   text
     .split(separator)
     .map((part) => part.trim())
     .filter(Boolean);
 
-/** "Zoë's trip" as an id: "zoe-s-trip". Empty for a name without Latin letters. */
+/**
+ * "Zoë's trip" as an id: "zoe-s-trip". Empty for a name without Latin letters.
+ * @param {string} name
+ */
 export const slugify = (name) =>
   (
     name
@@ -49,12 +67,19 @@ export const slugify = (name) =>
     .join("-")
     .slice(0, 40);
 
-/** Whole days in the zone in which they were meant, and times in the viewer's zone. */
+/**
+ * Whole days in the zone in which they were meant, and times in the viewer's zone.
+ * @param {string} start @param {string} end @param {string} timeZone
+ */
 export function formatInterval(start, end, timeZone) {
   const [from, to] = [new Date(start), new Date(end)];
+  /** @param {Date} time */
   const isMidnight = (time) => time.toLocaleTimeString(LOCALE, { timeZone }) === "00:00:00";
   if (isMidnight(from) && isMidnight(to))
-    return new Intl.DateTimeFormat(LOCALE, { day: "numeric", month: "long", timeZone }).formatRange(from, to - 1);
+    return new Intl.DateTimeFormat(LOCALE, { day: "numeric", month: "long", timeZone }).formatRange(
+      from,
+      to.getTime() - 1,
+    );
   return new Intl.DateTimeFormat(LOCALE, { day: "numeric", month: "short", hour: "numeric", minute: "numeric" })
     .formatRange(from, to)
     .replace("–", "–\u2060"); // no line break

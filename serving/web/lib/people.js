@@ -7,33 +7,43 @@ import { actions, field, input, personBadge } from "./widgets.js";
 const MAX_IN_FULL = 24;
 const PREVIEW_LENGTH = 6;
 
+/** @param {unknown[]} people */
 export const isLarge = (people) => people.length > MAX_IN_FULL;
 
+/** @param {string[]} people */
 const preview = (people) => (isLarge(people) ? people.slice(0, PREVIEW_LENGTH) : people);
+/** @param {string[]} people */
 const describeRest = (people) => `${formatNumber(people.length - PREVIEW_LENGTH)} more`;
 
-/** "Ana, Ben and Cleo", or the first few "and 994 more". */
+/**
+ * "Ana, Ben and Cleo", or the first few "and 994 more".
+ * @param {string[]} names
+ */
 export const formatNames = (names) => formatList(isLarge(names) ? [...preview(names), describeRest(names)] : names);
 
+/** @param {string[]} names */
 export const renderBadges = (names) =>
   actions(preview(names).map(personBadge), isLarge(names) && h("small", `and ${describeRest(names)}`));
 
 /**
  * Add a search field to a long `list`, whose children stand for `names`, and show only the first matches.
  * The others are hidden instead of removed, so a form still submits their checkboxes.
+ * @param {string[]} names @param {HTMLElement} list
  */
 export function withSearch(names, list) {
   if (!isLarge(names)) return list;
   const [rows, status] = [[...list.children], h("small", { role: "status" })];
+  /** @param {string} query */
   const show = (query) => {
     const matches = rows.filter((_, index) => names[index].toLowerCase().includes(query.trim().toLowerCase()));
     const shown = matches.slice(0, PREVIEW_LENGTH);
-    for (const row of rows) row.hidden = !shown.includes(row);
+    for (const row of rows) row.toggleAttribute("hidden", !shown.includes(row));
     fill(
       status,
       matches.length ? `Showing ${shown.length} of ${formatNumber(matches.length)}` : "Nobody has that name.",
     );
   };
+  /** @param {KeyboardEvent} event */
   const onkeydown = (event) => event.key === "Enter" && event.preventDefault(); // It would submit the form around it.
   show("");
   return h(

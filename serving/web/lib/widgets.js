@@ -1,15 +1,19 @@
 // Shared widgets, built from native HTML so that keyboards and screen readers work.
 
-import { Problem, del } from "./api.js";
-import { fill, h, randomId } from "./dom.js";
+import { Problem } from "./api.js";
+import { fill, findAll, h, randomId } from "./dom.js";
 import { showInvalidFields, showProblem } from "./field-errors.js";
 
+/** @param {string} text @param {string} tone */
 export function toast(text, tone = "") {
   const note = h("p", { class: tone, onanimationend: () => note.remove() }, text);
   fill(document.getElementById("toast"), note);
 }
 
-/** Run `work` unless `element` is busy. It is not disabled, because it would lose the focus. */
+/**
+ * Run `work` unless `element` is busy. It is not disabled, because it would lose the focus.
+ * @param {HTMLElement} element @param {Action} work
+ */
 async function runExclusive(element, work) {
   if (element.hasAttribute("aria-busy")) return;
   element.setAttribute("aria-busy", "true");
@@ -20,24 +24,34 @@ async function runExclusive(element, work) {
   }
 }
 
-/** A button. API errors from `action` become toasts (see main.js). */
+/**
+ * A button. API errors from `action` become toasts (see main.js).
+ * @param {Child} label @param {Action} action @param {Attributes} attributes
+ */
 export function button(label, action, attributes = {}) {
   // The second half of a double click may land on the button of a row that has moved up meanwhile.
+  /** @param {MouseEvent} event */
   const onclick = ({ detail }) => detail < 2 && runExclusive(element, action);
   const element = h("button", { type: "button", ...attributes, onclick }, label);
   return element;
 }
 
+/** @param {Child} label @param {Action} action @param {Attributes} attributes */
 export const quietButton = (label, action, attributes = {}) => button(label, action, { class: "quiet", ...attributes });
 
-/** A form that calls `onSubmit(FormData, form)`. Errors appear beside their fields, and the input is kept. */
+/**
+ * A form that calls `onSubmit(FormData, form)`. Errors appear beside their fields, and the input is kept.
+ * @param {(data: Fields, form: HTMLFormElement) => unknown} onSubmit @param {Child[]} children
+ */
 export function form(onSubmit, ...children) {
   const errorText = h("p.error", { role: "alert" });
+  /** @param {SubmitEvent} event */
   const onsubmit = (event) => {
     event.preventDefault();
     fill(errorText);
     if (showInvalidFields(element)) return;
-    runExclusive(element, () => onSubmit(new FormData(element, event.submitter), element)).catch((error) => {
+    const data = /** @type {Fields} */ (new FormData(element, event.submitter));
+    runExclusive(element, () => onSubmit(data, element)).catch((error) => {
       if (!(error instanceof Problem) || error.status === 401) throw error;
       fill(errorText, showProblem(element, error));
     });
@@ -46,15 +60,25 @@ export function form(onSubmit, ...children) {
   return element;
 }
 
+/** @param {string} label @param {Child} control @param {Child} [hint] */
 export const field = (label, control, hint) => h("label.field", h("span", label), control, hint && h("small", hint));
+/** @param {string} name @param {Attributes} attributes */
 export const input = (name, attributes = {}) => h("input", { name, autocomplete: "off", ...attributes });
+/** @param {Child} label @param {Attributes} attributes */
 export const checkbox = (label, attributes) => h("label.check", h("input", { type: "checkbox", ...attributes }), label);
+/** @param {Child[]} children */
 export const actions = (...children) => h(".actions", children);
+/** @param {string} label */
 export const submitButton = (label) => actions(h("button.primary", label));
+/** @param {string} text @param {string} tone */
 export const tag = (text, tone = "") => h("span.tag", { class: tone }, text);
+/** @param {string} title @param {Child} lead @param {Child[]} children */
 export const section = (title, lead, ...children) => h("section", h("h2", title), lead && h("p.lead", lead), children);
 
-/** `choices`: [value, label] pairs. */
+/**
+ * `choices`: [value, label] pairs.
+ * @param {string} name @param {(string | number | boolean)[][]} choices @param {Attributes} attributes
+ */
 export const select = (name, choices, { chosen, ...attributes } = {}) =>
   h(
     "select",
@@ -62,15 +86,26 @@ export const select = (name, choices, { chosen, ...attributes } = {}) =>
     choices.map(([value, label]) => h("option", { value: String(value), selected: value === chosen }, label)),
   );
 
-/** A decorative bar for a fraction from 0 to 1. */
+/**
+ * A decorative bar for a fraction from 0 to 1.
+ * @param {number} fraction @param {string} kind
+ */
 export const bar = (fraction, kind = "") => h("span.bar", { class: kind, "--share": fraction, "aria-hidden": "true" });
 
-/** The colour class for a person's index in their group. */
+/**
+ * The colour class for a person's index in their group.
+ * @param {number} index
+ */
 export const hue = (index) => (index < 0 ? "" : `hue-${index % 8}`);
+/** @param {string} name @param {number} index */
 export const avatar = (name, index = 0) => h("span.avatar", { class: hue(index), "aria-hidden": "true" }, [...name][0]);
+/** @param {string} name @param {number} [index] */
 export const personBadge = (name, index) => h("span.person", avatar(name, index), h("span", name));
 
-/** Open a modal dialog. Escape, the cross and leaving the view close it. */
+/**
+ * Open a modal dialog. Escape, the cross and leaving the view close it.
+ * @param {string} title @param {Child[]} children
+ */
 export function openDialog(title, ...children) {
   const id = `dialog-${randomId()}`;
   const closeButton = quietButton("×", () => element.close(), { "aria-label": "Close" });
@@ -82,11 +117,14 @@ export function openDialog(title, ...children) {
   );
   document.querySelector("main").append(element);
   element.showModal();
-  element.querySelector("input, textarea, select")?.focus();
+  findAll(element, "input, textarea, select")[0]?.focus();
   return element;
 }
 
-/** A form in a dialog, which closes once `action(FormData)` has succeeded. */
+/**
+ * A form in a dialog, which closes once `action(FormData)` has succeeded.
+ * @param {string} title @param {(data: Fields) => unknown} action @param {Child[]} children
+ */
 export function openFormDialog(title, action, ...children) {
   const element = openDialog(
     title,
@@ -97,7 +135,10 @@ export function openFormDialog(title, action, ...children) {
   );
 }
 
-/** Show an erasure's receipt, if there is one. */
+/**
+ * Show an erasure's receipt, if there is one.
+ * @param {Api.ErasureReceipt} receipt
+ */
 export function showErasureResult(receipt) {
   if (receipt?.remains.length)
     openDialog(
@@ -110,10 +151,16 @@ export function showErasureResult(receipt) {
   else if (receipt) toast("Erased.");
 }
 
-export const confirmErasure = (what, consequence, url, reload) =>
+/**
+ * @param {string} what
+ * @param {string} consequence
+ * @param {() => Promise<Api.ErasureReceipt>} erase
+ * @param {Action} reload
+ */
+export const confirmErasure = (what, consequence, erase, reload) =>
   openFormDialog(
     `Erase ${what}?`,
-    () => del(url).then(showErasureResult).then(reload),
+    () => erase().then(showErasureResult).then(reload),
     h("p", consequence),
     actions(h("button.primary.bad", "Erase permanently")),
   );

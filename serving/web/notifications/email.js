@@ -1,9 +1,10 @@
 // A person's e-mail address and switches, and the views that links in e-mails open.
 
-import { del, get, patch, path, post, put } from "../lib/api.js";
+import { del, get, patch, post, put } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import { checkbox, field, form, input, quietButton, submitButton, toast } from "../lib/widgets.js";
 
+/** @type {[Api.NotificationOut["kind"], string][]} */
 const KINDS = [
   ["invited", "I am invited"],
   ["question", "There is a question for me"],
@@ -12,14 +13,14 @@ const KINDS = [
   ["changed", "A decision changes, with a calendar update"],
 ];
 
-const locateSettings = (me) => path`people/${me.uid}/email`;
-
+/** @param {Session} me @param {Api.EmailSettingsOut} settings */
 function renderAddressForm(me, settings) {
   const status = h("p", { role: "status" });
+  /** @param {Api.EmailSettingsOut} settings */
   const show = ({ pending_address }) =>
     fill(status, pending_address && `Open the link that was sent to ${pending_address}.`);
   return form(
-    (data) => put(locateSettings(me), { address: data.get("address") }).then(show),
+    (data) => put("/people/{uid}/email", { uid: me.uid, body: { address: data.get("address") } }).then(show),
     field(
       "E-mail address",
       input("address", {
@@ -36,21 +37,26 @@ function renderAddressForm(me, settings) {
   );
 }
 
-/** The address form alone, or null if the person has an address or the server sends no e-mail. */
+/**
+ * The address form alone, or null if the person has an address or the server sends no e-mail.
+ * @param {Session} me
+ */
 export async function renderEmailForm(me) {
-  const settings = await get(locateSettings(me));
+  const settings = await get("/people/{uid}/email", { uid: me.uid });
   return settings.available && !settings.address ? renderAddressForm(me, settings) : null;
 }
 
+/** @param {Session} me @param {Api.EmailSettingsOut} settings */
 const renderSubscription = (me, settings) => [
   h(
     ".spread",
     h("strong", settings.address),
-    quietButton("Remove", () => del(locateSettings(me)).then(() => navigate())),
+    quietButton("Remove", () => del("/people/{uid}/email", { uid: me.uid }).then(() => navigate())),
   ),
   settings.last_error && h("p.error", `The last message was not delivered. ${settings.last_error}`),
   form(
-    (data) => patch(locateSettings(me), { kinds: data.getAll("kinds") }).then(() => toast("Saved.")),
+    (data) =>
+      patch("/people/{uid}/email", { uid: me.uid, body: { kinds: data.getAll("kinds") } }).then(() => toast("Saved.")),
     h(
       "fieldset",
       h("legend", "E-mail me when"),
@@ -68,8 +74,9 @@ const renderSubscription = (me, settings) => [
   ),
 ];
 
+/** @param {Session} me */
 export async function renderEmailSettings(me) {
-  const settings = await get(locateSettings(me));
+  const settings = await get("/people/{uid}/email", { uid: me.uid });
   return h(
     ".card.stack",
     h("h2", "E-mail"),
@@ -84,9 +91,13 @@ export async function renderEmailSettings(me) {
   );
 }
 
-/** A view that acts only when its button is pressed, because mail scanners open links. */
+/**
+ * A view that acts only when its button is pressed, because mail scanners open links.
+ * @param {{ title: string, lead: string, label: string, action: Action, done: string }} options
+ */
 function renderLinkView({ title, lead, label, action, done }) {
   const status = h("p.lead", { role: "status" }, lead);
+  /** @param {Fields} _ @param {HTMLFormElement} element */
   const submit = async (_, element) => {
     await action();
     element.remove();
@@ -95,20 +106,22 @@ function renderLinkView({ title, lead, label, action, done }) {
   return [h("h1", title), status, form(submit, submitButton(label))];
 }
 
+/** @param {ViewContext} context */
 export const confirmEmailView = ({ id }) =>
   renderLinkView({
     title: "Confirm your e-mail address",
     lead: "Confirm it only if you entered it yourself.",
     label: "Confirm my address",
-    action: () => post("email/confirm", { token: id }),
+    action: () => post("/email/confirm", { body: { token: id } }),
     done: "Your address is confirmed.",
   });
 
+/** @param {ViewContext} context */
 export const unsubscribeView = ({ id }) =>
   renderLinkView({
     title: "Stop e-mail from Parley",
     lead: "Invitations in your calendar will no longer be updated. You can turn e-mail on again in your Parley inbox.",
     label: "Unsubscribe",
-    action: () => post(path`email/unsubscribe/${id}`),
+    action: () => post("/email/unsubscribe/{token}", { token: id }),
     done: "You are unsubscribed.",
   });

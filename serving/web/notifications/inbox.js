@@ -1,6 +1,6 @@
 // The inbox, and its badge in the masthead.
 
-import { get, path, poll, post } from "../lib/api.js";
+import { get, poll, post } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import { formatTime, joinParts } from "../lib/format.js";
 import { actions, button, tag } from "../lib/widgets.js";
@@ -9,12 +9,16 @@ import { renderEmailSettings } from "./email.js";
 const PAGE_SIZE = 20;
 const POLL_SECONDS = 10;
 
-const markRead = (me, which) => post(path`people/${me.uid}/notifications/read`, which);
+/** @param {Session} me @param {Api.MarkReadIn} which */
+const markRead = (me, which) => post("/people/{uid}/notifications/read", { uid: me.uid, body: which });
 
-/** The unread count, kept current until `signal` aborts. Notifications about the open `room` count as read. */
+/**
+ * The unread count, kept current until `signal` aborts. Notifications about the open `room` count as read.
+ * @param {Session} me @param {string} room @param {AbortSignal} signal
+ */
 export function renderBadge(me, room, signal) {
   const badge = h("span.tag.chosen.unread", { hidden: true });
-  const count = async () => (await get(path`people/${me.uid}/notifications?limit=0`)).unread;
+  const count = async () => (await get("/people/{uid}/notifications", { uid: me.uid, limit: 0 })).unread;
   const refresh = async () => {
     let unread = await count();
     if (unread && room && !signal.aborted) unread = await markRead(me, { room_id: room }).then(count);
@@ -30,6 +34,7 @@ export function renderBadge(me, room, signal) {
   return badge;
 }
 
+/** @param {Api.NotificationOut} notification */
 const renderNotification = ({ heading, title, text, link, created_at, read }) =>
   h(
     "li",
@@ -42,16 +47,24 @@ const renderNotification = ({ heading, title, text, link, created_at, read }) =>
     ),
   );
 
+/** @param {ViewContext} context */
 export async function inboxView({ me }) {
-  const url = path`people/${me.uid}/notifications?limit=${PAGE_SIZE}`;
-  const [inbox, settings] = await Promise.all([get(url), renderEmailSettings(me)]);
+  const [inbox, settings] = await Promise.all([
+    get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE }),
+    renderEmailSettings(me),
+  ]);
   const [list, more] = [h("ul.rows"), actions()];
+  /** @param {Api.Inbox} inbox */
   const append = ({ notifications }) => {
     list.append(...notifications.map(renderNotification));
     fill(
       more,
       notifications.length === PAGE_SIZE &&
-        button("Show older", () => get(`${url}&before=${notifications.at(-1).id}`).then(append)),
+        button("Show older", () =>
+          get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE, before: notifications.at(-1).id }).then(
+            append,
+          ),
+        ),
     );
   };
   append(inbox);

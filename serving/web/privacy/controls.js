@@ -1,6 +1,5 @@
 // The disclosure settings of one project as form controls: the ballot, and a level for each category.
 
-import { path } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { checkbox, select } from "../lib/widgets.js";
 
@@ -19,12 +18,15 @@ export const CATEGORIES = {
   notes: { title: "Notes and past choices", sensitive: true },
 };
 
-export const disclosurePath = (me, project) => path`people/${me.uid}/projects/${project}/disclosure`;
-
-/** Controls that show `settings`. Without any, they show the private defaults. */
+/**
+ * Controls that show `settings`. Without any, they show the private defaults.
+ * @param {Api.DisclosureIn} disclosure
+ */
 export function settingsFields({ open_ballot = false, categories = {} } = {}) {
+  /** @param {string} value @param {string} title @param {Child} hint @param {boolean} checked */
   const ballot = (value, title, hint, checked) =>
     checkbox(h("span", title, h("small", hint)), { type: "radio", name: "ballot", value, checked });
+  /** @param {[string, { title: string, sensitive?: boolean }]} entry */
   const category = ([name, { title, sensitive }]) => {
     const levels = Object.entries(LEVELS).filter(([level]) => !(sensitive && level === "named"));
     return h("label.level", h("span", title), select(name, levels, { chosen: categories[name] ?? "counts" }));
@@ -57,7 +59,10 @@ export function settingsFields({ open_ballot = false, categories = {} } = {}) {
   ];
 }
 
-/** The body of a PATCH, from the data of a form with `settingsFields`. */
+/**
+ * The body of a PATCH, from the data of a form with `settingsFields`.
+ * @param {Fields} data
+ */
 export const readSettings = (data) => ({
   open_ballot: data.get("ballot") === "open",
   categories: Object.fromEntries(Object.keys(CATEGORIES).map((name) => [name, data.get(name)])),

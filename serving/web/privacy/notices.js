@@ -10,9 +10,13 @@ const TITLES = {
   overruled: "Your veto was overruled",
 };
 
-/** An element that fills itself once, since the check may need an LLM. With `room`, only that room's notices. */
+/**
+ * An element that fills itself once, since the check may need an LLM. With `room`, only that room's notices.
+ * @param {Session} me @param {string} [room]
+ */
 export function renderNotices(me, room) {
   const element = h(".stack.notices", { "aria-live": "polite" });
+  /** @param {Api.Notice} notice */
   const card = ({ kind, text, room_id, project }) =>
     h(
       ".card.notice.fair.stack",
@@ -24,7 +28,7 @@ export function renderNotices(me, room) {
         h("small", "Only you see this."),
       ),
     );
-  get(path`people/${me.uid}/notices`).then((all) =>
+  get("/people/{uid}/notices", { uid: me.uid }).then((all) =>
     fill(element, all.filter(({ room_id }) => !room || room_id === room).map(card)),
   );
   return element;

@@ -6,16 +6,17 @@ import { checkbox, form, input, section, select, submitButton, tag, toast } from
 import { formatNames } from "../lib/people.js";
 import { formatDate, joinParts } from "../lib/format.js";
 import { describeEntry } from "../twin/profile.js";
-import { CATEGORIES, LEVELS, disclosurePath, readSettings, settingsFields } from "./controls.js";
+import { CATEGORIES, LEVELS, readSettings, settingsFields } from "./controls.js";
 
 const MAX_ROWS = 40; // per category: the search finds the others
 const MAX_LOGGED_ROOMS = 50;
 
+/** @param {ViewContext} context */
 export async function privacyView({ me, id }) {
-  const projects = await get(path`people/${me.uid}/projects`);
+  const projects = await get("/people/{uid}/projects", { uid: me.uid });
   const project = id ? projects.find((each) => each.id === id) : projects[0];
   if (id && !project) throw new Problem({ detail: "You are not a member of this project." });
-  const log = await get(path`people/${me.uid}/disclosures?limit=${MAX_LOGGED_ROOMS}`);
+  const log = await get("/people/{uid}/disclosures", { uid: me.uid, limit: MAX_LOGGED_ROOMS });
   const inFormerProjects = log.filter((each) => !projects.some(({ id }) => id === each.project));
   const former =
     inFormerProjects.length > 0 && section("In projects that you have left", "", renderLog(inFormerProjects));
@@ -32,14 +33,16 @@ export async function privacyView({ me, id }) {
     ];
   }
   const [overview, profile] = await Promise.all([
-    get(disclosurePath(me, project.id)),
-    get(path`twin/${me.uid}/profile`),
+    get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project.id }),
+    get("/twin/{uid}/profile", { uid: me.uid }),
   ]);
   const entries = createEntryLevels(me, project, overview, profile);
+  /** @param {Fields} data */
   const save = async (data) => {
     await setConfidentialUse(me, project, data.has("confided"));
     await entries.change(readSettings(data));
   };
+  /** @param {Api.JoinedProject} project */
   const projectLink = ({ id, title }) =>
     h("a", { href: path`#/privacy/${id}`, "aria-current": id === project.id && "page" }, title);
   const logged = log.filter((each) => each.project === project.id);
@@ -81,24 +84,34 @@ export async function privacyView({ me, id }) {
   ];
 }
 
-/** The route takes the whole list, which another tab may have changed. */
+/**
+ * The route takes the whole list, which another tab may have changed.
+ * @param {Session} me @param {Api.JoinedProject} project @param {boolean} wanted
+ */
 async function setConfidentialUse(me, project, wanted) {
-  const all = await get(path`people/${me.uid}/projects`);
+  const all = await get("/people/{uid}/projects", { uid: me.uid });
   if (all.find(({ id }) => id === project.id)?.confided === wanted) return;
   const projects = all.filter(({ id, confided }) => (id === project.id ? wanted : confided)).map(({ id }) => id);
-  await put(path`people/${me.uid}/confidences`, { projects });
+  await put("/people/{uid}/confidences", { uid: me.uid, body: { projects } });
 }
 
-/** The list of entries, and `change(body)`, which saves changes in the order they were made and redraws the list. */
+/**
+ * The list of entries, and `change(body)`, which saves changes in the order they were made and redraws the list.
+ * @param {Session} me
+ * @param {Api.JoinedProject} project
+ * @param {Api.DisclosureOverview} overview
+ * @param {Api.ProfileOut} profile
+ */
 function createEntryLevels(me, project, overview, profile) {
   const described = new Map(profile.entries.map((entry) => [entry.id, describeEntry(entry)]));
   const list = h(".entries");
   let [saving, unsaved, failures] = [Promise.resolve(), 0, 0];
+  /** @param {Api.DisclosureIn} body */
   const change = (body) => {
     unsaved++;
     const saved = saving.then(async () => {
       try {
-        overview = await patch(disclosurePath(me, project.id), body);
+        overview = await patch("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project.id, body });
         toast("Saved.");
       } catch (error) {
         failures++; // redraws the control with the level that is stored
@@ -110,8 +123,10 @@ function createEntryLevels(me, project, overview, profile) {
     saving = saved.catch(() => {});
     return saved;
   };
+  /** @param {Api.EntryDisclosure} disclosure */
   const row = ({ id, level, chosen, sensitive }) => {
     const text = described.get(id);
+    /** @param {{ target: { value: Api.EntryDisclosure["level"] | "" } }} event */
     const onchange = ({ target }) => change({ entries: { [id]: target.value || null } });
     return h(
       "li.level",
@@ -127,6 +142,7 @@ function createEntryLevels(me, project, overview, profile) {
   const draw = () => {
     const wanted = search.value.trim().toLowerCase();
     const found = overview.entries.filter(({ id }) => described.get(id)?.toLowerCase().includes(wanted));
+    /** @param {[string, { title: string, sensitive?: boolean }]} entry */
     const group = ([name, { title }]) => {
       const subset = found.filter(({ category }) => category === name);
       return (
@@ -155,7 +171,9 @@ function createEntryLevels(me, project, overview, profile) {
   };
 }
 
+/** @param {Api.LoggedDisclosure[]} log @param {Record<string, string>} names */
 function renderLog(log, names = {}) {
+  /** @param {string} title @param {string[]} subset */
   const items = (title, subset) =>
     subset.length > 0 &&
     h(
@@ -166,6 +184,7 @@ function renderLog(log, names = {}) {
         subset.map((text) => h("li", text)),
       ),
     );
+  /** @param {Api.LoggedDisclosure} disclosure */
   const row = ({ room_id, at, question, brief, audience, room_size, open_ballot, named, checked }) =>
     h(
       "li.stack.entry",

@@ -4,15 +4,20 @@ import { get, patch, path } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { form, submitButton } from "../lib/widgets.js";
 import { formatList } from "../lib/format.js";
-import { disclosurePath, readSettings, settingsFields } from "./controls.js";
+import { readSettings, settingsFields } from "./controls.js";
 
 /**
  * For the project `id`, or without one for every project that has no settings yet.
  * A newcomer has no project to save to. Their choice stays in this tab, and fills in the step of their first project.
+ * @param {ViewContext} context
  */
 export async function sharingView({ me, id, signal }) {
-  const projects = (await get(path`people/${me.uid}/projects`)).filter((each) => !id || each.id === id);
-  const stored = await Promise.all(projects.map(async (each) => (await get(disclosurePath(me, each.id))).settings));
+  const projects = (await get("/people/{uid}/projects", { uid: me.uid })).filter((each) => !id || each.id === id);
+  const stored = await Promise.all(
+    projects.map(
+      async (each) => (await get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: each.id })).settings,
+    ),
+  );
   const unset = projects.filter(
     (_, index) => !stored[index].open_ballot && !Object.keys(stored[index].categories).length,
   );
@@ -23,9 +28,11 @@ export async function sharingView({ me, id, signal }) {
     leave();
     return h("h1.visually-hidden", "Already chosen");
   }
+  /** @param {Fields} data */
   const save = async (data) => {
     const settings = readSettings(data);
-    for (const project of unset) await patch(disclosurePath(me, project.id), settings);
+    for (const project of unset)
+      await patch("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project.id, body: settings });
     if (unset.length) sessionStorage.removeItem(draftKey);
     else sessionStorage.setItem(draftKey, JSON.stringify(settings));
     leave();

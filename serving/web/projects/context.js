@@ -1,6 +1,6 @@
 // A project's context: notes, and the typed entries of parley/context.py.
 
-import { get, path, post } from "../lib/api.js";
+import { del, get, post } from "../lib/api.js";
 import { fill, h, redraw } from "../lib/dom.js";
 import {
   confirmErasure,
@@ -17,17 +17,30 @@ import { CURRENCIES } from "../twin/entry-editor.js";
 
 const UNITS = { group: "In total", person: "Per person", night: "Per person and night", day: "Per person and day" };
 
+/** @param {string} label @param {string} name @param {string} value @param {Attributes} attributes */
 const line = (label, name, value, attributes) => field(label, input(name, { value, maxlength: 300, ...attributes }));
+/** @param {string} label @param {string[]} values @param {boolean} [required] */
 const lines = (label, values = [], required) =>
   field(label, h("textarea", { name: "options", rows: 3, required }, values.join("\n")), "One per line.");
 
+/** @param {string} label @param {Partial<Api.PriceOutput | Api.PriceLimitOutput>} limit @param {boolean} [required] */
 const priceFields = (label, { amount, currency, per = "group" } = {}, required) => [
   line(label, "amount", amount, { type: "number", min: 0, step: "any", required }),
   field("Currency", select("currency", Object.entries(CURRENCIES), { chosen: currency })),
   field("Unit", select("per", Object.entries({ [per]: `Per ${per}`, ...UNITS }), { chosen: per })),
 ];
 
-/** For each type: its name, its fields for a current value and text, and the value that a filled form gives. */
+/** @typedef {Api.ProjectNote["value"]} ContextValue */
+/**
+ * @template Value
+ * @typedef {object} EntryType
+ * @property {string} name
+ * @property {(value: Partial<Value>, text: string) => Child} render The fields for a current value and text.
+ * @property {(given: FormValues, value: Partial<Value>) => Value} [read] The value that a filled form gives.
+ */
+/** @typedef {Record<string, string> & { per?: Api.PriceOutput["per"] & Api.PriceLimitOutput["per"] }} FormValues */
+
+/** @type {{ [Value in ContextValue as Value["type"]]: EntryType<Value> } & { note: EntryType<never> }} */
 const TYPES = {
   budget: {
     name: "Budget",
@@ -35,7 +48,11 @@ const TYPES = {
       priceFields("At most", limit, true),
       line("Only for", "topic", topic, { placeholder: "Everything" }),
     ],
-    read: ({ amount, currency, per, topic }) => ({ limit: { amount, currency, per }, topic }),
+    read: ({ amount, currency, per, topic }) => ({
+      type: "budget",
+      limit: { type: "price_limit", amount, currency, per },
+      topic,
+    }),
   },
   shortlist: {
     name: "Shortlist",
@@ -43,7 +60,7 @@ const TYPES = {
       line("Topic", "topic", topic, { placeholder: "destination" }),
       lines("The only options", options, true),
     ],
-    read: ({ options = "", topic }) => ({ options: splitItems(options), topic }),
+    read: ({ options = "", topic }) => ({ type: "shortlist", options: splitItems(options), topic }),
   },
   exclusion: {
     name: "Not possible",
@@ -52,7 +69,12 @@ const TYPES = {
       line("From", "first_day", first_day, { type: "date" }),
       line("Until", "last_day", last_day, { type: "date" }),
     ],
-    read: ({ options = "", first_day, last_day }) => ({ options: splitItems(options), first_day, last_day }),
+    read: ({ options = "", first_day, last_day }) => ({
+      type: "exclusion",
+      options: splitItems(options),
+      first_day,
+      last_day,
+    }),
   },
   fact: {
     name: "Fact about an option",
@@ -62,6 +84,7 @@ const TYPES = {
       priceFields("Its price, if known", attributes?.prices[0]),
     ],
     read: ({ option, amount, currency, per }, { attributes }) => ({
+      type: "fact",
       option,
       attributes: { ...attributes, prices: amount ? [{ amount, currency, per }] : [] },
     }),
@@ -72,7 +95,7 @@ const TYPES = {
       line("Topic", "topic", topic, { required: true, placeholder: "destination" }),
       line("Choice", "choice", choice, { required: true }),
     ],
-    read: ({ topic, choice }) => ({ topic, choice }),
+    read: ({ topic, choice }) => ({ type: "decision", topic, choice }),
   },
   note: {
     name: "Note",
@@ -80,32 +103,40 @@ const TYPES = {
   },
 };
 
-/** Add an entry, or supersede the given one. `save(body)` stores it. */
-function editEntry(save, { id, text, value = {} } = {}) {
+/**
+ * Add an entry, or supersede the given one. `save(body)` stores it.
+ * @param {(body: Api.ContextIn) => unknown} save @param {Partial<Api.ProjectNote>} note
+ */
+function editEntry(save, { id, text, value } = {}) {
   const fields = h(".stack");
-  const show = () => fill(fields, TYPES[kind.value].render(value, text));
+  const getType = () => /** @type {EntryType<ContextValue>} */ (new Map(Object.entries(TYPES)).get(kind.value));
+  const show = () => fill(fields, getType().render(value ?? {}, text));
   const names = Object.entries(TYPES).map(([type, { name }]) => [type, name]);
-  const kind = select("type", names, { chosen: id && (value.type ?? "note"), onchange: show });
+  const kind = select("type", names, { chosen: id && (value?.type ?? "note"), onchange: show });
+  /** @param {Fields} data */
   const submit = (data) => {
     const given = Object.fromEntries([...data].filter(([, each]) => each.trim()));
-    const { read } = TYPES[given.type];
-    return save({ text: given.text, value: read && { type: given.type, ...read(given, value) }, supersedes: id });
+
+    return save({ text: given.text, value: getType().read?.(given, value ?? {}), supersedes: id });
   };
   show();
   openFormDialog(id ? "Change this entry" : "New rule", submit, field("Type", kind), fields, submitButton("Save"));
 }
 
+/** @param {string} project */
 export async function renderContext(project) {
-  const endpoint = path`projects/${project}/context`;
   const list = h("ul.stack");
-  const save = (body) => post(endpoint, body).then(load);
+  /** @param {Api.ContextIn} body */
+  const save = (body) => post("/projects/{id}/context", { id: project, body }).then(load);
+  /** @param {string} id */
   const erase = (id) =>
     confirmErasure(
       "this entry",
       "It is erased for all members, with its earlier versions.",
-      endpoint + path`/${id}`,
+      () => del("/projects/{id}/context/{note}", { id: project, note: id }),
       load,
     );
+  /** @param {Api.ProjectNote} entry */
   const row = (entry) =>
     h(
       "li",
@@ -117,9 +148,10 @@ export async function renderContext(project) {
       ),
     );
   const load = async () => {
-    const found = await get(`${endpoint}?limit=200`);
+    const found = await get("/projects/{id}/context", { id: project, limit: 200 });
     redraw(list, found, () => found.map(row));
   };
+  /** @param {Fields} data @param {HTMLFormElement} element */
   const addNote = (data, element) => save({ text: data.get("text") }).then(() => element.reset());
   await load();
   return h(

@@ -7,7 +7,13 @@ import { withSearch } from "../lib/people.js";
 import { optionalCheckbox } from "../room/attendance.js";
 import { createIssueEditor } from "../room/issues.js";
 
-/** The room settings offered to users. The first choice of each is the server's default. */
+/** @typedef {Record<string, [label: string, choices: string[][], hint?: string]>} RoomSettings */
+
+/**
+ * The room settings offered to users. The first choice of each is the server's default.
+ * @param {Record<string, string>} votingRules
+ * @returns {RoomSettings}
+ */
 const listSettings = (votingRules) => ({
   mode: [
     "Mode",
@@ -56,6 +62,7 @@ const listSettings = (votingRules) => ({
   ],
 });
 
+/** @param {Record<string, string>} members */
 export const renderParticipants = (members) => [
   h("legend", "Participants"),
   withSearch(
@@ -78,23 +85,33 @@ export const renderParticipants = (members) => [
   ),
 ];
 
-/** The caller updates `participantFields` when somebody joins, so that typed text is kept. */
+/**
+ * The caller updates `participantFields` when somebody joins, so that typed text is kept.
+ * @param {string} project
+ * @param {HTMLFieldSetElement} participantFields
+ * @param {Record<string, string>} votingRules
+ */
 export function renderRoomForm(project, participantFields, votingRules) {
   const settings = listSettings(votingRules);
   const editor = createIssueEditor([]);
+  /** @param {Fields} data */
   const open = async (data) => {
     if (data.getAll("participant").length < 2) throw fieldProblem("participant", "Choose at least two people.");
     const issues = editor.issues();
-    const { room_id } = await post("rooms", {
-      project,
-      question: data.get("question"),
-      participants: data.getAll("participant"),
-      optional: data.getAll("optional").filter((uid) => data.getAll("participant").includes(uid)),
-      expected: data.getAll("participant").length,
-      ...(issues.length > 0 && { issues }),
-      ...Object.fromEntries(
-        [...data].filter(([name, value]) => value && [...Object.keys(settings), "confirm", "may_split"].includes(name)),
-      ),
+    const { room_id } = await post("/rooms", {
+      body: {
+        project,
+        question: data.get("question"),
+        participants: data.getAll("participant"),
+        optional: data.getAll("optional").filter((uid) => data.getAll("participant").includes(uid)),
+        expected: data.getAll("participant").length,
+        ...(issues.length > 0 && { issues }),
+        ...Object.fromEntries(
+          [...data].filter(
+            ([name, value]) => value && [...Object.keys(settings), "confirm", "may_split"].includes(name),
+          ),
+        ),
+      },
     });
     navigate(path`#/rooms/${room_id}`);
   };
@@ -111,6 +128,7 @@ export function renderRoomForm(project, participantFields, votingRules) {
   );
 }
 
+/** @param {RoomSettings} settings @param {HTMLFieldSetElement} participantFields */
 function renderSettings(settings, participantFields) {
   return h(
     ".stack.inset",

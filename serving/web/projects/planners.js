@@ -1,23 +1,25 @@
 // The planners that a project has admitted: programs or people who may open and read its rooms.
 
-import { del, get, path, poll, put } from "../lib/api.js";
+import { del, get, poll, put } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { actions, field, input, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
 
+/** @param {string} project @param {AbortSignal} signal */
 export async function renderPlanners(project, signal) {
-  const endpoint = path`projects/${project}/planners`;
   const list = h("ul.stack");
+  /** @param {string} id */
   const remove = (id) =>
     openFormDialog(
       `Remove ${id}?`,
-      () => del(endpoint + path`/${id}`).then(load),
+      () => del("/projects/{id}/planners/{planner}", { id: project, planner: id }).then(load),
       h("p", "It loses access at once, and its webhooks are deleted. The rooms that it opened stay."),
       submitButton("Remove planner"),
     );
   const admit = () =>
     openFormDialog(
       "Admit a planner",
-      (data) => put(endpoint + path`/${data.get("planner").trim()}`).then(load),
+      (data) =>
+        put("/projects/{id}/planners/{planner}", { id: project, planner: data.get("planner").trim() }).then(load),
       h(
         "p",
         "It can open and read this project’s rooms, and ask every member’s twin what is shared here. Any member can remove it, and it is removed when you leave.",
@@ -29,6 +31,7 @@ export async function renderPlanners(project, signal) {
       ),
       submitButton("Admit"),
     );
+  /** @param {Api.Planner} planner */
   const row = ({ id, admitted_by }) =>
     h(
       "li.spread",
@@ -37,7 +40,7 @@ export async function renderPlanners(project, signal) {
       quietButton("Remove", () => remove(id)),
     );
   const load = async () => {
-    const found = await get(endpoint);
+    const found = await get("/projects/{id}/planners", { id: project });
     redraw(list, found, () => found.map(row));
   };
   await load();

@@ -26,11 +26,12 @@ import { editProject } from "./projects.js";
 
 const PAGE_SIZE = 10;
 
+/** @param {ViewContext} context */
 export async function projectView({ me, id, signal }) {
   const [roomForm, participantFields, rooms, people] = [h(".card"), h("fieldset"), h("div"), h("div")];
-  const votingRules = await get("voting-rules");
+  const votingRules = await get("/voting-rules");
   const load = async () => {
-    const current = (await get(path`people/${me.uid}/projects`)).find((each) => each.id === id);
+    const current = (await get("/people/{uid}/projects", { uid: me.uid })).find((each) => each.id === id);
     if (!current) throw new Problem({ detail: "You are not a member of this project." });
     const alone = Object.keys(current.members).length < 2;
     const question = roomForm.querySelector("textarea");
@@ -59,8 +60,10 @@ export async function projectView({ me, id, signal }) {
   ];
 }
 
-const fetchRooms = (id, offset) => get(path`projects/${id}/rooms?limit=${PAGE_SIZE}&offset=${offset}`);
+/** @param {string} id @param {number} offset */
+const fetchRooms = (id, offset) => get("/projects/{id}/rooms", { id, limit: PAGE_SIZE, offset });
 
+/** @param {string} id @param {Api.RoomSummary[]} rooms @param {number} offset */
 function renderRoomRows(id, rooms, offset) {
   const rows = rooms.map(({ room_id, question, asked_at, outcome, provisional, turnout, winner }) =>
     h(
@@ -74,6 +77,7 @@ function renderRoomRows(id, rooms, offset) {
     ),
   );
   const next = offset + PAGE_SIZE;
+  /** @type {HTMLElement} */
   const more = h(
     "li",
     quietButton("Older rooms", async () => more.replaceWith(...renderRoomRows(id, await fetchRooms(id, next), next))),
@@ -81,11 +85,12 @@ function renderRoomRows(id, rooms, offset) {
   return rooms.length === PAGE_SIZE ? [...rows, more] : rows;
 }
 
+/** @param {Session} me @param {Api.JoinedProject} current */
 function renderMembers(me, current) {
   const leave = () =>
     openFormDialog(
       `Leave ${current.title}?`,
-      () => del(path`projects/${current.id}/members/${me.uid}`).then(() => navigate("#/projects")),
+      () => del("/projects/{id}/members/{uid}", { id: current.id, uid: me.uid }).then(() => navigate("#/projects")),
       h("p", "You will no longer see its rooms. A member can invite you again."),
       submitButton("Leave"),
     );

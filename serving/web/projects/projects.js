@@ -6,8 +6,10 @@ import { actions, button, checkbox, field, input, openFormDialog, quietButton, s
 import { renderBadges, withSearch } from "../lib/people.js";
 import { slugify, splitItems } from "../lib/format.js";
 
+/** @param {ViewContext} context */
 export async function projectListView({ me }) {
-  const mine = await get(path`people/${me.uid}/projects`);
+  const mine = await get("/people/{uid}/projects", { uid: me.uid });
+  /** @param {Api.JoinedProject} project */
   const card = ({ id, title, members }) =>
     h("a.card.stack", { href: path`#/projects/${id}` }, h("h2", title), renderBadges(Object.values(members)));
   return [
@@ -25,8 +27,8 @@ export async function projectListView({ me }) {
   ];
 }
 
+/** @param {Session} me @param {Api.Invitation} invitation */
 function renderInvitation(me, { id, title }) {
-  const membership = path`projects/${id}/members/${me.uid}`;
   return h(
     ".card.notice.spread",
     h(
@@ -34,17 +36,25 @@ function renderInvitation(me, { id, title }) {
       h("h3", `You are invited to ${title}`),
       h("small", "Once you join, its members can put questions to your twin in a room."),
     ),
-    quietButton("Decline", () => del(membership).then(() => navigate())),
-    button("Join", () => put(membership).then(() => navigate(path`#/sharing/${id}`)), { class: "primary" }),
+    quietButton("Decline", () => del("/projects/{id}/members/{uid}", { id, uid: me.uid }).then(() => navigate())),
+    button(
+      "Join",
+      () => put("/projects/{id}/members/{uid}", { id, uid: me.uid }).then(() => navigate(path`#/sharing/${id}`)),
+      { class: "primary" },
+    ),
   );
 }
 
-/** Create or edit a project. The local owner picks its members; anybody else invites them. */
+/**
+ * Create or edit a project. The local owner picks its members; anybody else invites them.
+ * @param {Session} me @param {Partial<Api.JoinedProject>} project
+ */
 export function editProject(me, { id, title = "", members = {}, invited = [] } = {}) {
   const next = id ? "projects" : "sharing";
   const removable =
     id && Object.keys(members)[0] === me.uid ? Object.entries(members).map(([uid, name]) => ({ uid, name })) : [];
   const choices = (me.people ?? removable).filter(({ uid }) => uid !== me.uid);
+  /** @param {Fields} data */
   const save = async (data) => {
     const invitees = splitItems(data.get("invited") ?? "", ",");
     const wrong = invitees.find((each) => !/^[a-z0-9_-]{1,64}$/.test(each));
@@ -52,9 +62,10 @@ export function editProject(me, { id, title = "", members = {}, invited = [] } =
       throw fieldProblem("invited", `“${wrong}” is not an ID. Send them the link under “Invite people” instead.`);
     const others = [...(choices.length ? data.getAll("member") : Object.keys(members)), ...invitees];
     id ??= `${slugify(data.get("title")) || "project"}-${randomId(4)}`;
-    await put(path`projects/${id}`, { title: data.get("title"), members: [...new Set([me.uid, ...others])] });
+    await put("/projects/{id}", { id, body: { title: data.get("title"), members: [...new Set([me.uid, ...others])] } });
     navigate(path`#/${next}/${id}`);
   };
+  /** @param {Api.Person} person */
   const candidate = ({ uid, name }) =>
     checkbox(name, { name: "member", value: uid, checked: Object.hasOwn(members, uid) });
   openFormDialog(

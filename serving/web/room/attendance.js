@@ -1,6 +1,6 @@
 // Who has to attend, and accepting a decision so that it no longer moves by itself.
 
-import { path, post, put } from "../lib/api.js";
+import { post, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { button, checkbox, openFormDialog, quietButton, submitButton, toast } from "../lib/widgets.js";
 import { formatNames, withSearch } from "../lib/people.js";
@@ -8,9 +8,11 @@ import { canManage } from "./issues.js";
 
 const announceChange = () => dispatchEvent(new Event("room-changed"));
 
+/** @param {string} uid @param {string} name @param {boolean} checked */
 export const optionalCheckbox = (uid, name, checked = false) =>
   checkbox(`${name} is optional`, { name: "optional", value: uid, checked });
 
+/** @param {Room} state */
 export function renderAttendance(state) {
   const { participants, optional, name, me } = state;
   const editable = participants.filter((uid) => canManage(state) || (uid === me.uid && !optional.includes(uid)));
@@ -21,12 +23,14 @@ export function renderAttendance(state) {
   );
 }
 
+/** @param {Room} state @param {string[]} people */
 function openAttendanceDialog({ room_id, optional, name }, people) {
+  /** @param {Fields} data */
   const save = async (data) => {
     for (const uid of people) {
       const isOptional = data.getAll("optional").includes(uid);
       if (isOptional !== optional.includes(uid))
-        await put(path`rooms/${room_id}/participants/${uid}?optional=${isOptional}`);
+        await put("/rooms/{id}/participants/{uid}", { id: room_id, uid, optional: isOptional });
     }
     announceChange();
   };
@@ -45,9 +49,10 @@ function openAttendanceDialog({ room_id, optional, name }, people) {
   );
 }
 
+/** @param {Room} state */
 export function acceptButton(state) {
   const accept = async () => {
-    await post(path`rooms/${state.room_id}/actions`, { status: "accepted" });
+    await post("/rooms/{id}/actions", { id: state.room_id, body: { status: "accepted" } });
     toast("It now changes only if all required people agree.");
     announceChange();
   };

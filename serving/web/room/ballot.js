@@ -14,6 +14,7 @@ const ANSWERS = [
 /** The label of a day that the server generated: "Monday 4 January 2027, 18:00 to 22:00". */
 const GENERATED_DAY = /^\w+day \d+ \w+ \d{4}(, [\d:]+ to [\d:]+)?$/;
 
+/** @param {Api.Candidate} candidate @param {string} timezone */
 export const describeOption = ({ label, facts = [], start, end }, timezone) => {
   const when = start && formatInterval(start, end, timezone);
   const generated = start && GENERATED_DAY.exec(label);
@@ -24,17 +25,23 @@ export const describeOption = ({ label, facts = [], start, end }, timezone) => {
 /** `render(sections, timezone)` may be called again when the options change: what the person entered is kept. */
 export function createBallot() {
   const [marked, ideas] = [new Map(), new Map()];
+  /** @type {Api.BallotSection[]} */
   let shown = [];
+  /** @param {string} issue @param {Api.BallotRow} row */
   const keyOf = (issue, { option }) => JSON.stringify([issue, option.id]);
+  /** @param {string} issue @param {Api.BallotRow} row */
   const findAnswer = (issue, row) => marked.get(keyOf(issue, row)) ?? row.answer ?? row.suggested;
 
+  /** @param {string} issue @param {Api.BallotRow} row @param {string} timezone */
   const renderRow = (issue, row, timezone) => {
     const [name, key] = [randomId(), keyOf(issue, row)];
     const hint = h("small.suggested", !marked.has(key) && !row.answer && row.suggested && "From your twin");
+    /** @param {ControlEvent} event */
     const onchange = ({ target }) => {
       marked.set(key, target.value);
       hint.style.visibility = "hidden";
     };
+    /** @param {string[]} entry */
     const choice = ([value, label, tone]) =>
       h(
         "label",
@@ -49,6 +56,7 @@ export function createBallot() {
       h(".marks", ANSWERS.map(choice)),
     );
   };
+  /** @param {Api.BallotSection} section */
   const renderIdea = ({ issue, rows }) =>
     field(
       rows.length ? "Another idea (optional)" : "What do you suggest?",
@@ -59,10 +67,13 @@ export function createBallot() {
       }),
     );
 
+  /** @param {Api.BallotSection[]} sections @param {string} timezone */
   const render = (sections, timezone) => {
     shown = sections.filter(({ rows, accepts_ideas }) => rows.length || accepts_ideas);
+    /** @param {Api.BallotSection} section */
     const titleOf = ({ kind, issue }) =>
       kind === "assignment" ? "Would you take this on?" : shown.length > 1 ? capitalise(issue) : "What works for you?";
+    /** @param {Api.BallotSection} each */
     const renderSection = (each) => [
       each.rows.map((row) => renderRow(each.issue, row, timezone)),
       each.accepts_ideas && renderIdea(each),
@@ -78,6 +89,7 @@ export function createBallot() {
 
   /** Return the body of `PUT /rooms/{id}/ballots/{uid}`. */
   const read = () => {
+    /** @param {Api.BallotSection} section */
     const listAnswers = ({ issue, rows }) =>
       rows.map((row) => [row.option.id, findAnswer(issue, row)]).filter(([, answer]) => answer);
     const given = [...ideas].filter(([, label]) => label);

@@ -1,12 +1,13 @@
 // The verdict's certificate: how it was reached, and what would change it.
 
-import { download, get, path } from "../lib/api.js";
+import { download, get } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { quietButton } from "../lib/widgets.js";
 import { capitalise, formatList, formatPercent, formatTime, joinParts, pluralise } from "../lib/format.js";
 import { formatNames, isLarge } from "../lib/people.js";
 import { renderQuotes } from "../twin/evidence.js";
 
+/** @type {Record<string, string>} */
 const RULES = {
   star: "STAR",
   schulze: "Schulze",
@@ -14,6 +15,7 @@ const RULES = {
   condorcet: "pairwise comparison",
   least_cost: "least cost",
 };
+/** @type {Record<string, [one: string, many?: string]>} */
 const MARGINS = {
   star: ["vote in the runoff", "votes in the runoff"],
   schulze: ["vote"],
@@ -22,7 +24,9 @@ const MARGINS = {
   least_cost: ["unit of cost", "units of cost"],
 };
 
+/** @param {string} rule */
 const nameRule = (rule) => RULES[rule] ?? capitalise(rule.replaceAll("_", " "));
+/** @param {string} tone @param {string} title @param {string[]} lines */
 const finding = (tone, title, ...lines) =>
   h(
     "li.finding",
@@ -31,14 +35,12 @@ const finding = (tone, title, ...lines) =>
     lines.map((line) => line && h("p", line)),
   );
 
+/** @param {Room} state */
 export function renderCertificate(state) {
   const { certificate, remedy, winner, explanation } = state.verdict;
   const changes = [remedy, ...certificate.flips].filter(Boolean);
-  const save = () =>
-    download(
-      `${state.address}${state.address.includes("?") ? "&" : "?"}all_ballots=true`,
-      `room-${state.room_id}.json`,
-    );
+  const record = { id: state.room_id, person: state.me.owner ? state.me.uid : null, all_ballots: true };
+  const save = () => download("/rooms/{id}", record, `room-${state.room_id}.json`);
   return [
     h(
       "p.lead",
@@ -70,6 +72,7 @@ export function renderCertificate(state) {
   ];
 }
 
+/** @param {Room} state @param {Api.Certificate} certificate */
 function renderTurnout({ verdict, name }, { present, quorum, absences, predicted_share }) {
   const caveats = [
     absences.length > 0 && `No answer from ${formatNames(absences.map(({ person }) => name(person)))}.`,
@@ -83,6 +86,7 @@ function renderTurnout({ verdict, name }, { present, quorum, absences, predicted
   );
 }
 
+/** @param {Api.Verdict} verdict */
 function renderSecrecy({ secret_ballots, ruled_out, certificate: { margin }, winner }) {
   const withheld =
     winner &&
@@ -95,6 +99,7 @@ function renderSecrecy({ secret_ballots, ruled_out, certificate: { margin }, win
   ];
 }
 
+/** @param {Room} state @param {Api.Certificate} certificate */
 function renderStrength(
   { labels, name, participants },
   { rule, margin, tied, contested, winners, pareto, dominated_by, regrets },
@@ -132,6 +137,7 @@ function renderStrength(
   ];
 }
 
+/** @param {Api.VetoRule} rule */
 function renderVetoRule({ policy, limit, overruled, is_rounded }) {
   const title = {
     any: "Any veto rules an option out",
@@ -146,7 +152,9 @@ function renderVetoRule({ policy, limit, overruled, is_rounded }) {
   );
 }
 
+/** @param {Room} state @param {Api.Certificate} certificate */
 function renderVetoes({ me, room_id, name, labels, participants }, { vetoes, struck }) {
+  /** @param {Api.VetoRecord[]} records */
   const byPerson = (records) =>
     [
       ...Map.groupBy(
@@ -157,6 +165,7 @@ function renderVetoes({ me, room_id, name, labels, participants }, { vetoes, str
       ([why, group]) =>
         `${why} (${group.length > 2 ? pluralise(group.length, "option") : formatList(group.map(({ label, option }) => labels[option] ?? label))})`,
     );
+  /** @param {Api.VetoRecord[]} records */
   const byOption = (records) =>
     [...Map.groupBy(records, ({ label, option }) => labels[option] ?? label)].map(
       ([label, group]) => `${label}: ${formatNames(group.map(({ person }) => name(person)))}`,
@@ -167,7 +176,7 @@ function renderVetoes({ me, room_id, name, labels, participants }, { vetoes, str
     h(
       ".corrections",
       quietButton("Evidence for my vetoes", async () => {
-        const { own_vetoes } = await get(path`people/${me.uid}/rooms/${room_id}/certificate`);
+        const { own_vetoes } = await get("/people/{uid}/rooms/{id}/certificate", { uid: me.uid, id: room_id });
         fill(
           own,
           h("small", "Only you see this."),

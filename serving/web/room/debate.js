@@ -4,6 +4,7 @@ import { h } from "../lib/dom.js";
 import { avatar, hue, section, tag } from "../lib/widgets.js";
 
 const MEDIATOR = "@mediator";
+/** @type {Record<string, string>} */
 const VERBS = {
   propose: "proposes",
   amend: "amends",
@@ -18,7 +19,10 @@ const VERBS = {
   concede: "concedes", // only in rooms of earlier versions
 };
 
-/** The statuses of parley/terms.py: label and tone. */
+/**
+ * The statuses of parley/terms.py: label and tone.
+ * @type {Record<string, TagStyle>}
+ */
 const STATUSES = {
   supported: ["known before the room opened"],
   confirmed: ["confirmed by somebody else", "good"],
@@ -29,14 +33,17 @@ const STATUSES = {
   delegated: ["approved in advance", "good"],
 };
 
+/** @param {Room} state */
 export const listMoves = ({ talk }) => talk.filter(({ kind }) => kind !== "pass");
 
+/** @param {Room} state @param {Api.Move[]} moves */
 export const renderMoves = (state, moves) =>
   h(
     "ol.stack.debate",
     moves.map((move) => renderMove(state, move)),
   );
 
+/** @param {Room} state @param {Api.Move} move */
 function renderMove({ participants, name }, { speaker, kind, text, claim, commitment }) {
   const index = participants.indexOf(speaker);
   const who = speaker === MEDIATOR ? "Mediator" : speaker ? `${name(speaker)}’s twin` : "Somebody’s twin";
@@ -49,9 +56,13 @@ function renderMove({ participants, name }, { speaker, kind, text, claim, commit
   );
 }
 
-/** A timeline of the ballots, with the moves that led from each to the next. */
+/**
+ * A timeline of the ballots, with the moves that led from each to the next.
+ * @param {Room} state
+ */
 export function renderVersions(state) {
   const { versions, verdict, winner } = state;
+  /** @param {string} title @param {string} leader @param {HTMLOListElement[]} after */
   const ballot = (title, leader, ...after) =>
     h("li.stack", h("div", h("h3.kicker", title), h("p", leader ?? "No option was ahead")), after);
   return section(
@@ -68,8 +79,12 @@ export function renderVersions(state) {
   );
 }
 
-/** The help on which the decision depends. */
+/**
+ * The help on which the decision depends.
+ * @param {Room} state
+ */
 export function renderCommitments({ verdict: { commitments }, name }) {
+  /** @param {Api.Commitment} commitment */
   const row = ({ person, text, status }) =>
     h(
       "li.spread",

@@ -1,6 +1,6 @@
 // The editor for a room's issues, used to open a room and to correct it.
 
-import { path, put } from "../lib/api.js";
+import { put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, field, input, openFormDialog, quietButton, select } from "../lib/widgets.js";
 import { splitItems } from "../lib/format.js";
@@ -14,8 +14,10 @@ const KINDS = [
   ["assignment", "Who does it"],
 ];
 
+/** @param {Api.CandidateIn} candidate */
 const formatOption = ({ label, facts }) => (facts?.length ? `${label} (${facts.join(", ")})` : label);
 
+/** @param {Api.Candidate} candidate */
 const toOptionRequest = ({ id, label, start, end, facts, attributes }) => ({
   id,
   label,
@@ -24,6 +26,7 @@ const toOptionRequest = ({ id, label, start, end, facts, attributes }) => ({
   facts,
   attributes,
 });
+/** @param {Api.Issue} issue */
 export const toIssueRequest = ({ name, kind, candidates, attendees, hours, seats, personal }) => ({
   name,
   kind,
@@ -34,15 +37,21 @@ export const toIssueRequest = ({ name, kind, candidates, attendees, hours, seats
   personal,
 });
 
-/** An editor for issues in the schema of `POST /rooms`. Fields without a control, such as times, are kept. */
+/**
+ * An editor for issues in the schema of `POST /rooms`. Fields without a control, such as times, are kept.
+ * @param {Api.IssueIn[]} given
+ */
 export function createIssueEditor(given) {
   const element = h(".stack");
+  /** @type {WeakMap<Element, () => Api.IssueIn>} */
   const readers = new WeakMap();
+  /** @param {Partial<Api.IssueIn>} issue */
   const append = (issue) => {
     const known = issue.options ?? [];
     const name = input("", { required: true, maxlength: 200, value: issue.name, placeholder: "place" });
     const kind = select("", KINDS, { chosen: issue.kind });
     const lines = h("textarea", { rows: Math.max(3, known.length + 1) }, known.map(formatOption).join("\n"));
+    /** @type {HTMLElement} */
     const block = h(
       ".stack.inset",
       h(".pair", field("What is it about?", name), field("The answer is", kind)),
@@ -53,7 +62,12 @@ export function createIssueEditor(given) {
       const options = splitItems(lines.value).map(
         (label) => known.find((option) => formatOption(option) === label) ?? { label },
       );
-      return { ...issue, name: name.value, kind: kind.value || null, options: options.length ? options : null };
+      return {
+        ...issue,
+        name: name.value,
+        kind: /** @type {Api.IssueIn["kind"]} */ (kind.value || null),
+        options: options.length ? options : null,
+      };
     });
     element.append(block);
     return name;
@@ -66,23 +80,28 @@ export function createIssueEditor(given) {
   };
 }
 
-/** Whether the user opened the room, is a planner of its project or is (or was) the local owner. */
+/**
+ * Whether the user opened the room, is a planner of its project or is (or was) the local owner.
+ * @param {Room} state
+ */
 export const canManage = ({ me, charter, project }) =>
   me.owner ||
   me.plans.includes(project) ||
   (charter.opened_by ? me.person === charter.opened_by : me.operator && me.auth.has_session);
 
+/** @param {Room} state */
 export const correctButton = (state) =>
   canManage(state) &&
   !isCancelled(state) &&
   !state.review &&
   quietButton("Correct the question", () => openCorrectionDialog(state));
 
+/** @param {Room} state */
 function openCorrectionDialog({ room_id, understanding }) {
   const editor = createIssueEditor(understanding.issues.map(toIssueRequest));
   openFormDialog(
     "What did you mean?",
-    () => put(path`rooms/${room_id}/understanding`, { issues: editor.issues() }),
+    () => put("/rooms/{id}/understanding", { id: room_id, body: { issues: editor.issues() } }),
     editor.element,
     actions(h("button.primary", "Decide this"), quietButton("Add another issue", editor.add)),
   );

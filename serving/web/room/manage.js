@@ -1,17 +1,22 @@
 // Cancelling and deleting a room, for whoever opened it.
 
-import { del, path, post } from "../lib/api.js";
+import { del, post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, openFormDialog, quietButton, section, toast } from "../lib/widgets.js";
 
+/** @param {Room} state */
 export const isCancelled = ({ verdict }) => verdict?.outcome === "cancelled";
 
-/** `remove(request)` runs the deletion, and shows its receipt in place of the room. */
+/**
+ * `remove(request)` runs the deletion, and shows its receipt in place of the room.
+ * @param {Room} state @param {(request: () => Promise<Api.ErasureReceipt>) => unknown} remove
+ */
 export function manageButtons(state, remove) {
+  /** @param {string} title @param {string} consequence @param {string} label @param {Action} action */
   const confirm = (title, consequence, label, action) =>
     openFormDialog(title, action, h("p", consequence), actions(h("button.primary.bad", label)));
   const cancel = async () => {
-    await post(path`rooms/${state.room_id}/cancel`);
+    await post("/rooms/{id}/cancel", { id: state.room_id });
     toast("The room is being cancelled.");
     dispatchEvent(new Event("room-changed"));
   };
@@ -31,12 +36,13 @@ export function manageButtons(state, remove) {
         "Delete this room?",
         "Its question, ballots, debate and verdicts are erased for everybody.",
         "Delete permanently",
-        () => remove(() => del(path`rooms/${state.room_id}`)),
+        () => remove(() => del("/rooms/{id}", { id: state.room_id })),
       ),
     ),
   );
 }
 
+/** @param {Api.ErasureReceipt} receipt */
 export const renderDeletionReceipt = ({ remains }) => [
   h("h1", "The room is deleted"),
   remains.length > 0 &&

@@ -9,14 +9,17 @@ const DEVIATIONS = 1.5; // An ellipse of this radius holds about two thirds of a
 const MIN_RADIUS = 0.25;
 const MARGIN = 1.2;
 
+/** @param {Room} state */
 export function renderOpinions({ opinion_map: { groups, bridging, dividing }, issues, talk }) {
   const you = groups.find((group) => group.you)?.you;
+  /** @param {Api.CandidateSupport} support */
   const row = ({ issue, label, support }) =>
     h(
       "li",
       h("p", issues.length > 1 && `${issue}: `, label),
       support.map((each, index) => renderSupport(groups[index].name, each, index)),
     );
+  /** @param {string} title @param {Api.CandidateSupport[]} candidates @param {string} otherwise */
   const list = (title, candidates, otherwise) =>
     h(
       ".card",
@@ -47,6 +50,7 @@ export function renderOpinions({ opinion_map: { groups, bridging, dividing }, is
   );
 }
 
+/** @param {Api.OpinionGroup} group @param {number} index */
 const renderGroup = ({ name, size, you }, index) =>
   h(
     "li.person",
@@ -54,18 +58,26 @@ const renderGroup = ({ name, size, you }, index) =>
     h("span", h("b", `Group ${name}`), ` about ${formatNumber(size)} people `, you && tag("your group", "chosen")),
   );
 
-/** Draw each group as an ellipse, with the same scale on both axes. */
+/**
+ * Draw each group as an ellipse, with the same scale on both axes.
+ * @param {Api.OpinionGroup[]} groups @param {Api.MapPoint} you
+ */
 function renderMap(groups, you) {
+  /** @param {Api.OpinionGroup} group @param {"x" | "y"} axis */
   const radius = ({ spread }, axis) => Math.max(MIN_RADIUS, DEVIATIONS * spread[axis]);
-  const [x, y] = ["x", "y"].map((axis) => {
+  /** @param {"x" | "y"} axis */
+  const measure = (axis) => {
     const edges = groups
       .flatMap((group) => [-1, 1].map((side) => group.centre[axis] + side * radius(group, axis)))
       .concat(you?.[axis] ?? []);
     return { middle: (Math.max(...edges) + Math.min(...edges)) / 2, length: Math.max(...edges) - Math.min(...edges) };
-  });
+  };
+  const [x, y] = [measure("x"), measure("y")];
   const width = MARGIN * Math.max(x.length, y.length * ASPECT_RATIO);
   const height = width / ASPECT_RATIO;
+  /** @param {Api.MapPoint} point */
   const place = (point) => ({ "--x": 0.5 + (point.x - x.middle) / width, "--y": 0.5 - (point.y - y.middle) / height });
+  /** @param {Api.OpinionGroup} group @param {number} index */
   const ellipse = (group, index) =>
     h(
       ".ellipse",
@@ -85,9 +97,13 @@ function renderMap(groups, you) {
   );
 }
 
-/** The server reports no share below 10 % or above 90 %. */
+/**
+ * The server reports no share below 10 % or above 90 %.
+ * @param {number} percent
+ */
 const formatShare = (percent) => `${{ 10: "≤", 90: "≥" }[percent] ?? ""}${formatPercent(percent / 100)}`;
 
+/** @param {string} name @param {Api.GroupSupport} support @param {number} index */
 const renderSupport = (name, { agree, disagree }, index) =>
   h(
     ".support",

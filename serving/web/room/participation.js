@@ -42,17 +42,22 @@ const GROUP_SIZES = [
   1500,
   2000,
 ];
+/** @param {number} chosen */
 const listGroupSizes = (chosen) =>
   [...new Set(GROUP_SIZES).add(chosen ?? 2)]
     .sort((one, other) => one - other)
     .map((size) => [size, `${formatNumber(size)} people`]);
 
+/** @param {Api.Turnout} turnout */
 export const isLow = (turnout) => Boolean(turnout) && turnout.answered < turnout.needed;
+/** @param {Api.Turnout} turnout */
 export const describeTurnout = ({ answered, expected }) =>
   `${answered} of ${expected} ${answered === 1 ? "has" : "have"} answered`;
+/** @param {Room} state */
 export const isCollecting = ({ verdict, charter }) =>
   verdict ? isLow(verdict.turnout) : charter.expected > charter.proposal.participants.length;
 
+/** @param {number} chosen */
 export const groupSizeField = (chosen) =>
   field(
     "How many are you?",
@@ -60,6 +65,7 @@ export const groupSizeField = (chosen) =>
     "Count yourself. There is a result once more than half have answered.",
   );
 
+/** @param {Api.Turnout} turnout @param {Child} action */
 export const renderTurnout = (turnout, action) =>
   h(
     ".card.stack.turnout",
@@ -68,16 +74,20 @@ export const renderTurnout = (turnout, action) =>
     h(".spread", h("small", `A result needs ${turnout.needed} answers.`), action),
   );
 
+/** @param {Room} state */
 const needsAnswers = (state) => isCollecting(state) || ["no_opinion", "no_candidates"].includes(state.verdict?.outcome);
+/** @param {Room} state */
 const isVoter = ({ isParticipant, me, charter: { electorate } }) =>
   isParticipant && (!electorate?.length || electorate.includes(me.uid));
+/** @param {Room} state */
 export const hasBallot = (state) =>
   isVoter(state) &&
   !isCancelled(state) &&
   Boolean(state.charter.expected || needsAnswers(state) || state.voted.includes(state.me.uid));
 
 const announceChange = () => dispatchEvent(new Event("room-changed"));
-const locateSeat = ({ room_id }, uid) => path`rooms/${room_id}/participants/${uid}`;
+
+/** @param {string} title @param {Child[]} children */
 const foldedCard = (title, ...children) => h("details.card.folded-card", h("summary", h("h2", title)), children);
 
 /** Return the element, and `update(state)`. A card opens or closes only when the reason for it changes. */
@@ -85,9 +95,10 @@ export function createParticipation() {
   const [seat, link, rows, nextSteps, people] = [h("div"), h(".stack"), h(".stack"), h(".stack"), h(".stack")];
   const ballot = createBallot();
   const reasons = new Map();
+  /** @type {Room} */
   let current;
   const vote = async () => {
-    await put(path`rooms/${current.room_id}/ballots/${current.me.uid}`, ballot.read());
+    await put("/rooms/{id}/ballots/{uid}", { id: current.room_id, uid: current.me.uid, body: ballot.read() });
     ballot.clearIdeas();
     toast("Your answer is in.");
     announceChange();
@@ -107,11 +118,13 @@ export function createParticipation() {
     ),
     people: foldedCard("People", people),
   };
+  /** @param {HTMLDetailsElement} card @param {boolean} isShown @param {boolean} isOpen */
   const present = (card, isShown, isOpen) => {
     card.hidden = !isShown;
     if (reasons.get(card) !== isOpen) card.open = isOpen;
     reasons.set(card, isOpen);
   };
+  /** @param {Room} state */
   const update = async (state) => {
     const { me, room_id, project, participants, voted, charter, verdict } = (current = state);
     const [hasVoted, isActive, isMember] = [
@@ -135,23 +148,31 @@ export function createParticipation() {
     redraw(nextSteps, hasVoted, () => hasVoted && renderNextSteps(state));
     redraw(people, [participants, voted, state.optional, charter.expected], () => renderPeople(state));
     const sections =
-      hasBallot(state) && (verdict || state.waiting) && (await get(path`rooms/${room_id}/ballots/${me.uid}`));
+      hasBallot(state) &&
+      (verdict || state.waiting) &&
+      (await get("/rooms/{id}/ballots/{uid}", { id: room_id, uid: me.uid }));
     if (state !== current) return;
     if (sections) redraw(rows, sections, () => ballot.render(sections, charter.proposal.timezone));
   };
   return { element: h(".stack.participation", seat, cards.link, cards.ballot, nextSteps, cards.people), update };
 }
 
+/** @param {Room} state */
 const renderSeatOffer = (state) =>
   h(
     ".card.notice.spread",
     h("p", "This was asked before you joined."),
-    button("Take part", () => put(locateSeat(state, state.me.uid)).then(announceChange), { class: "primary" }),
+    button(
+      "Take part",
+      () => put("/rooms/{id}/participants/{uid}", { id: state.room_id, uid: state.me.uid }).then(announceChange),
+      { class: "primary" },
+    ),
   );
 
+/** @param {Room} state */
 function renderNextSteps({ me, room_id }) {
   const [limits, email] = [h(".card.notice.stack"), h(".card.stack")];
-  get(path`twin/${me.uid}/profile`).then(
+  get("/twin/{uid}/profile", { uid: me.uid }).then(
     (profile) =>
       hasOnlyVotes(profile) &&
       fill(
@@ -168,17 +189,21 @@ function renderNextSteps({ me, room_id }) {
   return [limits, email];
 }
 
+/** @param {Api.ProfileOut} profile */
 const hasOnlyVotes = ({ entries }) => !entries.some(({ value }) => value);
 
+/** @param {Room} state */
 function renderPeople(state) {
   const { me, participants, voted, name, charter, room_id } = state;
+  /** @param {string} uid */
   const remove = (uid) =>
     openFormDialog(
       uid === me.uid ? "Leave this room?" : `Remove ${name(uid)}?`,
-      () => del(locateSeat(state, uid)).then(announceChange),
+      () => del("/rooms/{id}/participants/{uid}", { id: state.room_id, uid }).then(announceChange),
       h("p", "The room recounts without this person’s scores and limits. They stay a member of the project."),
       submitButton("Confirm"),
     );
+  /** @param {string} uid @param {number} index */
   const row = (uid, index) =>
     h(
       "li.spread",
@@ -192,7 +217,10 @@ function renderPeople(state) {
   const resize = () =>
     openFormDialog(
       "Group size",
-      (data) => put(path`rooms/${room_id}/expected`, Object.fromEntries(data)).then(announceChange),
+      (data) =>
+        put("/rooms/{id}/expected", { id: room_id, body: { expected: Number(data.get("expected")) } }).then(
+          announceChange,
+        ),
       groupSizeField(charter.expected),
       submitButton("Save"),
     );
@@ -209,13 +237,14 @@ function renderPeople(state) {
   ];
 }
 
+/** @param {Room} state */
 async function openAddDialog(state) {
-  const project = (await get(path`people/${state.me.uid}/projects`)).find(({ id }) => id === state.project);
+  const project = (await get("/people/{uid}/projects", { uid: state.me.uid })).find(({ id }) => id === state.project);
   const others = Object.entries(project?.members ?? {}).filter(([uid]) => !state.participants.includes(uid));
   if (!others.length) return toast("Every member takes part. Share the link to invite somebody new.");
   openFormDialog(
     "Add a member",
-    (data) => put(locateSeat(state, data.get("uid"))).then(announceChange),
+    (data) => put("/rooms/{id}/participants/{uid}", { id: state.room_id, uid: data.get("uid") }).then(announceChange),
     field("Member", select("uid", others)),
     submitButton("Add"),
   );

@@ -5,6 +5,7 @@ import { h } from "../lib/dom.js";
 import { tag } from "../lib/widgets.js";
 import { isLarge, withSearch } from "../lib/people.js";
 
+/** @type {Record<Api.TwinResponse["response"], TagStyle>} */
 const RESPONSES = {
   accept: ["accepts", "good"],
   accept_if: ["accepts with changes", "fair"],
@@ -19,19 +20,22 @@ const UNNAMED = {
   dislike: "Not to their taste",
 };
 
+/** @param {Room} state */
 export function renderPlan({ review, name }) {
   const { version, revises, items, text, unread, responses, blocked } = review;
+  /** @param {Api.PublishedObjection} objection */
   const objection = ({ label, kind, reason, change }) =>
     h("li", h("strong", label), `: ${UNNAMED[kind]}${reason && ` (${reason})`}. ${change}`);
-  const row = (who, response, objections) =>
+  /** @param {{ who: string } & Pick<Api.TwinResponse, "response" | "objections">} options */
+  const row = ({ who, response, objections }) =>
     h(
       "li.stack",
       h("p", who, " ", tag(...RESPONSES[response])),
       objections.length > 0 && h("ul", objections.map(objection)),
     );
-  const rows = responses.map(({ person, response, objections }) => [name(person), response, objections]);
-  if (blocked.length) rows.push(["Somebody", "reject", blocked]);
-  if (isLarge(rows)) rows.sort(([, , one], [, , other]) => other.length - one.length); // objections first
+  const rows = responses.map(({ person, response, objections }) => ({ who: name(person), response, objections }));
+  if (blocked.length) rows.push({ who: "Somebody", response: "reject", objections: blocked });
+  if (isLarge(rows)) rows.sort((one, other) => other.objections.length - one.objections.length); // objections first
   return h(
     "section.stack",
     h("h2", version > 1 ? `The plan, version ${version}` : "The plan"),
@@ -48,11 +52,8 @@ export function renderPlan({ review, name }) {
         text.split("\n").map((line) => h("p", line)),
       ),
     withSearch(
-      rows.map(([who]) => who),
-      h(
-        "ul.rows",
-        rows.map((each) => row(...each)),
-      ),
+      rows.map(({ who }) => who),
+      h("ul.rows", rows.map(row)),
     ),
   );
 }

@@ -6,13 +6,18 @@ import { tag } from "../lib/widgets.js";
 import { capitalise, formatList, formatNumber } from "../lib/format.js";
 import { renderQuote } from "../twin/evidence.js";
 
-/** Loaded when it is opened. */
+/**
+ * Loaded when it is opened.
+ * @param {Room} state
+ */
 export function renderOwnReasons({ me, room_id, project }) {
   const body = h(".stack");
+  /** @param {Api.OwnReason} reason */
   const reason = ({ description, evidence }) => [
     description && h("p", capitalise(description)),
     description !== evidence.quote && renderQuote(me, evidence),
   ];
+  /** @param {Api.OwnStance} stance */
   const row = ({ label, score, status, reasons, disclosed }) =>
     h(
       "li.stack.entry",
@@ -26,9 +31,10 @@ export function renderOwnReasons({ me, room_id, project }) {
       reasons.map(reason),
       h("small", disclosed.length ? `Shared with others: ${formatList(disclosed)}` : "No reason was shared."),
     );
+  /** @param {{ target: HTMLDetailsElement }} options */
   const ontoggle = async ({ target }) => {
     if (!target.open) return;
-    const stances = (await get(path`people/${me.uid}/rooms/${room_id}/reasons`)).filter(
+    const stances = (await get("/people/{uid}/rooms/{id}/reasons", { uid: me.uid, id: room_id })).filter(
       ({ reasons }) => reasons.length,
     );
     fill(

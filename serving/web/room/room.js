@@ -23,6 +23,9 @@ import { withLocalTimes } from "./times.js";
 import { renderCitations, renderSubsets, renderVerdict } from "./verdict.js";
 import { voteButton } from "./vote.js";
 
+/** @import { Problem } from "../lib/api.js" */
+
+/** @type {[label: string, phases: string[]][]} */
 const PHASES = [
   ["Question", ["understanding"]],
   ["Options", ["positions", "recount"]],
@@ -35,10 +38,15 @@ const MIN_REFRESH_MS = 250;
 const LARGE_ROOM_SLOWDOWN = 10; // Its state costs the server more, and more people ask for it.
 const POLL_MS = 3000; // Even after a verdict, a vote or a correction can start a new round.
 
-/** A closed section, which is hidden while its first part is empty. */
+/**
+ * A closed section, which is hidden while its first part is empty.
+ * @param {string} title @param {Child[]} parts
+ */
 const fold = (title, ...parts) => h("details.fold", h("summary", h("h2", title)), parts);
 
+/** @param {ViewContext} context */
 export async function roomView({ me, id, signal }) {
+  /** @type {Record<string, HTMLElement>} */
   const parts = {
     phases: h("ol.phases", { "aria-label": "Phases" }),
     verdict: h(".stack", { "aria-live": "polite" }),
@@ -61,7 +69,10 @@ export async function roomView({ me, id, signal }) {
     parts[name] = h("div");
   const [view, debate] = [h("div"), fold("Debate", parts.debate)];
   const participation = createParticipation();
-  let state, following;
+  /** @type {Room} */
+  let state;
+  /** @type {AbortController} */
+  let following;
   const refresh = async () => {
     const before = state;
     state = await loadState(me, id, before);
@@ -74,10 +85,13 @@ export async function roomView({ me, id, signal }) {
     drawQuestions(state);
     return state;
   };
-  /** The twin may need an LLM to think of proposals, so the room does not wait for them. */
+  /**
+   * The twin may need an LLM to think of proposals, so the room does not wait for them.
+   * @param {Room} snapshot
+   */
   const drawQuestions = async (snapshot) => {
     const mayAsk = snapshot.isParticipant && (snapshot.waiting || snapshot.verdict) && !isCancelled(snapshot);
-    const asked = mayAsk ? await get(path`rooms/${id}/questions/${me.uid}`) : [];
+    const asked = mayAsk ? await get("/rooms/{id}/questions/{uid}", { id, uid: me.uid }) : [];
     const questions = asked.filter(({ kind }) => kind !== "opinion" || !hasBallot(snapshot));
     if (snapshot === state)
       redraw(parts.questions, questions, () => questions.length > 0 && renderQuestions(snapshot, questions));
@@ -86,6 +100,7 @@ export async function roomView({ me, id, signal }) {
     following = new AbortController();
     follow(state, refresh, AbortSignal.any([signal, following.signal]));
   };
+  /** @param {() => Promise<Api.ErasureReceipt>} request */
   const remove = async (request) => {
     following.abort();
     const receipt = await request().catch((error) => {
@@ -134,18 +149,20 @@ export async function roomView({ me, id, signal }) {
 /**
  * Return the state with `me`, `isParticipant`, `name(uid)` and the last `action`, or `before` if nothing changed.
  * All of it is compared, because a change of somebody's permissions changes what is shown without adding an event.
+ * @param {Session} me @param {string} id @param {Room} before
+ * @returns {Promise<Room>}
  */
 async function loadState(me, id, before) {
-  const address = me.owner && me.uid ? path`rooms/${id}?person=${me.uid}` : path`rooms/${id}`;
-  const { cost, ...state } = await get(address); // asking for one's questions may add to the cost
+  const person = me.owner ? me.uid : null;
+  const { cost, ...state } = await get("/rooms/{id}", { id, person }); // asking for one's questions may add to the cost
   const fingerprint = JSON.stringify(state);
   if (fingerprint === before?.fingerprint) return before;
-  const done = state.verdict ? await get(path`rooms/${id}/actions`) : [];
+  const done = state.verdict ? await get("/rooms/{id}/actions", { id }) : [];
   const isParticipant = state.participants.includes(me.uid);
   return {
     ...state,
     fingerprint,
-    address,
+
     labels: labelOptions(state),
     me,
     isParticipant,
@@ -154,28 +171,36 @@ async function loadState(me, id, before) {
   };
 }
 
-/** Refresh after each event, at most four times a second, and poll when there are none. */
+/**
+ * Refresh after each event, at most four times a second, and poll when there are none.
+ * @param {Room} state @param {() => Promise<Room>} refresh @param {AbortSignal} signal
+ */
 async function follow(state, refresh, signal) {
   let [changed, listening, refreshedAt] = [false, false, Date.now()];
+  /** @param {Problem} error */
   const ignoreRetryable = (error) => (error.retryable ? sleep(POLL_MS, signal) : Promise.reject(error));
+  /** @param {Problem} error */
   const handleError = (error) => (error.status === 404 ? navigate() : ignoreRetryable(error));
   const listen = async () => {
-    for await (const _ of streamEvents(path`rooms/${state.room_id}/events`, { signal })) changed = true;
+    for await (const _ of streamEvents("get", "/rooms/{id}/events", { id: state.room_id, signal })) changed = true;
   };
   addEventListener("room-changed", () => (changed = true), { signal });
   for (;;) {
-    if (state.phase !== "done")
-      listening ||= listen()
+    if (state.phase !== "done" && !listening) {
+      listening = true;
+      listen()
         .catch(ignoreRetryable)
         .then(() => (listening = false));
+    }
     const slowdown = isLarge(state.participants) ? LARGE_ROOM_SLOWDOWN : 1;
     await sleep(slowdown * MIN_REFRESH_MS, signal);
     if (document.hidden || !(changed || Date.now() - refreshedAt > slowdown * POLL_MS)) continue;
     [changed, refreshedAt] = [false, Date.now()];
-    state = (await refresh().catch(handleError)) ?? state;
+    state = (await refresh().catch(handleError)) || state;
   }
 }
 
+/** @param {Record<string, HTMLElement>} parts @param {Room} state */
 function draw(parts, state) {
   const { phase, options, ballots, totals, absences, me } = state;
   const hasVerdict = state.verdict && !isCancelled(state);
@@ -226,6 +251,7 @@ function draw(parts, state) {
   );
 }
 
+/** @param {string} phase */
 function renderPhases(phase) {
   const now = PHASES.findIndex(([, phases]) => phases.includes(phase));
   return PHASES.map(([label], index) =>
@@ -233,6 +259,7 @@ function renderPhases(phase) {
   );
 }
 
+/** @param {Room} state */
 function renderProgress(state) {
   const { phase, waiting, understanding, room_id, name } = state;
   const toConfirm = phase === "understanding";
@@ -255,15 +282,19 @@ function renderProgress(state) {
     actions(
       toConfirm &&
         canManage(state) &&
-        button("Yes, continue", () => put(path`rooms/${room_id}/understanding`, {}), { class: "primary" }),
+        button("Yes, continue", () => put("/rooms/{id}/understanding", { id: room_id, body: {} }), {
+          class: "primary",
+        }),
       !state.verdict && voteButton(state),
       !state.verdict && correctButton(state),
     ),
   );
 }
 
+/** @param {Room} state @param {Api.Question[]} questions */
 function renderQuestions(state, questions) {
   const { room_id, me, issues } = state;
+  /** @param {Api.Question} question */
   const localise = (question) => {
     const issue = issues.find(({ name }) => name === question.issue);
     const about = issue?.subject
@@ -271,16 +302,15 @@ function renderQuestions(state, questions) {
       : (issue?.candidates.filter(({ id }) => id === question.candidate) ?? []);
     return { ...question, text: withLocalTimes(question.text, about, state) };
   };
-  const answer =
-    ({ id }) =>
-    async (answer) => {
-      await post(path`rooms/${room_id}/answers/${me.uid}`, { question: id, answer });
-      toast("Answer submitted.");
-      dispatchEvent(new Event("room-changed"));
-    };
+  /** @param {Api.Question} question @param {string} answer */
+  const send = async ({ id }, answer) => {
+    await post("/rooms/{id}/answers/{uid}", { id: room_id, uid: me.uid, body: { question: id, answer } });
+    toast("Answer submitted.");
+    dispatchEvent(new Event("room-changed"));
+  };
   return h(
     ".card.notice.stack",
     h("h2.kicker", "Questions for you"),
-    questions.map((each) => renderQuestion(localise(each), answer(each))),
+    questions.map((each) => renderQuestion(localise(each), (answer) => send(each, answer))),
   );
 }

@@ -7,27 +7,45 @@ import { formatList, formatNumber, formatPercent, joinParts } from "../lib/forma
 
 const INITIAL_ROWS = 5;
 
+/** @param {Api.Ballot} ballot @param {string} option */
 const findStance = (ballot, option) => ballot?.stances.find((stance) => stance.option === option);
 
-/** The ballot of a person that counts. */
+/**
+ * The ballot of a person that counts.
+ * @param {Room} state @param {string} uid
+ */
 export const findLatestBallot = ({ ballots }, uid) => ballots.findLast(({ person }) => person === uid);
 
+/** @param {Room} state @param {string} option */
 const findTotal = ({ totals }, option) => totals.find((total) => total.option === option);
 
-/** Whether a person cast a ballot in the round shown that the reader may not see. There are totals once all are in. */
+/**
+ * Whether a person cast a ballot in the round shown that the reader may not see. There are totals once all are in.
+ * @param {Room} state @param {string} uid
+ */
 const isSecret = (state, uid) => state.totals.length > 0 && !findLatestBallot(state, uid) && hasVoted(state, uid);
+/** @param {Room} state @param {string} uid */
 const hasVoted = ({ times, count }, uid) => `${count > 1 ? `${count}/` : ""}ballot:sealed:${uid}` in times;
+/** @param {Room} state */
 const hasTotals = (state) =>
   isLarge(state.participants) ? state.totals.length > 0 : state.participants.some((uid) => isSecret(state, uid));
 
-/** The people who have a column. In a large room, that is only the reader. */
+/**
+ * The people who have a column. In a large room, that is only the reader.
+ * @param {Room} state
+ */
 const listColumns = ({ participants, me }) =>
   isLarge(participants) ? participants.filter((uid) => uid === me.uid) : participants;
 
-/** Ids of the options: the winner, then by total and by visible points, and those that are ruled out last. */
+/**
+ * Ids of the options: the winner, then by total and by visible points, and those that are ruled out last.
+ * @param {Room} state
+ */
 export function rankOptions(state) {
+  /** @param {string} id */
   const points = (id) =>
     listColumns(state).reduce((sum, uid) => sum + (findStance(findLatestBallot(state, uid), id)?.score ?? 0), 0);
+  /** @param {string} id */
   const sortKey = (id) => {
     const total = findTotal(state, id);
     return id === state.verdict?.winner?.id ? Infinity : total?.ruled_out ? -1 : (total?.mean_score ?? 0);
@@ -37,6 +55,7 @@ export function rankOptions(state) {
     .sort((one, other) => sortKey(other) - sortKey(one) || points(other) - points(one));
 }
 
+/** @param {Room} state */
 export function renderStandings(state) {
   const rows = rankOptions(state).map((option) => renderRow(state, option));
   const body = h("tbody", rows.slice(0, INITIAL_ROWS));
@@ -44,6 +63,7 @@ export function renderStandings(state) {
     body.append(...rows.slice(INITIAL_ROWS));
     more.remove();
   });
+  /** @param {string} uid @param {number} index */
   const head = (uid, index) => h("th", { scope: "col" }, personBadge(state.name(uid), index));
   const heads = [hasTotals(state) && h("th", { scope: "col" }, "Everybody"), listColumns(state).map(head)];
   return h(
@@ -57,6 +77,7 @@ export function renderStandings(state) {
   );
 }
 
+/** @param {Room} state */
 function describeTable(state) {
   if (!state.totals.length)
     return "Ballots stay sealed until the last one is in. Then the open ones are shown together.";
@@ -74,6 +95,7 @@ function describeTable(state) {
     .join(" ");
 }
 
+/** @param {Api.OptionTotal} total */
 function renderTotal({ ruled_out, mean_score, step }) {
   if (ruled_out) return tag("ruled out", "bad");
   if (mean_score === null) return h("small", "not ruled out");
@@ -83,6 +105,7 @@ function renderTotal({ ruled_out, mean_score, step }) {
   ];
 }
 
+/** @param {Room} state @param {string} option */
 function renderRow(state, option) {
   const won = option === state.verdict?.winner?.id;
   const reasons = listColumns(state)
@@ -104,6 +127,7 @@ function renderRow(state, option) {
   );
 }
 
+/** @param {string} name @param {Api.Stance} stance */
 function renderReason(name, stance) {
   const reason =
     stance &&
@@ -112,6 +136,7 @@ function renderReason(name, stance) {
   return reason && h("li", h("small", h("b", name), " ", reason));
 }
 
+/** @param {Room} state @param {string} uid @param {string} option */
 function renderCell(state, uid, option) {
   const ballot = findLatestBallot(state, uid);
   const stance = findStance(ballot, option);
@@ -140,6 +165,7 @@ function renderCell(state, uid, option) {
   ];
 }
 
+/** @param {Room} state @param {string} uid */
 function renderHiddenCell(state, uid) {
   const { totals, absences, waiting } = state;
   if (isSecret(state, uid)) return h("small", "secret");

@@ -4,14 +4,21 @@ import { formatRange, getViewerZone } from "../lib/format.js";
 
 const DAY_MS = 86_400_000;
 
-/** The offset of a zone at an instant, such as "+02:00". */
+/**
+ * The offset of a zone at an instant, such as "+02:00".
+ * @param {string} instant @param {string} timeZone
+ */
 const findOffset = (instant, timeZone) =>
   new Date(instant).toLocaleString("en", { timeZone, timeZoneName: "longOffset" }).match(/[+-]\d\d:\d\d/)?.[0] ??
   "+00:00";
 
-/** The first occurrence of a series that has hours. */
+/**
+ * The first occurrence of a series that has hours.
+ * @param {Partial<Api.Recurrence>} recurrence @param {string} roomZone
+ */
 function findFirst({ first_day, start_time, end_time, timezone }, roomZone) {
   if (!first_day || !(start_time || end_time)) return {};
+  /** @param {string} time */
   const place = (time) => {
     const [local, zone] = [`${first_day}T${time ?? "00:00:00"}`, timezone ?? roomZone];
     return local + findOffset(local + findOffset(`${local}Z`, zone), zone);
@@ -20,21 +27,29 @@ function findFirst({ first_day, start_time, end_time, timezone }, roomZone) {
   return { start, end: new Date(end > Date.parse(start) ? end : end + DAY_MS).toISOString() };
 }
 
+/** @param {Api.Candidate} candidate */
 export const isDated = ({ start, attributes }) => Boolean(start || attributes?.recurrence?.first_day);
 
-/** "Tue 16 Mar 2027, 09:00–10:00 your time". Empty for whole days, and for a single time in the viewer's own zone. */
+/**
+ * "Tue 16 Mar 2027, 09:00–10:00 your time". Empty for whole days, and for a single time in the viewer's own zone.
+ * @param {Partial<Api.Candidate>} candidate @param {Api.RoomState} state
+ */
 export function describeLocalTime(candidate, { charter }) {
   const roomZone = charter.proposal.timezone;
   const { start, end } = candidate.start ? candidate : findFirst(candidate.attributes?.recurrence ?? {}, roomZone);
   if (!end) return "";
   if (!candidate.start) return `first on ${formatRange(start, end)} your time`;
+  /** @param {string} at */
   const isMidnight = (at) =>
     at.includes("T00:00:00") || new Date(at).toLocaleTimeString("en-GB", { timeZone: roomZone }) === "00:00:00";
   const isOwn = start.replace("Z", "+00:00").endsWith(findOffset(start, getViewerZone()));
   return isOwn || [start, end].every(isMidnight) ? "" : `${formatRange(start, end)} your time`;
 }
 
-/** Append the local times of these candidates to a text. */
+/**
+ * Append the local times of these candidates to a text.
+ * @param {string} text @param {Api.Candidate[]} candidates @param {Api.RoomState} state
+ */
 export function withLocalTimes(text, candidates, state) {
   const times = new Set(candidates.map((each) => describeLocalTime(each, state)).filter(Boolean));
   return times.size ? `${text} (${[...times].join("; ")})` : text;

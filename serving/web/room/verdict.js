@@ -1,6 +1,6 @@
 // A room's verdict and the actions available on it.
 
-import { download, path, put } from "../lib/api.js";
+import { download, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { renderFallbacks } from "../lib/fallbacks.js";
 import { actions, button, personBadge, tag } from "../lib/widgets.js";
@@ -14,7 +14,10 @@ import { describeLocalTime, isDated } from "./times.js";
 import { describeTurnout, isLow, renderTurnout } from "./participation.js";
 import { voteButton } from "./vote.js";
 
-/** The outcomes of parley/outcomes.py: label and tone. */
+/**
+ * The outcomes of parley/outcomes.py: label and tone.
+ * @type {Record<Api.RoomSummary["outcome"], TagStyle>}
+ */
 const OUTCOMES = {
   decided: ["Decided", "good"],
   decided_by_few: ["Decided, but few had an opinion", "fair"],
@@ -27,9 +30,12 @@ const OUTCOMES = {
   set_aside: ["The room failed", "bad"],
   cancelled: ["Cancelled", "bad"],
 };
+/** @param {Pick<Api.RoomSummary, "outcome" | "turnout"> & { provisional?: boolean }} summary @returns {TagStyle} */
 export const describeOutcome = ({ outcome, provisional, turnout }) =>
   provisional ? ["Provisional", "fair"] : isLow(turnout) ? [describeTurnout(turnout), "fair"] : OUTCOMES[outcome];
+/** @type {Record<string, TagStyle>} */
 const STATUSES = { in: ["in", "good"], optional: ["optional", "fair"], out: ["out", "bad"] };
+/** @type {Record<string, TagStyle>} */
 const CONTEXT_STATUSES = {
   violated: ["rules out", "bad"],
   unknown: ["may rule out", "fair"],
@@ -38,6 +44,7 @@ const CONTEXT_STATUSES = {
 };
 const NO_OPINION = 2.5;
 
+/** @param {Room} state */
 export function renderVerdict(state) {
   if (isLow(state.verdict.turnout) && !state.verdict.winner)
     return [renderTurnout(state.verdict.turnout, correctButton(state)), renderFallbacks(state.verdict)];
@@ -52,15 +59,18 @@ export function renderVerdict(state) {
   const { action, history } = state;
   const [title, tone] = describeOutcome(state.verdict);
   const assigned = tasks.flatMap((share) => share.tasks);
+  /** @param {string} issue */
   const subjectOf = (issue) => state.issues.find(({ name, plan }) => name === issue && !plan)?.subject;
   const choices = winner?.choices.map(({ issue, candidates }) => ({
     issue,
     candidates: candidates.map((each) => (each.id === "yes" ? { ...subjectOf(issue), label: each.label } : each)),
   }));
+  /** @param {Api.Candidate} candidate @param {number} index @param {Api.Candidate[]} all */
   const renderCandidate = (candidate, index, all) => {
     const [time, next] = [candidate, all[index + 1] ?? {}].map((each) => describeLocalTime(each, state));
     return [candidate.label, time && time !== next && h("small", capitalise(time))];
   };
+  /** @type {[heading: string, values: Child[]][]} */
   const settled = winner
     ? choices
         .filter(({ issue }) => !assigned.includes(issue))
@@ -94,22 +104,25 @@ export function renderVerdict(state) {
       h("details", h("summary", `Recounted: ${describeChange(history)}`), h("p", changed)),
     actions(
       hasTime &&
-        button("Add to my calendar", () => download(path`rooms/${state.room_id}.ics`, "decision.ics"), {
+        button("Add to my calendar", () => download("/rooms/{id}.ics", { id: state.room_id }, "decision.ics"), {
           class: "primary",
         }),
       !state.charter.expected && voteButton(state),
       pending.some(({ kind }) => kind === "unused") &&
         canManage(state) &&
-        button("Decide without that part", () => put(path`rooms/${state.room_id}/understanding`, {})),
+        button("Decide without that part", () => put("/rooms/{id}/understanding", { id: state.room_id, body: {} })),
       pending.some(({ kind }) => kind === "context") &&
         canManage(state) &&
-        button("It fits the project’s context", () => put(path`rooms/${state.room_id}/understanding`, {})),
+        button("It fits the project’s context", () =>
+          put("/rooms/{id}/understanding", { id: state.room_id, body: {} }),
+        ),
       acceptButton(state),
       correctButton(state),
     ),
   ];
 }
 
+/** @param {Api.RoundSummary[]} history */
 function describeChange(history) {
   const [before, now] = history.slice(-2).map((round) => round.winner ?? round.outcome);
   if (before === now) return "the result is unchanged";
@@ -118,8 +131,10 @@ function describeChange(history) {
     : "the result has changed";
 }
 
+/** @param {Room} state @param {Api.TaskShare[]} shares */
 function renderTasks({ participants }, shares) {
   const hasHours = shares.some(({ hours }) => hours);
+  /** @param {Api.TaskShare} share */
   const row = ({ person, name, tasks, hours }) =>
     h(
       "tr",
@@ -149,8 +164,12 @@ function renderTasks({ participants }, shares) {
   );
 }
 
-/** The words of the project's context that the verdict cites, and the options that they affected. */
+/**
+ * The words of the project's context that the verdict cites, and the options that they affected.
+ * @param {Api.Verdict} verdict
+ */
 export function renderCitations({ context }) {
+  /** @param {Api.ContextCheck[]} checks */
   const row = (checks) => {
     const [{ quote, status, origin, source_file }] = checks;
     return h(
@@ -162,10 +181,16 @@ export function renderCitations({ context }) {
   return h("ul.rows", [...Map.groupBy(context, ({ quote, status }) => `${status} ${quote}`).values()].map(row));
 }
 
-/** For a subset issue, show each candidate with who was for and against it. */
+/**
+ * For a subset issue, show each candidate with who was for and against it.
+ * @param {Room} state
+ */
 export function renderSubsets({ verdict, name }) {
+  /** @param {Api.Member} member */
   const member = ({ label, status, contested, scores, vetoed_by }) => {
+    /** @param {string} word @param {string[]} people */
     const side = (word, people) => people.length > 0 && `${word} ${formatNames(people.map(name))}`;
+    /** @param {number} sign */
     const who = (sign) =>
       Object.keys(scores).filter((uid) => Math.sign(scores[uid] - NO_OPINION) === sign && !vetoed_by.includes(uid));
     return h(

@@ -1,6 +1,6 @@
 // The dialog for voting in person.
 
-import { Problem, path, put } from "../lib/api.js";
+import { Problem, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { button, checkbox, field, input, openFormDialog, select, submitButton, toast } from "../lib/widgets.js";
 import { capitalise } from "../lib/format.js";
@@ -10,6 +10,7 @@ import { withLocalTimes } from "./times.js";
 
 const SCORES = [["", "Twin’s score"], ...[5, 4, 3, 2, 1, 0].map((score) => [score, `${score} of 5`])];
 
+/** @param {Room} state */
 export function voteButton(state) {
   const {
     isParticipant,
@@ -21,17 +22,24 @@ export function voteButton(state) {
   return isVoter && !isCancelled(state) && options.length > 0 && button("Vote myself", () => openVoteDialog(state));
 }
 
-/** Nothing is filled in from the twin's ballot: the twin learns from this vote, and is measured by it. */
+/**
+ * Nothing is filled in from the twin's ballot: the twin learns from this vote, and is measured by it.
+ * @param {Room} state
+ */
 export function openVoteDialog(state) {
+  /** @param {Fields} data */
   const cast = async (data) => {
-    const { option, why, ...scores } = Object.fromEntries([...data].filter(([, value]) => value));
+    const { option, why, ...given } = Object.fromEntries([...data].filter(([, value]) => value));
+    const scores = Object.fromEntries(Object.entries(given).map(([label, score]) => [label, Number(score)]));
     if (!option && !Object.keys(scores).length)
       throw new Problem({ detail: "Pick your favourite, or give some scores." });
-    await put(path`rooms/${state.room_id}/votes/${state.me.uid}`, { option, why, scores });
+    await put("/rooms/{id}/votes/{uid}", { id: state.room_id, uid: state.me.uid, body: { option, why, scores } });
     toast("Your vote is in.");
     dispatchEvent(new Event("room-changed"));
   };
+  /** @param {string} id */
   const favourite = (id) => h("li", checkbox(state.labels[id], { type: "radio", name: "option", value: id }));
+  /** @param {Api.Issue} issue */
   const renderScores = ({ name, candidates }) =>
     h(
       "fieldset",

@@ -4,6 +4,7 @@ import { get, poll } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { JOBS } from "../lib/fallbacks.js";
 
+/** @param {Api.ModeOut} mode */
 function summarise({ model, abilities }) {
   if (!model) return "Offline mode: no LLM is connected";
   const results = Object.keys(JOBS).map((job) => abilities[job]);
@@ -13,11 +14,14 @@ function summarise({ model, abilities }) {
 }
 
 export async function refreshMode() {
-  const summary = summarise(await get("mode"));
+  const summary = summarise(await get("/mode"));
   redraw(document.getElementById("mode"), summary, () => [summary, " · ", h("a", { href: "#/settings" }, "Settings")]);
 }
 
-/** Keep the line up to date until `signal` aborts. */
+/**
+ * Keep the line up to date until `signal` aborts.
+ * @param {AbortSignal} signal
+ */
 export function watchMode(signal) {
   refreshMode();
   poll(refreshMode, () => 30, signal);

@@ -1,29 +1,36 @@
 // The offer to read offline imports again with the LLM, and its progress.
 
-import { del, get, path, poll, post } from "../lib/api.js";
+import { del, get, poll, post } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { formatNumber, pluralise } from "../lib/format.js";
 import { actions, button } from "../lib/widgets.js";
 
-/** Return a card that is hidden unless there is an LLM and something for it to read. */
+/**
+ * Return a card that is hidden unless there is an LLM and something for it to read.
+ * @param {Session} me @param {AbortSignal} signal
+ */
 export async function renderRereading(me, signal) {
-  const [card, url] = [h(".card.stack"), path`people/${me.uid}/rereading`];
+  const card = h(".card.stack");
+  /** @param {boolean} running */
+  const setRunning = (running) => (running ? post : del)("/people/{uid}/rereading", { uid: me.uid }).then(load);
+  /** @type {Api.RereadingOut} */
   let state;
   let wasShown = false;
   const load = async () => {
-    state = await get(url);
+    state = await get("/people/{uid}/rereading", { uid: me.uid });
     wasShown ||= Boolean(state.model && state.files);
     card.hidden = !(wasShown && state.model);
-    redraw(card, state, () => [h("h2.kicker", "Earlier imports"), renderState(state, (send) => send(url).then(load))]);
+    redraw(card, state, () => [h("h2.kicker", "Earlier imports"), renderState(state, setRunning)]);
   };
   await load();
   poll(load, () => (state.running ? 2 : 60), signal);
   return card;
 }
 
+/** @param {Api.RereadingOut} rereading @param {(running: boolean) => unknown} setRunning */
 function renderState(
   { model, files, running, progress, input_tokens, output_tokens, cost, tokens_left_today, error },
-  request,
+  setRunning,
 ) {
   if (!files)
     return h(
@@ -36,7 +43,7 @@ function renderState(
     return [
       h("p", `${pluralise(files, "file")} to go. You can leave this page.`),
       h("progress", { value: progress || null, "aria-label": "Reading again" }),
-      actions(button("Pause", () => request(del))),
+      actions(button("Pause", () => setRunning(false))),
     ];
   }
   const tokens = Number((input_tokens + output_tokens).toPrecision(2));
@@ -57,11 +64,16 @@ function renderState(
         "That exceeds what is left of your daily budget. Reading will stop there, and you can continue the next day.",
       ),
     error && h("p.error", `Reading stopped: ${error}`),
-    actions(button(error || progress ? "Continue reading" : "Read again", () => request(post), { class: "primary" })),
+    actions(
+      button(error || progress ? "Continue reading" : "Read again", () => setRunning(true), { class: "primary" }),
+    ),
   ];
 }
 
-/** Describe a price in US dollars, which may be unknown. */
+/**
+ * Describe a price in US dollars, which may be unknown.
+ * @param {number} cost
+ */
 export function describeCost(cost) {
   if (!cost) return cost === 0 ? "free of charge" : "at an unknown price";
   return cost < 0.01 ? "less than US$0.01" : `roughly US$${cost.toFixed(2)}`;

@@ -8,7 +8,10 @@ import { actions, button, field, form, input, openFormDialog, select, submitButt
 import { refreshMode } from "./mode.js";
 import { renderRereading } from "./rereading.js";
 
-/** Prices are list prices in US dollars per million tokens. */
+/**
+ * Prices are list prices in US dollars per million tokens.
+ * @type {Record<string, Partial<Api.LlmIn>>}
+ */
 const PRESETS = {
   OpenAI: { base_url: "https://api.openai.com/v1", name: "gpt-4o-mini", price_read: 0.15, price_written: 0.6 },
   Gemini: {
@@ -20,8 +23,10 @@ const PRESETS = {
   Ollama: { base_url: "http://127.0.0.1:11434/v1", price_read: 0, price_written: 0 },
   "Any OpenAI-compatible URL": {},
 };
+/** @type {Record<string, TagStyle>} */
 const STATUSES = { ok: ["passed", "good"], weak: ["weak", "fair"], failed: ["failed", "bad"] };
 
+/** @param {ViewContext} context */
 export async function settingsView({ me, signal }) {
   const [lead, controls, results, rereading] = [
     h("p.lead"),
@@ -30,9 +35,14 @@ export async function settingsView({ me, signal }) {
     h("div"),
   ];
   const canEdit = me.owner || (me.operator && me.person);
+  /** @type {AbortController} */
   let controller;
   const load = async () => {
-    const [{ model, abilities }, llm] = await Promise.all([get("mode"), canEdit && get("settings/llm"), refreshMode()]);
+    const [{ model, abilities }, llm] = await Promise.all([
+      get("/mode"),
+      canEdit && get("/settings/llm"),
+      refreshMode(),
+    ]);
     fill(
       lead,
       model
@@ -59,7 +69,8 @@ export async function settingsView({ me, signal }) {
   };
   const test = async () => {
     fill(results, h(".card", field("Testing the model", h("progress"), "This can take a few minutes.")));
-    const findings = await post("settings/llm/checks").catch((error) => [
+    /** @type {Api.FindingOut[]} */
+    const findings = await post("/settings/llm/checks").catch((error) => [
       { name: "test", status: "failed", detail: error.message },
     ]);
     fill(results, renderFindings(findings));
@@ -69,6 +80,7 @@ export async function settingsView({ me, signal }) {
   return [h("h1", "Settings"), lead, h(".columns", h(".stack", controls, results), rereading)];
 }
 
+/** @param {Api.LlmOut} llm @param {Action} onSaved @param {Action} test */
 function renderControls(llm, onSaved, test) {
   const testButton = button("Test the model", test);
   if (llm.source === "environment")
@@ -85,7 +97,7 @@ function renderControls(llm, onSaved, test) {
   const disconnect = () =>
     openFormDialog(
       "Disconnect the LLM?",
-      () => del("settings/llm").then(() => navigate()),
+      () => del("/settings/llm").then(() => navigate()),
       h("p", "Its key is deleted, and all twins return to offline mode. They keep what they have learned."),
       submitButton("Go offline"),
     );
@@ -95,7 +107,9 @@ function renderControls(llm, onSaved, test) {
   ];
 }
 
+/** @param {Api.LlmOut} llm @param {Action} onSaved */
 function renderForm(llm, onSaved) {
+  /** @param {string} name */
   const price = (name) => input(name, { type: "number", min: 0, step: "any" });
   const updateKeyHint = () =>
     (fields.api_key.placeholder =
@@ -109,12 +123,25 @@ function renderForm(llm, onSaved) {
     price_read: price("price_read"),
     price_written: price("price_written"),
   };
+  /** @param {Partial<Api.LlmIn>} values */
   const show = (values) => {
-    for (const [name, control] of Object.entries(fields)) control.value = values[name] ?? "";
+    const given = new Map(Object.entries(values));
+    for (const [name, control] of Object.entries(fields)) control.value = String(given.get(name) ?? "");
     updateKeyHint();
   };
+  /** @param {Fields} data */
   const save = async (data) => {
-    await put("settings/llm", Object.fromEntries([...data].filter(([name, value]) => name in fields && value)));
+    /** @param {string} name */
+    const readPrice = (name) => (data.get(name) ? Number(data.get(name)) : undefined);
+    await put("/settings/llm", {
+      body: {
+        base_url: data.get("base_url"),
+        name: data.get("name"),
+        api_key: data.get("api_key") || undefined,
+        price_read: readPrice("price_read"),
+        price_written: readPrice("price_written"),
+      },
+    });
     await onSaved();
   };
   const [providers, initial] = [Object.keys(PRESETS), llm.base_url ? llm : PRESETS.OpenAI];
@@ -142,6 +169,7 @@ function renderForm(llm, onSaved) {
   );
 }
 
+/** @param {Partial<Api.FindingOut>[]} findings */
 const renderFindings = (findings) =>
   h(
     "ul.rows",

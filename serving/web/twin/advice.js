@@ -1,6 +1,6 @@
 // The advice view: the twin ranks options and learns from the user's choice.
 
-import { path, post } from "../lib/api.js";
+import { post } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { renderFallbacks } from "../lib/fallbacks.js";
 import { bar, button, field, form, input, section, submitButton, tag } from "../lib/widgets.js";
@@ -9,14 +9,19 @@ import { renderQuotes } from "./evidence.js";
 import { renderQuestion } from "./questions.js";
 import { listProjects, projectField } from "./tools.js";
 
+/** @param {ViewContext} context */
 export async function adviceView({ me }) {
   const projects = await listProjects(me);
   const result = h("div", { tabindex: -1 });
+  /** @param {Omit<Api.RecommendationIn, "person">} body @returns {Promise<void>} */
   const rank = async (body) =>
     fill(
       result,
-      renderRanking(me, await post("recommendations/generate", { person: me.uid, ...body }), result, () => rank(body)),
+      renderRanking(me, await post("/recommendations/generate", { body: { person: me.uid, ...body } }), result, () =>
+        rank(body),
+      ),
     ).focus();
+  /** @param {Fields} data */
   const recommend = (data) => {
     const options = splitItems(data.get("options"));
     return rank({
@@ -56,12 +61,22 @@ export async function adviceView({ me }) {
   ];
 }
 
+/**
+ * @param {Session} me
+ * @param {Api.RecommendationsOut} recommendations
+ * @param {HTMLDivElement} result
+ * @param {Action} refresh
+ */
 function renderRanking(me, { id, recommendations, importing, ...response }, result, refresh) {
   const why = input("why", { placeholder: "Optional" });
+  /** @param {Api.ChoiceIn} choice */
   const choose = async (choice) => {
-    const { chosen, matched } = await post(path`recommendations/${id}/choice`, {
-      ...choice,
-      why: why.value.trim() || undefined,
+    const { chosen, matched } = await post("/recommendations/{id}/choice", {
+      id,
+      body: {
+        ...choice,
+        why: why.value.trim() || undefined,
+      },
     });
     fill(
       result,
@@ -71,6 +86,7 @@ function renderRanking(me, { id, recommendations, importing, ...response }, resu
       ),
     ).focus();
   };
+  /** @param {string} option @param {Api.ConstraintCheck[]} checks */
   const openQuestion = (option, checks) => {
     const text = checks
       .map((check) => check.question)
@@ -79,10 +95,11 @@ function renderRanking(me, { id, recommendations, importing, ...response }, resu
     return (
       text &&
       renderQuestion({ text, answers: ["yes", "no"] }, (answer) =>
-        post(path`recommendations/${id}/answer`, { option, answer }).then(refresh),
+        post("/recommendations/{id}/answer", { id, body: { option, answer } }).then(refresh),
       )
     );
   };
+  /** @param {Api.Recommendation} recommendation */
   const row = ({ option, score, confidence, reasons, unknowns, evidence, status, checks }) =>
     h(
       "li.stack.entry",

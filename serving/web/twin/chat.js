@@ -21,20 +21,25 @@ import { renderQuotes } from "./evidence.js";
 import { renderTwinQuestions } from "./questions.js";
 import { renderConfirmation, renderTools } from "./tools.js";
 
-/** A question is suggested only if some profile entry can answer it. */
+/**
+ * A question is suggested only if some profile entry can answer it.
+ * @type {[string, (entry: Api.ProfileEntryOut) => boolean][]}
+ */
 const SUGGESTIONS = [
   ["What do you know about me?", (entry) => entry.value && !entry.private],
   ["What do I like?", ({ value }) => value?.type === "preference" && value.score > 0],
   ["Am I free on Saturday?", ({ origin }) => origin === "calendar"],
 ];
 
+/** @param {ViewContext} context */
 export async function chatView({ me, id, signal }) {
   const [sessions, turns, { entries }] = await Promise.all([
-    get(path`twin/${me.uid}/sessions?limit=12`),
-    id ? get(path`twin/${me.uid}/sessions/${id}`) : [],
-    id ? { entries: [] } : get(path`twin/${me.uid}/profile`),
+    get("/twin/{uid}/sessions", { uid: me.uid, limit: 12 }),
+    id ? get("/twin/{uid}/sessions/{session_id}", { uid: me.uid, session_id: id }) : [],
+    id ? { entries: [] } : get("/twin/{uid}/profile", { uid: me.uid }),
   ]);
   const suggestions = SUGGESTIONS.filter(([, answers]) => entries.some((entry) => !entry.superseded && answers(entry)));
+  /** @type {RunTool} */
   const runTool = (label, name, values = {}) => void sendMessage(label, { name, arguments: values });
   const conversation = { me, signal, runTool, session: id || randomId(), log: h(".stack", { role: "log" }) };
   fill(
@@ -43,6 +48,7 @@ export async function chatView({ me, id, signal }) {
       turn.role === "twin" ? renderBubble(me, renderAnswer(conversation, turn)) : renderMessage(turn.content),
     ),
   );
+  /** @param {string} message @param {Api.ToolIn} [tool] */
   const sendMessage = (message, tool) => {
     greeting.hidden = true;
     history.replaceState(null, "", path`#/chat/${conversation.session}`);
@@ -83,17 +89,23 @@ export async function chatView({ me, id, signal }) {
   );
 }
 
+/** @param {string} message */
 const renderMessage = (message) => h("p.message", { dir: "auto" }, message);
+/** @param {string} text */
 const renderText = (text) => h("p.answer-text", { dir: "auto" }, text);
+/** @param {Session} me @param {Child} [children] */
 const renderBubble = (me, children) =>
   h("article.answer", { "aria-label": "Your twin" }, avatar(me.name), h(".stack", children));
 
+/** @param {Conversation} conversation */
 function scrollToEnd({ log }) {
   const below = log.parentElement.getBoundingClientRect().bottom - innerHeight;
   if (below > 0) scrollBy(0, below);
 }
 
+/** @param {(message: string) => unknown} sendMessage */
 function renderComposer(sendMessage) {
+  /** @param {KeyboardEvent} event */
   const onkeydown = (event) => {
     if (event.key !== "Enter" || event.shiftKey || event.isComposing) return;
     event.preventDefault();
@@ -114,19 +126,20 @@ function renderComposer(sendMessage) {
   return h(".composer", form(send, text, h("button.primary", "Send")));
 }
 
-/** Tokens are provisional: the committed answer replaces them. A retry has the same id, so it is kept once. */
+/**
+ * Tokens are provisional: the committed answer replaces them. A retry has the same id, so it is kept once.
+ * @param {Conversation} conversation @param {Api.ChatIn} body @param {HTMLElement} reply
+ */
 async function streamAnswer(conversation, body, reply) {
   const provisional = renderText("");
-  const content = fill(reply.lastChild, provisional);
+  const content = fill(reply.lastElementChild, provisional);
   reply.setAttribute("aria-busy", "true");
   scrollToEnd(conversation);
   try {
-    for await (const { kind, data } of streamEvents(path`twin/${conversation.me.uid}/chat`, {
-      body,
-      signal: conversation.signal,
-    })) {
-      if (kind === "error") throw new Problem(data);
-      if (kind === "done") return fill(content, renderAnswer(conversation, { ...data, content: data.answer }));
+    const input = { uid: conversation.me.uid, body, signal: conversation.signal };
+    for await (const { event, data } of streamEvents("post", "/twin/{uid}/chat", input)) {
+      if (event === "error") throw new Problem(data);
+      if (event === "done") return fill(content, renderAnswer(conversation, { ...data, content: data.answer }));
       provisional.append(data.text);
       scrollToEnd(conversation);
     }
@@ -144,12 +157,14 @@ async function streamAnswer(conversation, body, reply) {
   }
 }
 
+/** @param {Conversation} conversation @param {Partial<Api.TurnOut & Api.ChatOut>} chat */
 function renderAnswer(
   { me, session, runTool },
   { message_id, kind, content, evidence, proposed, links, missing_sources = [], fallbacks, rejected },
 ) {
+  /** @param {Partial<Api.RatingIn>} rating */
   const rate = async (rating) => {
-    await post(path`twin/${me.uid}/ratings`, { session_id: session, message_id, ...rating });
+    await post("/twin/{uid}/ratings", { uid: me.uid, body: { session_id: session, message_id, ...rating } });
     toast("Thank you. Your twin learns from that.");
   };
   return [
@@ -172,7 +187,9 @@ function renderAnswer(
   ];
 }
 
+/** @param {(rating: Partial<Api.RatingIn>) => unknown} rate */
 function openRatingDialog(rate) {
+  /** @param {string} name @param {string[]} labels */
   const scale = (name, labels) =>
     select(name, [["", "No opinion"], ...labels.map((label, index) => [5 - index, label])]);
   const styles = [
@@ -196,7 +213,9 @@ function openRatingDialog(rate) {
   );
 }
 
+/** @param {Api.ChatSessionPreview[]} sessions @param {string} current */
 function renderSessions(sessions, current) {
+  /** @param {Api.ChatSessionPreview} preview */
   const link = ({ session_id, opening }) =>
     h("li", h("a", { href: path`#/chat/${session_id}`, "aria-current": session_id === current && "page" }, opening));
   return (

@@ -1,6 +1,6 @@
 // The dialogs that connect a remote source, and the return from Google's consent screen.
 
-import { Problem, path, post, put } from "../lib/api.js";
+import { Problem, post, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import {
   actions,
@@ -14,7 +14,10 @@ import {
   toast,
 } from "../lib/widgets.js";
 
-/** The connector kinds. `exportHint` says how to get the same data as a file. */
+/**
+ * The connector kinds. `exportHint` says how to get the same data as a file.
+ * @type {Record<string, { title: string, nameLabel?: string, example?: string, exportHint?: string }>}
+ */
 export const CONNECTORS = {
   website: { title: "Website", nameLabel: "Address", example: "your own site, with https in front" },
   ical: { title: "Calendar link", nameLabel: "Name", example: "Work" },
@@ -44,7 +47,10 @@ export const CONNECTORS = {
 const PENDING_CONSENT = "google-consent";
 const getRedirectUri = () => location.origin + location.pathname;
 
-/** `connectors` is the response of GET /people/{uid}/connectors. */
+/**
+ * `connectors` is the response of GET /people/{uid}/connectors.
+ * @param {Session} me @param {Api.ConnectorOut[]} connectors @param {Action} reload
+ */
 export const renderConnectors = (me, connectors, reload) =>
   actions(
     Object.entries(CONNECTORS).map(([kind, { title }]) =>
@@ -57,9 +63,11 @@ export const renderConnectors = (me, connectors, reload) =>
     ),
   );
 
+/** @param {string} kind */
 const renderExportHint = (kind) =>
   CONNECTORS[kind].exportHint && h("p", `You can upload a file instead. ${CONNECTORS[kind].exportHint}`);
 
+/** @param {Session} me @param {string} kind @param {string[]} steps */
 const explainSetup = (me, kind, steps) =>
   openDialog(
     `${CONNECTORS[kind].title} is not set up on this server`,
@@ -79,11 +87,18 @@ const explainSetup = (me, kind, steps) =>
     ),
   );
 
+/** @param {Session} me @param {string} kind @param {Action} reload */
 function openConnectDialog(me, kind, reload) {
   const { title, nameLabel, example } = CONNECTORS[kind];
+  /** @param {Fields} data */
   const save = async (data) => {
     const wanted = data.get("session") ? { session: data.get("session"), mine: true } : {};
-    await put(path`people/${me.uid}/sources/${kind}/${data.get("name").trim()}`, { wanted });
+    await put("/people/{uid}/sources/{kind}/{name}", {
+      uid: me.uid,
+      kind,
+      name: data.get("name").trim(),
+      body: { wanted },
+    });
     await reload();
   };
   openFormDialog(
@@ -101,12 +116,14 @@ function openConnectDialog(me, kind, reload) {
   );
 }
 
+/** @param {Session} me @param {string} kind @param {Action} reload */
 function openCalendarDialog(me, kind, reload) {
   const { title, nameLabel, example } = CONNECTORS[kind];
+  /** @param {Fields} data */
   const save = async (data) => {
-    const { name, ...wanted } = Object.fromEntries(data);
-    if (data.has("write_back")) wanted.write_back = true;
-    await put(path`people/${me.uid}/sources/${kind}/${name.trim()}`, { wanted });
+    const { name, ...given } = Object.fromEntries(data);
+    const wanted = data.has("write_back") ? { ...given, write_back: true } : given;
+    await put("/people/{uid}/sources/{kind}/{name}", { uid: me.uid, kind, name: name.trim(), body: { wanted } });
     await reload();
   };
   const account =
@@ -132,16 +149,20 @@ function openCalendarDialog(me, kind, reload) {
   );
 }
 
+/** @param {Session} me */
 function openGoogleDialog(me) {
+  /** @param {Fields} data */
   const start = async (data) => {
-    const endpoint = path`people/${me.uid}/google-consent`;
-    const { url, ticket } = await post(endpoint, {
-      redirect_uri: getRedirectUri(),
-      calendar: data.get("calendar").trim() || "primary",
+    const { url, ticket } = await post("/people/{uid}/google-consent", {
+      uid: me.uid,
+      body: {
+        redirect_uri: getRedirectUri(),
+        calendar: data.get("calendar").trim() || "primary",
+      },
     });
     sessionStorage.setItem(
       PENDING_CONSENT,
-      JSON.stringify({ endpoint, ticket, state: new URL(url).searchParams.get("state") }),
+      JSON.stringify({ uid: me.uid, ticket, state: new URL(url).searchParams.get("state") }),
     );
     location.assign(url);
   };
@@ -157,12 +178,12 @@ function openGoogleDialog(me) {
 /** If this tab is returning from Google, connect the calendar. Any other `state` is left to the sign-in. */
 export async function completeGoogleConsent() {
   const params = new URLSearchParams(location.search);
-  const { endpoint, ticket, state } = JSON.parse(sessionStorage.getItem(PENDING_CONSENT)) ?? {};
+  const { uid, ticket, state } = JSON.parse(sessionStorage.getItem(PENDING_CONSENT)) ?? {};
   if (params.get("state") !== state) return;
   sessionStorage.removeItem(PENDING_CONSENT);
   history.replaceState(null, "", `${getRedirectUri()}#/sources`);
   if (!params.has("code"))
     throw new Problem({ detail: "The calendar was not connected, because access was not allowed." });
-  await put(endpoint, { ticket, state, code: params.get("code") });
+  await put("/people/{uid}/google-consent", { uid, body: { ticket, state, code: params.get("code") } });
   toast("Google Calendar is connected.");
 }

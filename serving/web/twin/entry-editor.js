@@ -1,6 +1,6 @@
 // Create or edit a profile entry of any type in parley/profile/values.py.
 
-import { path, post, put } from "../lib/api.js";
+import { post, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import {
   actions,
@@ -43,6 +43,7 @@ export const WEEKDAYS = {
   SU: "Sunday",
 };
 
+/** @param {string[]} values */
 const buildChoices = (...values) => Object.fromEntries(values.map((value) => [value, capitalise(value)]));
 export const CURRENCIES = Object.fromEntries(
   ["EUR", "USD", "GBP", ...Intl.supportedValuesOf("currency")].map((code) => [code, code]),
@@ -59,61 +60,81 @@ const HELP_KINDS = {
   other: "Other help",
 };
 
-// A control is a function from the current value to `{element, read}`; `read()` returns the edited value.
+/**
+ * A function from the current value to its editor, whose `read()` returns the edited value.
+ * @typedef {(value?: any) => { element: HTMLElement, read: () => any }} Control
+ */
 
+/** @type {(label: string, element: HTMLInputElement | HTMLSelectElement, parse?: (text: string) => unknown) => ReturnType<Control>} */
 const control = (label, element, parse = (value) => value || null) => ({
   element: field(label, element),
   read: () => parse(element.value),
 });
+/** @type {(label: string, attributes?: Attributes) => Control} */
 const optional = (label, attributes) => (value) => control(label, input("", { maxlength: 300, value, ...attributes }));
+/** @param {string} label @param {Attributes} [attributes] */
 const required = (label, attributes) => optional(label, { required: true, ...attributes });
+/** @param {string} label */
 const amount = (label) => required(label, { type: "number", min: 0, step: "any" });
+/** @type {(label: string) => Control} */
 const phrases =
   (label) =>
   (values = []) =>
     control(`${label}, separated by commas`, input("", { value: values.join(", ") }), (text) => splitItems(text, ","));
+/** @type {(label: string, attributes?: Attributes) => Control} */
 const text = (label, attributes) => (value) =>
   control(label, input("", { maxlength: 300, value, ...attributes }), String);
 
+/** @type {(label: string) => Control} */
 const flag = (label) => (checked) => {
   const element = checkbox(label, { checked });
-  return { element, read: () => element.control.checked };
+  return { element, read: () => element.querySelector("input").checked };
 };
 
-/** A current value that is not among the `choices` is offered too, so that saving does not change it. */
+/**
+ * A current value that is not among the `choices` is offered too, so that saving does not change it.
+ * @type {(label: string, choices: Record<string, string> | (string | number | boolean)[][]) => Control}
+ */
 const choice = (label, choices) => (value) => {
   const pairs = Array.isArray(choices) ? choices : Object.entries(choices);
   const unlisted = value != null && !pairs.some(([known]) => known === value);
   return control(label, select("", unlisted ? [[value, value], ...pairs] : pairs, { chosen: value }));
 };
 
+/** @type {(label: string, attributes?: Attributes) => Control} */
 const dateTime = (label, attributes) => (value) => {
   const local =
-    value && new Date(new Date(value) - new Date(value).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+    value && new Date(Date.parse(value) - new Date(value).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
   const element = input("", { type: "datetime-local", value: local, ...attributes });
   return control(label, element, (text) => (text === local ? value : text ? new Date(text).toISOString() : null));
 };
 
-/** Fields without a control keep their value. */
+/**
+ * Fields without a control keep their value.
+ * @type {(controls: Record<string, Control>) => Control}
+ */
 const record =
   (controls) =>
   (value = {}) => {
-    const parts = Object.entries(controls).map(([name, make]) => [name, make(value[name])]);
+    const parts = Object.entries(controls).map(([name, make]) => ({ name, ...make(value[name]) }));
     return {
       element: h(
         ".fields",
-        parts.map(([, part]) => part.element),
+        parts.map((part) => part.element),
       ),
-      read: () => ({ ...value, ...Object.fromEntries(parts.map(([name, part]) => [name, part.read()])) }),
+      read: () => ({ ...value, ...Object.fromEntries(parts.map(({ name, read }) => [name, read()])) }),
     };
   };
 
+/** @type {(legend: string, addLabel: string, make: Control) => Control} */
 const list =
   (legend, addLabel, make) =>
   (values = []) => {
     const [rows, parts] = [h(".stack"), new Set()];
+    /** @param {unknown} [value] */
     const add = (value) => {
       const part = make(value);
+      /** @type {HTMLElement} */
       const row = h(
         ".stack.inset",
         part.element,
@@ -149,6 +170,7 @@ const recurrence = record({
   last_day: optional("Last day", { type: "date" }),
 });
 
+/** @type {{ [Value in Api.EntryIn["value"] as Value["type"]]: [string, { [Name in keyof Value]?: Control }] }} */
 const TYPES = {
   allergy: ["Allergy", { allergen: required("Allergic to") }],
   diet: ["Diet", { name: choice("Diet", { "": "No named diet", ...DIETS }), excludes: phrases("Foods I do not eat") }],
@@ -262,31 +284,36 @@ const TYPES = {
   fact: ["Fact about me", { text: required("Fact") }],
 };
 
-/** Open the editor for `entry`, or for a new one. `onSaved` runs once the server has stored it. */
+/**
+ * Open the editor for `entry`, or for a new one. `onSaved` runs once the server has stored it.
+ * @param {Session} me @param {Api.ProfileEntryOut} entry @param {Action} onSaved
+ */
 export function editEntry(me, entry, onSaved) {
   const fields = h("div");
   const validity = record({ valid_from: dateTime("Applies from"), valid_until: dateTime("Applies until") })({
     valid_from: entry?.valid_from,
     valid_until: entry?.valid_until,
   });
+  /** @type {ReturnType<Control>} */
   let editor;
-  const showType = (type) => {
+  const showType = () => {
+    const type = /** @type {keyof typeof TYPES} */ (types.value);
     editor = record(TYPES[type][1])(entry?.value.type === type ? entry.value : { type });
     fill(fields, editor.element);
   };
   const save = async () => {
     const body = { value: editor.read(), ...validity.read() };
-    if (entry) await put(path`twin/${me.uid}/profile/entries/${entry.id}`, body);
-    else await post(path`twin/${me.uid}/profile/entries`, { entries: [body] });
+    if (entry) await put("/twin/{uid}/profile/entries/{entry}", { uid: me.uid, entry: entry.id, body });
+    else await post("/twin/{uid}/profile/entries", { uid: me.uid, body: { entries: [body] } });
     toast("Saved.");
     await onSaved();
   };
   const types = select(
     "",
     Object.entries(TYPES).map(([type, [label]]) => [type, label]),
-    { chosen: entry?.value.type, onchange: () => showType(types.value) },
+    { chosen: entry?.value.type, onchange: showType },
   );
-  showType(types.value);
+  showType();
   openFormDialog(
     entry ? "Edit entry" : "Add an entry",
     save,

@@ -1,10 +1,11 @@
 // Evidence quotes, which open at their position in the source file.
 
-import { get, path } from "../lib/api.js";
+import { get } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { button, openDialog } from "../lib/widgets.js";
 import { formatDate, joinParts } from "../lib/format.js";
 
+/** @type {Record<string, string>} */
 const ORIGINS = {
   chat: "Said to your twin",
   preference: "Said to your twin",
@@ -13,8 +14,10 @@ const ORIGINS = {
   verdict: "A room’s decision",
 };
 
+/** @param {Api.Evidence} evidence */
 const describeOrigin = (evidence) => evidence.source_file ?? ORIGINS[evidence.source] ?? "Your twin’s notes";
 
+/** @param {Api.Evidence} evidence */
 const describeContext = ({ span, whose, speaker, valid_from }) =>
   joinParts(
     span?.page && `page ${span.page}`,
@@ -22,12 +25,16 @@ const describeContext = ({ span, whose, speaker, valid_from }) =>
     valid_from && formatDate(valid_from),
   );
 
-/** A quote that can be opened. */
+/**
+ * A quote that can be opened.
+ * @param {Session} me @param {Api.Evidence} evidence
+ */
 export function renderQuote(me, evidence) {
   const label = [h("q", evidence.quote), h("small", joinParts(describeOrigin(evidence), describeContext(evidence)))];
   return button(label, () => openExcerpt(me, evidence), { class: "quotation", "aria-haspopup": "dialog" });
 }
 
+/** @param {Session} me @param {Api.Evidence} evidence */
 async function openExcerpt(me, evidence) {
   const { before, quote, after } = await fetchExcerpt(me, evidence);
   const mark = h("mark", quote);
@@ -37,13 +44,25 @@ async function openExcerpt(me, evidence) {
   text.focus();
 }
 
-/** Fetch context only for the user's own files: the text around a shared passage may be private. */
+/**
+ * Fetch context only for the user's own files: the text around a shared passage may be private.
+ * @param {Session} me @param {Api.Evidence} evidence
+ * @returns {Promise<Partial<Api.Excerpt>>}
+ */
 async function fetchExcerpt(me, { source, span, quote }) {
   if (!span || source === "context") return { quote };
-  return get(path`people/${me.uid}/documents/${span.document}?start=${span.start}&end=${span.end}`);
+  return get("/people/{uid}/documents/{sha256}", {
+    uid: me.uid,
+    sha256: span.document,
+    start: span.start,
+    end: span.end,
+  });
 }
 
-/** Render each distinct quote, collapsing all but the first `visible`. */
+/**
+ * Render each distinct quote, collapsing all but the first `visible`.
+ * @param {Session} me @param {Api.Evidence[]} evidence @param {number} visible
+ */
 export function renderQuotes(me, evidence, visible = 3) {
   const distinct = evidence.filter((each) => each === evidence.find(({ quote }) => quote === each.quote));
   const all = distinct.map((each) => renderQuote(me, each));

@@ -22,19 +22,24 @@ const ALLERGENS = [
   "lupin",
   "sulphites",
 ];
+/** @type {Record<string, { hint: string, start_time: string, end_time: string }>} */
 const DAY_PARTS = {
   morning: { hint: "before 12", start_time: null, end_time: "12:00" },
   afternoon: { hint: "12 to 17", start_time: "12:00", end_time: "17:00" },
   evening: { hint: "from 17", start_time: "17:00", end_time: null },
 };
 
-/** With the `id` of a room, the form returns to that room. */
+/**
+ * With the `id` of a room, the form returns to that room.
+ * @param {ViewContext} context
+ */
 export function firstRunView({ me, id }) {
   const next = id ? path`#/rooms/${id}` : "#/sharing";
   const absences = h(".stack", absence());
+  /** @param {Fields} data */
   const save = async (data) => {
     const entries = readValues(data).map((value) => ({ value }));
-    if (entries.length) await post(path`twin/${me.uid}/profile/entries`, { entries });
+    if (entries.length) await post("/twin/{uid}/profile/entries", { uid: me.uid, body: { entries } });
     toast(
       entries.length
         ? `Recorded ${pluralise(entries.length, "limit")}. You can edit them under Profile.`
@@ -87,7 +92,9 @@ export function firstRunView({ me, id }) {
   );
 }
 
+/** @param {string} label @param {Attributes} attributes */
 const chip = (label, attributes) => h("label.chip", h("input", { type: "checkbox", ...attributes }), label);
+/** @param {string} legend @param {string} name @param {string[][]} choices */
 const chips = (legend, name, choices) =>
   h("fieldset", h("legend", legend), actions(choices.map(([value, label]) => chip(label, { name, value }))));
 const absence = () =>
@@ -116,31 +123,39 @@ const weekGrid = () =>
     ),
   );
 
+/** @param {Fields} data */
 function readValues(data) {
-  const budget = {
-    type: "price_limit",
-    amount: data.get("amount"),
-    currency: data.get("currency"),
-    category: data.get("category") || null,
-  };
+  /** @type {Api.EntryIn["value"][]} */
+  const values = [];
+  for (const allergen of [...data.getAll("allergen"), ...splitItems(data.get("allergens"), ",")])
+    values.push({ type: "allergy", allergen });
+  /** @type {Api.Diet["name"][]} */
   const diets = data.getAll("diet");
-  const [, ...implied] = ["vegan", "vegetarian", "pescatarian"].filter((name) => diets.includes(name)); // by the strictest
-  return [
-    ...[...data.getAll("allergen"), ...splitItems(data.get("allergens"), ",")].map((allergen) => ({
-      type: "allergy",
-      allergen,
-    })),
-    ...diets.filter((name) => !implied.includes(name)).map((name) => ({ type: "diet", name })),
-    ...data.getAll("need").map((need) => ({ type: "access_need", need })),
-    ...Object.keys(WEEKDAYS).map((day) => readWeekday(data, day)),
-    ...data.getAll("first").map((first, row) => readAbsence(first, data.getAll("last")[row])),
-    budget.amount && budget,
-  ].filter(Boolean);
+  const [, ...implied] = ["vegan", "vegetarian", "pescatarian"].filter((name) => data.getAll("diet").includes(name)); // by the strictest
+  for (const name of diets) if (!implied.includes(name)) values.push({ type: "diet", name });
+  /** @type {Api.AccessNeed["need"][]} */
+  const needs = data.getAll("need");
+  for (const need of needs) values.push({ type: "access_need", need });
+  for (const day of Object.keys(WEEKDAYS)) values.push(readWeekday(data, day));
+  for (const [row, first] of data.getAll("first").entries()) values.push(readAbsence(first, data.getAll("last")[row]));
+  if (data.get("amount"))
+    values.push({
+      type: "price_limit",
+      amount: data.get("amount"),
+      currency: data.get("currency"),
+      category: data.get("category") || null,
+    });
+  return values.filter(Boolean);
 }
 
-/** One entry for a weekday, with adjacent parts of the day joined. */
+/**
+ * One entry for a weekday, with adjacent parts of the day joined.
+ * @param {Fields} data @param {string} day
+ * @returns {Api.Availability}
+ */
 function readWeekday(data, day) {
-  const recurrences = [];
+  /** @type {Api.Recurrence[]} */
+const recurrences = [];
   for (const [part, { start_time, end_time }] of Object.entries(DAY_PARTS)) {
     if (!data.getAll(part).includes(day)) continue;
     if (recurrences.at(-1)?.end_time === start_time) recurrences.at(-1).end_time = end_time;
@@ -149,10 +164,11 @@ function readWeekday(data, day) {
   return recurrences.length > 0 && { type: "availability", recurrences };
 }
 
+/** @param {string} first @param {string} last @returns {Api.Availability} */
 function readAbsence(first, last) {
   if (!first && !last) return null;
   const [start, end] = [first || last, last || first].map((day) => new Date(`${day}T00:00`));
   if (end < start) throw fieldProblem("last", "The last day away is before the first.");
   end.setDate(end.getDate() + 1);
-  return { type: "availability", intervals: [{ start, end }] };
+  return { type: "availability", intervals: [{ start: start.toISOString(), end: end.toISOString() }] };
 }

@@ -1,6 +1,6 @@
 // The form for waking and working hours. Each is an availability entry with a `routine`.
 
-import { Problem, patch, path, post, put } from "../lib/api.js";
+import { Problem, patch, post, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, checkbox, field, input, openFormDialog, select, submitButton, toast } from "../lib/widgets.js";
 import { WEEKDAYS } from "./entry-editor.js";
@@ -16,28 +16,45 @@ const USUAL = {
   work: { rrule: "FREQ=WEEKLY;BYDAY=MO,TU,WE,TH,FR", start_time: "09:00", end_time: "17:00" },
 };
 
+/** @param {Session} me @param {Api.ProfileEntryOut[]} entries @param {Action} onSaved */
 export function editHours(me, entries, onSaved) {
-  const find = (routine) => entries.find(({ value, superseded }) => value?.routine === routine && !superseded);
-  const [sleep, work] = ["sleep", "work"].map((routine) => find(routine)?.value.recurrences[0] ?? USUAL[routine]);
-  const store = (routine, state, recurrence) => {
-    const [id, value] = [find(routine)?.id, { type: "availability", routine, state, recurrences: [recurrence] }];
-    if (!state) return id && patch(path`twin/${me.uid}/profile/${id}`, { change: "not_any_more" });
-    return id
-      ? put(path`twin/${me.uid}/profile/entries/${id}`, { value })
-      : post(path`twin/${me.uid}/profile/entries`, { entries: [{ value }] });
+  /** @param {string} routine */
+  const find = (routine) => {
+    for (const { id, value, superseded } of entries)
+      if (value?.type === "availability" && value.routine === routine && !superseded) return { id, value };
   };
+  const sleep = find("sleep")?.value.recurrences[0] ?? USUAL.sleep;
+  const work = find("work")?.value.recurrences[0] ?? USUAL.work;
+  /**
+   * @param {Api.Availability["routine"]} routine
+   * @param {Api.Availability["state"]} state
+   * @param {Api.Recurrence} recurrence
+   */
+  const store = (routine, state, recurrence) => {
+    const id = find(routine)?.id;
+    /** @type {Api.Availability} */
+    const value = { type: "availability", routine, state, recurrences: [recurrence] };
+    if (!state)
+      return id && patch("/twin/{uid}/profile/{entry}", { uid: me.uid, entry: id, body: { change: "not_any_more" } });
+    return id
+      ? put("/twin/{uid}/profile/entries/{entry}", { uid: me.uid, entry: id, body: { value } })
+      : post("/twin/{uid}/profile/entries", { uid: me.uid, body: { entries: [{ value }] } });
+  };
+  /** @param {Fields} data */
   const save = async (data) => {
     const { wake, bed, state, start_time, end_time } = Object.fromEntries(data);
     if (wake === bed || start_time === end_time)
       throw new Problem({ detail: "Give different times for the start and the end." });
     if (state && !data.has("day")) throw new Problem({ detail: "Choose at least one working day." });
     await store("sleep", "unavailable", { rrule: "FREQ=DAILY", start_time: bed, end_time: wake });
-    await store("work", state, { rrule: `FREQ=WEEKLY;BYDAY=${data.getAll("day")}`, start_time, end_time });
+    await store("work", data.get("state"), { rrule: `FREQ=WEEKLY;BYDAY=${data.getAll("day")}`, start_time, end_time });
     toast("Saved.");
     await onSaved();
   };
+  /** @param {string} label @param {string} name @param {string} value */
   const clock = (label, name, value) =>
     field(label, input(name, { type: "time", required: true, value: value?.slice(0, 5) ?? "00:00" }));
+  /** @param {[string, string]} entry */
   const day = ([value, name]) =>
     checkbox(name.slice(0, 3), { name: "day", value, checked: work.rrule.split(/[=,;]/).includes(value) });
   openFormDialog(

@@ -1,6 +1,6 @@
 // The profile view: entries with their evidence and corrections, and the twin's accuracy.
 
-import { get, patch, path } from "../lib/api.js";
+import { del, get, patch } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";
 import { actions, bar, button, confirmErasure, input, quietButton, section, tag, toast } from "../lib/widgets.js";
 import { capitalise, formatDate, formatNumber, formatPercent, joinParts, pluralise } from "../lib/format.js";
@@ -33,8 +33,10 @@ const CHANGES = {
 
 const MAX_ROWS = 40; // Per kind. The search finds the others.
 
+/** @param {ViewContext} context */
 export async function profileView({ me }) {
   const [list, aside] = [h(".entries"), h("aside.stack")];
+  /** @type {Api.ProfileOut} */
   let profile;
   const draw = () => {
     const query = search.value.trim().toLowerCase();
@@ -49,7 +51,7 @@ export async function profileView({ me }) {
     ]);
   };
   const load = async () => {
-    profile = await get(path`twin/${me.uid}/profile`);
+    profile = await get("/twin/{uid}/profile", { uid: me.uid });
     draw();
   };
   const search = input("search", {
@@ -83,6 +85,7 @@ export async function profileView({ me }) {
   ];
 }
 
+/** @param {Api.ProfileEntryOut[]} entries @param {(entry: Api.ProfileEntryOut) => Child} row */
 function renderGroups(entries, row) {
   if (!entries.length)
     return section("Nothing here yet", [
@@ -91,6 +94,7 @@ function renderGroups(entries, row) {
       h("a", { href: "#/sources" }, "give it a file"),
       ".",
     ]);
+  /** @param {string} title @param {Api.ProfileEntryOut[]} subset */
   const group = (title, subset) =>
     subset.length > 0 &&
     section(
@@ -112,7 +116,10 @@ function renderGroups(entries, row) {
   ];
 }
 
-/** Describe an entry, adding a negation if its heading does not imply one. */
+/**
+ * Describe an entry, adding a negation if its heading does not imply one.
+ * @param {Api.ProfileEntryOut} entry
+ */
 export function describeEntry({ kind, object, polarity, superseded, value, description }) {
   if (value) return description;
   if (polarity < 0 && (superseded || kind !== "dislike"))
@@ -120,10 +127,12 @@ export function describeEntry({ kind, object, polarity, superseded, value, descr
   return capitalise(object);
 }
 
+/** @param {Session} me @param {Api.ProfileEntryOut} entry @param {Action} reload */
 function renderEntry(me, entry, reload) {
+  /** @param {Api.CorrectionIn["change"]} change */
   const correct = (change) =>
     quietButton(CHANGES[change][0], async () => {
-      await patch(path`twin/${me.uid}/profile/${entry.id}`, { change });
+      await patch("/twin/{uid}/profile/{entry}", { uid: me.uid, entry: entry.id, body: { change } });
       await reload();
       toast(`“${capitalise(entry.object)}” ${CHANGES[change][1]}.`);
     });
@@ -131,14 +140,16 @@ function renderEntry(me, entry, reload) {
     confirmErasure(
       `“${entry.object}”`,
       "The entry and its source text are erased permanently.",
-      path`twin/${me.uid}/memories/${entry.evidence.id}`,
+      () => del("/twin/{uid}/memories/{id}", { uid: me.uid, id: entry.evidence.id }),
       reload,
     );
   const isGraded = !entry.value || ["preference", "opinion"].includes(entry.value.type);
+  /** @type {Api.CorrectionIn["change"][]} */
   const weights = isGraded ? ["stronger", "weaker"] : [];
   const edit = entry.value && quietButton("Edit", () => editEntry(me, entry, reload));
+  /** @type {Api.CorrectionIn["change"][]} */
   const changes = [
-    !entry.confirmed && "confirm",
+    entry.confirmed ? null : "confirm",
     "not_me",
     "not_any_more",
     ...weights,
@@ -161,7 +172,7 @@ function renderEntry(me, entry, reload) {
       ".spread",
       h("h3", describeEntry(entry)),
       entry.private && tag("private", "fair"),
-      entry.value?.delegated && tag("promised without asking", "fair"),
+      entry.value?.type === "offer" && entry.value.delegated && tag("promised without asking", "fair"),
       entry.confirmed ? tag("confirmed", "good") : tag("suggested"),
       details,
     ),
@@ -176,6 +187,7 @@ function renderEntry(me, entry, reload) {
   );
 }
 
+/** @param {string} title @param {string[]} lines */
 const renderNote = (title, lines) =>
   lines.some(Boolean) &&
   h(
@@ -184,6 +196,7 @@ const renderNote = (title, lines) =>
     lines.map((line) => h("p", line)),
   );
 
+/** @param {Api.Faithfulness} faithfulness */
 function renderFaithfulness({
   decisions,
   top1,
@@ -195,7 +208,9 @@ function renderFaithfulness({
   history,
   ratings,
 }) {
+  /** @param {string} label @param {number} value @param {(value: number) => string} format */
   const row = (label, value, format) => value != null && h("li.spread", h("small", label), format(value));
+  /** @param {number} value */
   const outOfFive = (value) => `${formatNumber(value)} of 5`;
   return h(
     ".card.stack",

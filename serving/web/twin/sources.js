@@ -1,6 +1,6 @@
 // The sources view: uploads and connectors, with their progress.
 
-import { del, get, path, poll, post, upload } from "../lib/api.js";
+import { del, get, poll, post, upload } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import {
   checkbox,
@@ -19,6 +19,7 @@ import { capitalise, formatList, formatNumber, formatTime, joinParts, pluralise 
 import { describeCost, renderRereading } from "../settings/rereading.js";
 import { CONNECTORS, renderConnectors } from "./connectors.js";
 
+/** @type {Record<string, TagStyle>} */
 const STATES = {
   queued: ["waiting"],
   reading: ["reading", "fair"],
@@ -35,14 +36,15 @@ const TIERS = {
 };
 const PAGE_SIZE = 20;
 
+/** @param {ViewContext} context */
 export async function sourcesView({ me, id, signal }) {
   const offset = Number(id) || 0;
   const [files, connected] = [h(".stack"), h("ul.rows")];
   let busy = false;
   const load = async () => {
     const [uploads, { connections }] = await Promise.all([
-      get(path`people/${me.uid}/uploads?limit=${PAGE_SIZE}&offset=${offset}`),
-      get(path`people/${me.uid}/ingestion`),
+      get("/people/{uid}/uploads", { uid: me.uid, limit: PAGE_SIZE, offset }),
+      get("/people/{uid}/ingestion", { uid: me.uid }),
     ]);
     busy = uploads.some(({ done }) => !done) || connections.some(({ polled_at }) => !polled_at);
     redraw(connected, connections, () => connections.map((each) => renderConnection(me, each, load)));
@@ -55,8 +57,8 @@ export async function sourcesView({ me, id, signal }) {
     ]);
   };
   const [projects, connectors, rereading] = await Promise.all([
-    get(path`people/${me.uid}/projects`),
-    get(path`people/${me.uid}/connectors`),
+    get("/people/{uid}/projects", { uid: me.uid }),
+    get("/people/{uid}/connectors", { uid: me.uid }),
     renderRereading(me, signal),
     load(),
   ]);
@@ -79,29 +81,31 @@ export async function sourcesView({ me, id, signal }) {
   ];
 }
 
+/** @param {Session} me @param {Api.JoinedProject[]} projects @param {Action} reload */
 function renderDropZone(me, projects, reload) {
   const audience = select("project", [
     ["", "My twin only"],
     ...projects.map(({ id, title }) => [id, `Also the members of ${title}`]),
   ]);
   const sending = h(".stack");
+  /** @param {File} file @param {string} project */
   const sendOne = async (file, project) => {
-    const form = new FormData();
-    for (const [name, value] of Object.entries({ person: me.uid, project, files: file }))
-      if (value) form.set(name, value);
+    const body = { person: me.uid, project, files: [file] };
     const progress = h("progress", { value: 0 });
     const row = sending.appendChild(field(`Sending ${file.name}`, progress));
-    await upload("upload", form, (share) => (progress.value = share)).then(
+    await upload("/upload", { body }, (share) => (progress.value = share)).then(
       () => row.remove(),
       (error) => row.replaceWith(h("p.error", { role: "alert" }, `${file.name}: ${error.message}`)),
     );
     await reload();
   };
   // Upload each file separately, so that it can be erased separately.
+  /** @param {FileList} entry @param {string} project */
   const send = async ([...files], project = audience.value) => {
     picker.value = "";
     for (const file of files) await sendOne(file, project);
   };
+  /** @param {DragEvent & { currentTarget: Element }} event */
   const drag = (event) => {
     event.preventDefault();
     event.currentTarget.classList.toggle("over", event.type === "dragover");
@@ -126,10 +130,16 @@ function renderDropZone(me, projects, reload) {
   ];
 }
 
+/** @param {Api.UploadStatus} status @param {Action} reload */
 function renderUpload({ upload_id, files, left_out }, reload) {
   const label = files.length > 3 ? pluralise(files.length, "file") : formatList(files.map(({ name }) => name));
   const erase = () =>
-    confirmErasure(label, "Everything your twin learned from it is erased too.", path`uploads/${upload_id}`, reload);
+    confirmErasure(
+      label,
+      "Everything your twin learned from it is erased too.",
+      () => del("/uploads/{id}", { id: upload_id }),
+      reload,
+    );
   return h(
     "li.spread",
     { "aria-label": label },
@@ -142,6 +152,7 @@ function renderUpload({ upload_id, files, left_out }, reload) {
   );
 }
 
+/** @param {Api.FileStatus} status */
 function renderFile({ name, state, source, items, done, found, owned, reason, warning, left_out, progress, not_sent }) {
   const contents =
     found > 1 && `${pluralise(found, "entry", "entries")}, ${owned === found ? "all" : formatNumber(owned)} your own`;
@@ -162,6 +173,7 @@ function renderFile({ name, state, source, items, done, found, owned, reason, wa
   );
 }
 
+/** @param {Api.ImportProgress} progress */
 function describeProgress({ tier, seconds_left, tokens_left, cost_left }) {
   const time = seconds_left < 60 ? "less than a minute" : `about ${pluralise(Math.round(seconds_left / 60), "minute")}`;
   const tokens =
@@ -170,13 +182,13 @@ function describeProgress({ tier, seconds_left, tokens_left, cost_left }) {
   return joinParts(TIERS[tier], `${time} left`, tokens);
 }
 
+/** @param {Session} me @param {Api.ConnectionOut} connection @param {Action} reload */
 function renderConnection(me, { kind, name, polled_at, reason }, reload) {
-  const endpoint = path`people/${me.uid}/sources/${kind}/${name}`;
   const disconnect = () =>
     openFormDialog(
       `Disconnect ${name}?`,
       (data) =>
-        del(`${endpoint}?erase=${data.has("erase")}`)
+        del("/people/{uid}/sources/{kind}/{name}", { uid: me.uid, kind, name, erase: data.has("erase") })
           .then(showErasureResult)
           .then(reload),
       checkbox("Also erase what was read from it", { name: "erase" }),
@@ -193,7 +205,9 @@ function renderConnection(me, { kind, name, polled_at, reason }, reload) {
     h("p.error", reason),
     h(
       ".actions.corrections",
-      quietButton("Sync now", () => post(endpoint).then(() => toast("Sync started."))),
+      quietButton("Sync now", () =>
+        post("/people/{uid}/sources/{kind}/{name}", { uid: me.uid, kind, name }).then(() => toast("Sync started.")),
+      ),
       quietButton("Disconnect", disconnect),
     ),
   );

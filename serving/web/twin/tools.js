@@ -5,7 +5,10 @@ import { h, navigate } from "../lib/dom.js";
 import { splitItems } from "../lib/format.js";
 import { actions, button, field, input, openDialog, openFormDialog, select, submitButton } from "../lib/widgets.js";
 
-/** `run(label, name, arguments)` sends a tool call as a chat message, and does not wait for the answer. */
+/**
+ * `run(label, name, arguments)` sends a tool call as a chat message, and does not wait for the answer.
+ * @param {Session} me @param {RunTool} run
+ */
 export function renderTools(me, run) {
   return h(
     ".actions.tools",
@@ -21,7 +24,10 @@ export function renderTools(me, run) {
   );
 }
 
-/** Only the next message can confirm, so the style sheet hides these buttons on earlier answers. */
+/**
+ * Only the next message can confirm, so the style sheet hides these buttons on earlier answers.
+ * @param {Api.ProposedAction} action @param {RunTool} run
+ */
 export const renderConfirmation = ({ id }, run) =>
   h(
     ".actions.confirmation",
@@ -29,17 +35,22 @@ export const renderConfirmation = ({ id }, run) =>
     button("Cancel", () => run("No", "cancel")),
   );
 
-export const listProjects = (me) => get(path`people/${me.uid}/projects`);
+/** @param {Session} me */
+export const listProjects = (me) => get("/people/{uid}/projects", { uid: me.uid });
 
-/** The latest rooms of these projects, newest first. */
+/**
+ * The latest rooms of these projects, newest first.
+ * @param {Api.JoinedProject[]} projects
+ */
 async function listRooms(projects) {
-  const rooms = await Promise.all(projects.map(({ id }) => get(path`projects/${id}/rooms?limit=10`)));
+  const rooms = await Promise.all(projects.map(({ id }) => get("/projects/{id}/rooms", { id, limit: 10 })));
   return rooms
     .flat()
     .filter(({ outcome }) => outcome !== "cancelled")
-    .sort((a, b) => new Date(b.asked_at) - new Date(a.asked_at));
+    .sort((a, b) => Date.parse(b.asked_at) - Date.parse(a.asked_at));
 }
 
+/** @param {Api.JoinedProject[]} projects */
 export const projectField = (projects) =>
   projects.length > 0 &&
   field(
@@ -48,15 +59,22 @@ export const projectField = (projects) =>
     "Its budget, shortlist and notes apply.",
   );
 
+/** @param {string} title @param {string} text */
 const showMissing = (title, text) =>
   openDialog(title, h("p", text), actions(button("Go to my projects", () => navigate("#/projects"))));
 
+/**
+ * @param {Session} me
+ * @param {string} title
+ * @param {string} label
+ * @param {(room: Api.RoomSummary) => unknown} onChosen
+ */
 async function chooseRoom(me, title, label, onChosen) {
   const rooms = await listRooms(await listProjects(me));
   if (!rooms.length) return showMissing(title, "You are not part of a decision yet.");
   openFormDialog(
     title,
-    (data) => onChosen(rooms[data.get("room")]),
+    (data) => onChosen(rooms[Number(data.get("room"))]),
     field(
       "Decision",
       select(
@@ -68,14 +86,16 @@ async function chooseRoom(me, title, label, onChosen) {
   );
 }
 
+/** @param {Session} me @param {RunTool} run */
 const explainDecision = (me, run) =>
   chooseRoom(me, "Explain a decision", "Explain", ({ room_id }) =>
     run("What was decided, and how did you vote?", "explain_decision", { room: room_id }),
   );
 
+/** @param {Session} me @param {RunTool} run */
 const vote = (me, run) =>
   chooseRoom(me, "Vote", "Next", async ({ room_id }) => {
-    const { options, labels } = await get(path`rooms/${room_id}`);
+    const { options, labels } = await get("/rooms/{id}", { id: room_id });
     if (!options.length) return navigate(path`#/rooms/${room_id}`);
     openFormDialog(
       "Vote",
@@ -91,6 +111,7 @@ const vote = (me, run) =>
     );
   });
 
+/** @param {Session} me @param {RunTool} run */
 async function askGroup(me, run) {
   const groups = (await listProjects(me)).filter(({ members }) => Object.keys(members).length > 1);
   if (!groups.length) return showMissing("Ask a group", "You are not in a group yet. Start one and invite people.");
@@ -112,7 +133,9 @@ async function askGroup(me, run) {
   );
 }
 
+/** @param {Session} me @param {RunTool} run */
 async function recommend(me, run) {
+  /** @param {Fields} data */
   const ask = (data) =>
     run(data.get("question"), "recommend", {
       question: data.get("question"),
@@ -132,7 +155,9 @@ async function recommend(me, run) {
   );
 }
 
+/** @param {RunTool} run */
 function checkCalendar(run) {
+  /** @param {Fields} data */
   const check = (data) => {
     const [first_day, last_day] = [data.get("first"), data.get("last") || data.get("first")].sort();
     run(`Am I free ${first_day === last_day ? "on" : `from ${first_day} to`} ${last_day}?`, "check_calendar", {
@@ -149,6 +174,7 @@ function checkCalendar(run) {
   );
 }
 
+/** @param {RunTool} run */
 const search = (run) =>
   openFormDialog(
     "Search",

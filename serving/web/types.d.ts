@@ -1,0 +1,64 @@
+// The types that the page's JSDoc comments can name without an import. Browsers never load this file.
+
+import * as schemas from "../../out/api.js";
+
+declare global {
+  /** The API's schemas, such as `Api.RoomState`. */
+  export import Api = schemas;
+
+  /** Who is using the page. See `loadSession`. */
+  interface Session extends Partial<Api.CallerOut>, Partial<Api.Person> {
+    auth: Api.AuthSettingsOut;
+    people?: Api.Person[];
+    signedOut?: boolean;
+    offered?: string;
+  }
+
+  /** What a view is called with. `id` is the second segment of the fragment; `signal` aborts when the view is left. */
+  interface ViewContext {
+    me: Session;
+    id: string;
+    signal: AbortSignal;
+  }
+
+  /** A room's state, with what its views need to know about the reader. */
+  interface Room extends Api.RoomState {
+    me: Session;
+    isParticipant: boolean;
+    action?: Api.ActionOut;
+    fingerprint: string;
+    name: (uid: string) => string;
+  }
+
+  /** An open chat. */
+  interface Conversation {
+    me: Session;
+    signal: AbortSignal;
+    runTool: RunTool;
+    session: string;
+    log: HTMLElement;
+  }
+
+  type RunTool = (label: string, name: string, values?: Api.ToolIn["arguments"]) => void;
+
+  /** A submitted form's texts. The markup, not the type checker, limits a select to the values that `Text` allows. */
+  interface Fields extends Iterable<[string, string]> {
+    get<Text extends string = string>(name: string): Text;
+    getAll<Text extends string = string>(name: string): Text[];
+    has(name: string): boolean;
+  }
+
+  type Action = () => unknown;
+  type Child = Node | string | number | boolean | readonly Child[];
+  type Attributes = Record<string, string | number | boolean | Listener>;
+  type Listener = ((event: ControlEvent) => unknown) | Function;
+  type ControlEvent = Event & { target: HTMLInputElement };
+  type TagStyle = readonly [label: string, tone?: string];
+
+  /** The element for a selector such as "a.card". */
+  type ElementOf<Selector> = Selector extends `${infer Tag}.${string}`
+    ? ElementOf<Tag>
+    : Selector extends keyof HTMLElementTagNameMap
+      ? HTMLElementTagNameMap[Selector]
+      : HTMLElement;
+}
