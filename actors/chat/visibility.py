@@ -52,7 +52,7 @@ def redact_memory(fold: ProfileFold, memory: Memory) -> str:
     """Return a memory's text without what its owner has forgotten or corrected."""
     if memory.metadata["journal_id"] in fold.forgotten:
         return ""
-    return _View(fold, None).redact(cite_memory(memory)).quote
+    return _View(fold, None).redact(cite_memory(memory))
 
 
 class _View:
@@ -66,14 +66,14 @@ class _View:
             if fold.profile.corrected.get(entry.id) == "not_any_more" or (entry.private and not self._is_owner)
         ]
         self._withheld = fold.silenced | fingerprint_statements(self._hidden)
-        self.profile = self._redact_profile(fold.profile if projects is None else fold.build_shared_profile(projects))
+        self.profile = self._select_profile(fold.profile if projects is None else fold.build_shared_profile(projects))
 
     def build_passages(self, found: Retrieved) -> list[ChatPassage]:
         """Return the retrieved texts that are not part of the profile, each once, best first."""
         fold = self._fold
         excluded = {*fold.forgotten, *fold.statements, *(each.evidence_id for each in fold.profile.busy)}
         texts = [*found.evidence, *self._convert_facts(found), *found.surrounding]
-        allowed = [self.redact(each) for each in texts if each.id.partition(":")[0] not in excluded]
+        allowed = [each for each in texts if each.id.partition(":")[0] not in excluded]
         claims = set(map(identify_claim, self.profile.current))
         ended = (entry for entry in self.profile.entries if entry.superseded_at and not entry.is_ending)
         outdated = [entry for entry in ended if identify_claim(entry) not in claims]
@@ -89,7 +89,7 @@ class _View:
                 private=each.id in found.private or any(is_source(each, entry) for entry in private),
                 superseded=[entry for entry in outdated if is_source(each, entry)],
             )
-            for each in _drop_copies(_credit_project(allowed))
+            for each in _drop_copies(self._quote_texts(allowed))
         ]
 
     def build_history(self, turns: Sequence[Episode]) -> list[ChatMessage]:
@@ -109,36 +109,74 @@ class _View:
                     id=fact.evidence_id, source="graph", quote=fact.text, whose="record", valid_from=fact.valid_at
                 )
 
-    def _redact_profile(self, profile: Profile) -> Profile:
-        """An entry that shares its sentence with a hidden one is quoted by its description instead."""
-
-        def redact(entry: ProfileEntry) -> ProfileEntry:
-            if self._is_withheld(entry.quote) or any(spans_overlap(entry.span, each.span) for each in self._hidden):
-                return entry.model_copy(update={"quote": describe_value(entry.value, profile.timezone)})
-            return entry
-
+    def _select_profile(self, profile: Profile) -> Profile:
         hidden = {entry.id for entry in self._hidden}
-        entries = tuple(redact(entry) for entry in profile.entries if entry.id not in hidden)
-        return profile.model_copy(update={"entries": entries})
+        entries = (entry for entry in profile.entries if entry.id not in hidden)
+        return Profile(
+            person=profile.person,
+            name=profile.name,
+            timezone=profile.timezone,
+            position=profile.position,
+            entries=tuple(self._quote_entry(entry, profile.timezone) for entry in entries),
+            busy=profile.busy,
+            calendars=profile.calendars,
+            decisions=profile.decisions,
+            corrected=profile.corrected,
+            tuning=profile.tuning,
+        )
 
-    def redact(self, evidence: Evidence) -> Evidence:
+    def _quote_entry(self, entry: ProfileEntry, timezone: str) -> ProfileEntry:
+        """An entry that shares its sentence with a hidden one is quoted by its description instead."""
+        if not (self._is_withheld(entry.quote) or any(spans_overlap(entry.span, x.span) for x in self._hidden)):
+            return entry
+        return ProfileEntry(
+            id=entry.id,
+            value=entry.value,
+            quote=describe_value(entry.value, timezone),
+            status=entry.status,
+            origin=entry.origin,
+            stated_at=entry.stated_at,
+            dated_by=entry.dated_by,
+            valid_from=entry.valid_from,
+            valid_until=entry.valid_until,
+            supersedes=entry.supersedes,
+            superseded_at=entry.superseded_at,
+            source_file=entry.source_file,
+            span=entry.span,
+            private=entry.private,
+            confided=entry.confided,
+            private_about=entry.private_about,
+            about_person=entry.about_person,
+        )
+
+    def redact(self, evidence: Evidence) -> str:
+        """Return a quote without the sentences that the sender may not see."""
         text = remove_withheld(evidence.quote, self._withheld)
         for entry in (entry for entry in self._hidden if is_source(evidence, entry)):
             for sentence in split_quotable(text):  # a quote may be only part of a sentence
                 if contains_words(sentence, entry.quote):
                     text = text.replace(sentence, "").strip()
-        return evidence.model_copy(update={"quote": text})
+        return text
+
+    def _quote_texts(self, texts: Sequence[Evidence]) -> Iterator[Evidence]:
+        """A text that other members uploaded as their own too belongs to the project."""
+        common = [each.span for each in texts if each.speaker == PROJECT]
+        for text in texts:
+            is_common = text.whose == "own" and any(spans_overlap(text.span, span) for span in common)
+            yield Evidence(
+                id=text.id,
+                source=text.source,
+                quote=self.redact(text),
+                whose="other" if is_common else text.whose,
+                speaker=PROJECT if is_common else text.speaker,
+                source_file=text.source_file,
+                valid_from=text.valid_from,
+                span=text.span,
+                score=text.score,
+            )
 
     def _is_withheld(self, text: str) -> bool:
         return remove_withheld(text, self._withheld) != text
-
-
-def _credit_project(texts: Sequence[Evidence]) -> Iterator[Evidence]:
-    """A text that other members uploaded as their own too belongs to the project."""
-    common = [each.span for each in texts if each.speaker == PROJECT]
-    for each in texts:
-        is_common = each.whose == "own" and any(spans_overlap(each.span, span) for span in common)
-        yield each.model_copy(update={"whose": "other", "speaker": PROJECT}) if is_common else each
 
 
 def _drop_copies(texts: Iterable[Evidence]) -> list[Evidence]:

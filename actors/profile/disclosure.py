@@ -110,13 +110,16 @@ class DisclosurePolicy:
             list_competing(profile.busy, self._fold.state.bookings, self._proposal) if self._proposal else profile.busy
         )
         uses_calendar = self._get_category_level("time") != "unused"
-        return profile.model_copy(
-            update={
-                "entries": tuple(entry for entry in profile.entries if entry.id not in unused),
-                "decisions": {id: each for id, each in profile.decisions.items() if self.find_level(id) != "unused"},
-                "busy": busy if uses_calendar else (),
-                "calendars": profile.calendars if uses_calendar else (),
-            }
+        return Profile(
+            person=profile.person,
+            name=profile.name,
+            timezone=profile.timezone,
+            position=profile.position,
+            entries=tuple(entry for entry in profile.entries if entry.id not in unused),
+            busy=busy if uses_calendar else (),
+            calendars=profile.calendars if uses_calendar else (),
+            decisions={id: each for id, each in profile.decisions.items() if self.find_level(id) != "unused"},
+            corrected=profile.corrected,
         )
 
     @property
@@ -259,7 +262,8 @@ def build_consent_drafts(fold: ProfileFold, change: DisclosureChange, key: str, 
         if change.categories.get(category) == "named":
             advice = "Choose `counts` or `unused` for the category, and set single `entries` to `named`."
             raise RequestError(f"The category {category!r} cannot be named in bulk.", 422, advice)
-    profile, changes = fold.profile, [change.model_copy(update={"entries": {}})]
+    profile = fold.profile
+    changes = [DisclosureChange(project=change.project, open_ballot=change.open_ballot, categories=change.categories)]
     for id, level in change.entries.items():
         entry = None if id in profile.decisions else find_entry(profile, id)
         same = find_repetitions(profile, entry) if entry and level != "named" else [id]
