@@ -15,6 +15,7 @@ import psutil
 import psycopg
 from psycopg.conninfo import make_conninfo
 
+from memory.stored_format import mark_format, require_format
 from parley import processes
 from parley.downloads import install_conda_packages
 from parley.errors import DownloadError
@@ -47,8 +48,9 @@ def start_or_join(folder: Path) -> str:
     Several processes may call this at once. A killed server restarts without losing data.
 
     Raises:
-        ServerFailed: It cannot be installed or started.
+        ServerFailed: It cannot be installed or started, or its data has another format.
     """
+    require_format(folder)
     binaries = install_postgres()
     folder = folder.resolve()
     folder.mkdir(parents=True, exist_ok=True)
@@ -122,6 +124,7 @@ def _prepare_launch(server: SharedServer, binaries: Path) -> LaunchSpec:
     if account.uid is not None:
         os.chown(server.folder, account.uid, account.uid)
     if not data.exists():
+        mark_format(server.folder)
         _create_cluster(server, binaries, account)
     _remove_stale_pid_file(data)
     sockets = create_socket_folder(server, account.uid)

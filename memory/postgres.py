@@ -17,6 +17,7 @@ from psycopg_pool import AsyncConnectionPool, PoolTimeout
 from pydantic import BaseModel
 
 from memory.jobs import migrate_queue
+from memory.stored_format import UNMARKED_FORMAT, describe_refusal
 from parley.batching import Batcher
 from parley.errors import BookingConflict, RequestError, SyncError
 from parley.identity import new_transaction
@@ -323,7 +324,7 @@ async def migrate(connection: Connection) -> None:
     """Apply pending migrations in the caller's transaction, one process at a time.
 
     Raises:
-        ServerFailed: A migration failed, or a newer Parley created the tables.
+        ServerFailed: A migration failed, or the tables have another format.
     """
     await connection.execute("SELECT pg_advisory_xact_lock(%s)", [_MIGRATION_LOCK])
     await connection.execute(
@@ -331,6 +332,8 @@ async def migrate(connection: Connection) -> None:
     )
     applied = {name for (name,) in await (await connection.execute("SELECT name FROM migration")).fetchall()}
     files = sorted(MIGRATIONS.glob("[0-9]*.sql"))
+    if "0001_journal.sql" in applied:
+        raise ServerFailed(describe_refusal("The database", UNMARKED_FORMAT))
     if newer := sorted(applied - {file.name for file in files}):
         raise ServerFailed(
             f"A newer Parley made these tables (this one does not know {', '.join(newer)}). "

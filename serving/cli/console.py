@@ -55,11 +55,14 @@ def _remove_control_characters(text: str) -> str:
     return "".join(char for char in text if char in "\n\t" or unicodedata.category(char) != "Cc")
 
 
-def read_settings() -> "Settings":
-    """Load the settings, importing Pydantic only now."""
+def read_settings(**overrides: object) -> "Settings":
+    """Load the settings, importing Pydantic only now. Raises ServerFailed if the state folder has another format."""
+    from memory.stored_format import require_format
     from parley.settings import load_settings
 
-    return load_settings()
+    settings = load_settings(**overrides)
+    require_format(settings.folder / "postgres")
+    return settings
 
 
 def open_client(url: str | None) -> "Client":

@@ -31,6 +31,7 @@ def demo(
     from scenarios.demo.command import run_demo
     from scenarios.demo.story import load_story
 
+    read_settings()  # the demo's data goes into the state folder, which may be refused
     loaded = load_story(story)
     folder = out or Path("out", loaded.name).resolve()
     interactive = sys.stdin.isatty() and sys.stdout.isatty() and not as_json

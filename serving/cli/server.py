@@ -29,12 +29,11 @@ def serve(
     as_json: Json = False,
 ) -> None:
     """Start the server in the background and print its address."""
-    from parley.settings import load_settings
     from serving.auth.sessions import issue_sign_in_link
     from serving.runtime import lifecycle
     from serving.runtime.record import find_base_url
 
-    settings = load_settings(share=True) if share else read_settings()
+    settings = read_settings(share=True) if share else read_settings()
     server = lifecycle.start_server(settings)
     auth = lifecycle.fetch_auth(server)
     url = find_base_url(settings) if auth.get("required") else server.url
@@ -56,9 +55,10 @@ def serve(
 @command()
 def stop(as_json: Json = False) -> None:
     """Stop the server and its embedded databases. Data is kept."""
+    from parley.settings import load_settings
     from serving.runtime import lifecycle
 
-    stopped = lifecycle.stop_server(read_settings())
+    stopped = lifecycle.stop_server(load_settings())  # also a server of an earlier format
     report(as_json, {"stopped": stopped}, "Parley is stopped." if stopped else "Nothing was running.")
 
 
@@ -76,9 +76,10 @@ def doctor(as_json: Json = False) -> None:
 @command()
 def download(as_json: Json = False) -> None:
     """Download the models and Postgres now instead of at the first start."""
+    from parley.settings import load_settings
     from serving.downloads import download_dependencies
 
-    download_dependencies(read_settings())
+    download_dependencies(load_settings())
     report(as_json, {"ready": True}, "All downloads are complete.")
 
 

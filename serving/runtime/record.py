@@ -18,7 +18,6 @@ ERROR_FILE = "server.error"
 RAY_TOKEN_FILE = "ray.token"
 RAY_PID_FILE = "ray.pid"
 
-_LEGACY_NAMES = {"house.json": INFO_FILE, "house.pid": PID_FILE, "house.log": LOG_FILE, "house.token": RAY_TOKEN_FILE}
 
 
 @dataclass(frozen=True)
@@ -31,7 +30,6 @@ class ServerInfo:
 
 def find_server(settings: Settings) -> ServerInfo | None:
     """Return the server of this state folder, or None if it is stopped or still starting."""
-    _rename_legacy_files(settings)
     try:
         info = json.loads((settings.folder / INFO_FILE).read_text())
     except (FileNotFoundError, ValueError):
@@ -74,7 +72,6 @@ def lock_startup(settings: Settings) -> Generator[None]:
 
 def find_supervisor(settings: Settings) -> ProcessId | None:
     """Return the live supervisor of this state folder, even if its server is still starting."""
-    _rename_legacy_files(settings)
     process = ProcessId.read(settings.folder / PID_FILE)
     return process if process and process.running else None
 
@@ -93,8 +90,3 @@ def record_supervisor(settings: Settings, pid: int) -> ProcessId:
     return process
 
 
-def _rename_legacy_files(settings: Settings) -> None:
-    """Adopt the files of an earlier version, so that its token stays valid and its server can be stopped."""
-    for old, new in _LEGACY_NAMES.items():
-        with suppress(OSError):
-            (settings.folder / old).rename(settings.folder / new)

@@ -12,6 +12,7 @@ from typing import NoReturn
 from actors.interpreter import tune_interpreter
 from memory.embedded_postgres import runs_as_other_user
 from memory.postgres import Postgres
+from memory.stored_format import require_format
 from parley.log import configure
 from parley.processes import ServerFailed
 from parley.settings import Settings
@@ -34,8 +35,9 @@ def run(settings: Settings, build: BuildApplication) -> NoReturn:
     `lifecycle.stop_server`.
 
     Raises:
-        ServerFailed: Another server is using the state folder.
+        ServerFailed: Another server is using the state folder, or it has another format.
     """
+    require_format(postgres_folder(settings))
     configure(settings)
     with record.lock_startup(settings):
         other = record.find_supervisor(settings)
@@ -81,12 +83,12 @@ def _start(settings: Settings, build: BuildApplication, reservation: PortReserva
 
 
 async def _migrate(settings: Settings) -> None:
+    async with Postgres(postgres_source(settings)):  # opening it applies the migrations
+        pass
     if settings.s3.bucket:
         from serving.composition import move_originals  # slow to import
 
         move_originals(settings)
-    async with Postgres(postgres_source(settings)):  # opening it applies the migrations
-        pass
 
 
 def _supervise(backend: ApiBackend) -> int:

@@ -62,3 +62,11 @@ async def test_newer_schema_is_rejected(conninfo: str, migrations: Path) -> None
     newer.unlink()
     with pytest.raises(ServerFailed, match=r"newer Parley.*9001_newer\.sql.*restore a backup"):
         await Postgres(conninfo).open()
+
+
+async def test_a_database_of_the_first_format_is_refused(conninfo: str) -> None:
+    with psycopg.connect(conninfo) as connection:
+        connection.execute("CREATE TABLE migration AS SELECT '0001_journal.sql' AS name")
+    with pytest.raises(ServerFailed, match="Commit acfb02cf still opens it"):
+        await Postgres(conninfo).open()
+    assert list_applied(conninfo) == ["0001_journal.sql"]

@@ -101,17 +101,6 @@ def test_a_proxy_that_always_dies_is_an_error(monkeypatch: pytest.MonkeyPatch) -
     assert deployed == []
 
 
-def test_files_of_an_earlier_version_are_adopted(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(os, "environ", {})
-    settings, process = Settings(state=tmp_path), ProcessId.find(os.getpid())
-    assert process is not None
-    process.write(tmp_path / "house.pid")
-    (tmp_path / "house.token").write_text("earlier")
-    assert find_supervisor(settings) == process
-    configure_ray(settings)
-    assert Path(os.environ["RAY_AUTH_TOKEN_PATH"]).read_text() == "earlier"
-
-
 def test_port_is_refused_while_another_server_is_starting_on_it() -> None:
     code = "import sys; from serving.runtime.backends import PortReservation\n"
     code += "r = PortReservation('127.0.0.1', 0); print(r.share()); sys.stdin.read()"

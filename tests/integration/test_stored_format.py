@@ -1,0 +1,37 @@
+"""Data of another format is refused, and stays as it is."""
+
+from pathlib import Path
+
+import pytest
+
+from tests.cli import run_cli
+
+
+def list_contents(folder: Path) -> dict[Path, tuple[int, int]]:
+    return {path: (path.stat().st_mode, path.stat().st_mtime_ns) for path in (folder, *folder.rglob("*"))}
+
+
+@pytest.fixture
+def state(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    (tmp_path / "postgres" / "data").mkdir(parents=True)
+    (tmp_path / "postgres" / "data" / "PG_VERSION").write_text("18\n")
+    monkeypatch.setenv("PARLEY_STATE", str(tmp_path))
+    return tmp_path
+
+
+@pytest.mark.parametrize(
+    "command",
+    ["serve", "serve --share", "people add ana", "doctor", "rebuild", "backup b", "token ana", "reset --yes", "demo"],
+)
+def test_an_old_state_folder_is_refused(command: str, state: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    before = list_contents(state)
+    assert run_cli(command.split()) == 2
+    message = capsys.readouterr().err
+    assert "git checkout acfb02cf" in message and "/export" in message
+    assert list_contents(state) == before
+
+
+def test_a_newer_state_folder_is_refused(state: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    (state / "postgres" / "format").write_text("999")
+    assert run_cli(["serve"]) == 2
+    assert "a newer Parley" in capsys.readouterr().err
