@@ -8,7 +8,7 @@ RUN apt-get update \
 
 WORKDIR /opt/parley
 
-COPY requirements.lock ./
+COPY requirements/extras.lock ./requirements.lock
 RUN pip install --no-cache-dir --no-deps --require-hashes -r requirements.lock \
  && python -m compileall -q -j 0 -x olefile2 /usr/local/lib/python3.12/site-packages
 

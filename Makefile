@@ -9,30 +9,36 @@ PARLEY := .venv/bin/parley
 ALONE := tests/e2e/test_chaos.py
 NODE_MODULES := tests/oidc_provider/node_modules tests/axe/node_modules
 
-.PHONY: help install demo test test-wheel neo4j-for-tests serve stop lint check unit-tests neo4j npm-for-tests rebuild client lock doctor pictures load clean reset
+.PHONY: help install extras dev demo test test-wheel neo4j-for-tests serve stop lint check unit-tests neo4j npm-for-tests rebuild client lock doctor pictures load clean reset
 
 help: ## List the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' Makefile | sed -E 's/^([a-z0-9-]+):[^#]*## /  make \1\t/' | expand -t 20
 
-.venv/.ready: requirements.lock pyproject.toml
-	@tools/preflight.sh
-	@echo "Installing into .venv ..."
-	@tools/install.sh
+.venv/.ready: requirements/base.lock pyproject.toml
+	@tools/install.sh $<
 	@touch $@
-	@echo "To use the parley command: source .venv/bin/activate"
 
-install: .venv/.ready ## Install everything into .venv
+.venv/.dev: requirements.lock pyproject.toml
+	@tools/install.sh $<
+	@touch $@ .venv/.ready
+
+install: .venv/.ready ## Install Parley with its embedded databases into .venv
+
+extras: ## Add every optional feature: connectors, OCR, voice notes, S3, Gemini and studies
+	@tools/install.sh requirements/extras.lock
+
+dev: .venv/.dev ## Add the extras and the development tools
 
 demo: .venv/.ready ## Let four twins debate a day out, end to end
 	@$(PARLEY) demo
 
-test: .venv/.ready ## Run the full test suite
+test: .venv/.dev ## Run the full test suite
 	@$(MAKE) --no-print-directory neo4j-for-tests npm-for-tests
 	@command -v chromium-headless-shell chromium >/dev/null || echo "NOT RUN: the browser tests. Requires: apt-get install chromium-headless-shell" >&2
 	@$(PY) -m pytest -q $(ALONE)
 	@$(PY) -m pytest --ignore $(ALONE) -n auto --dist loadgroup --no-loadscope-reorder --durations 10
 
-test-wheel: .venv/.ready ## Install the wheels into empty environments and run a room
+test-wheel: .venv/.dev ## Install the wheels into empty environments and run a room
 	@tools/test_wheel.sh
 
 neo4j-for-tests:
@@ -54,14 +60,14 @@ serve: .venv/.ready ## Start the server in the background
 stop: .venv/.ready ## Stop the server
 	@$(PARLEY) stop
 
-lint: .venv/.ready ## Check formatting, lint, dead code, types, import layers and the docs
+lint: .venv/.dev ## Check formatting, lint, dead code, types, import layers and the docs
 	@.venv/bin/ruff format --check . && .venv/bin/ruff check .
 	@$(PY) -m tests.architecture.dead_names
 	@.venv/bin/pyrefly check --summary=none
 	@.venv/bin/lint-imports --no-cache
 	@NO_MKDOCS_2_WARNING=1 .venv/bin/mkdocs build --strict
 
-check: .venv/.ready ## Run the linters and the fast unit tests
+check: .venv/.dev ## Run the linters and the fast unit tests
 	@$(MAKE) --no-print-directory -j2 --output-sync lint unit-tests
 
 unit-tests:
@@ -73,21 +79,20 @@ neo4j: .venv/.ready ## Download and start Neo4j (needs Java 17 and Maven)
 rebuild: .venv/.ready ## Rebuild the Mem0 and graph projections from the journal
 	@$(PARLEY) rebuild
 
-client: .venv/.ready ## Regenerate parley.client from the OpenAPI document
+client: .venv/.dev ## Regenerate parley.client from the OpenAPI document
 	@$(PY) -m tools.generate_client
 
-lock: ## Update requirements.lock from pyproject.toml, keeping existing pins. To upgrade one: LOCK="-P NAME"
-	@source tools/package_index.sh && .venv/bin/uv pip compile pyproject.toml --all-extras --quiet --python .venv \
-	  --generate-hashes --no-header --output-file requirements.lock $(LOCK)
+lock: .venv/.dev ## Update the lock files from pyproject.toml, keeping existing pins. To upgrade one: LOCK="-P NAME"
+	@tools/lock.sh $(LOCK)
 
 doctor: .venv/.ready ## Check the installation, the stores and the LLM
 	@$(PARLEY) doctor
 
-pictures: .venv/.ready ## Update the screenshots in the docs
+pictures: .venv/.dev ## Update the screenshots in the docs
 	@PARLEY_TEST_PICTURES=out/page $(PY) -m pytest -q tests/e2e/page/test_page.py tests/e2e/page/test_one_link.py tests/e2e/page/test_results.py
 	@for picture in docs/images/room*.png docs/images/*-phone.png; do cp out/page/$${picture##*/} $$picture; done
 
-load: .venv/.ready ## Load-test a temporary server with Locust: LOAD="--users 50 --run-time 5m"
+load: .venv/.dev ## Load-test a temporary server with Locust: LOAD="--users 50 --run-time 5m"
 	@tools/load_test.sh $(LOAD)
 
 clean: ## Delete the environment, caches and reports, but no user data

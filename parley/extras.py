@@ -39,7 +39,7 @@ def has_extra(extra: str) -> bool:
 
 def format_install_hint(extra: str) -> str:
     """Return a sentence with an extra's install command. It uses a path, because Parley is not on PyPI."""
-    return f"Run `pip install '.[{extra}]'` in Parley's source folder."
+    return f"In Parley's source folder, run `make extras`, or `pip install '.[{extra}]'` if you installed with pip."
 
 
 def require_extra(extra: str) -> None:

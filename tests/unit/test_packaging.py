@@ -1,6 +1,9 @@
 """Declared dependencies, extras and the client distribution. `make test-wheel` tests the built wheels."""
 
+import re
 import shutil
+from importlib.metadata import metadata
+from packaging.utils import canonicalize_name
 import subprocess
 import sys
 import tomllib
@@ -17,13 +20,36 @@ from tests.cli import run_cli
 
 PROJECT = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["project"]
 CLIENT = tomllib.loads((REPOSITORY / "client" / "pyproject.toml").read_text())
-OPTIONAL = {name: lines for name, lines in PROJECT["optional-dependencies"].items() if name != "dev"}
+OPTIONAL = PROJECT["optional-dependencies"]
 
 
 def test_runtime_dependencies_have_lower_and_upper_bounds() -> None:
     for lines in (PROJECT["dependencies"], *OPTIONAL.values()):
         for requirement in map(Requirement, lines):
             assert "0" not in requirement.specifier and "99999" not in requirement.specifier, requirement
+
+
+def read_pins(lock_file: str) -> dict[str, str]:
+    return dict(re.findall(r"(?m)^([\w.-]+)==(\S+)", (REPOSITORY / lock_file).read_text()))
+
+
+def test_users_get_the_tested_versions_and_no_development_tools() -> None:
+    base, extras = read_pins("requirements/base.lock"), read_pins("requirements/extras.lock")
+    assert base.items() < extras.items() < read_pins("requirements.lock").items()
+    assert {canonicalize_name(Requirement(line).name) for line in PROJECT["dependencies"]} <= base.keys()
+    assert extras.keys().isdisjoint({"pytest", "playwright", "mkdocs", "ruff", "pyrefly", "uv"})
+    assert base.keys().isdisjoint({"boto3", "faster-whisper", "google-api-python-client", "matplotlib", "pyarrow"})
+
+
+def test_the_notice_names_every_shipped_package_with_a_copyleft_licence() -> None:
+    copyleft = set()
+    for name in read_pins("requirements/extras.lock"):
+        package = metadata(name)
+        licences = [package.get("License-Expression", ""), package.get("License", "")[:80]]
+        if re.search(r"\b([AL]?GPL|MPL|SSPL)", " ".join(licences + package.get_all("Classifier", []))):
+            copyleft.add(name)
+    assert "psycopg" in copyleft
+    assert copyleft - set(re.findall(r"[\w-]+", (REPOSITORY / "NOTICE").read_text())) == set()
 
 
 def test_extras_match_pyproject() -> None:
