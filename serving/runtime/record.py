@@ -19,7 +19,6 @@ RAY_TOKEN_FILE = "ray.token"
 RAY_PID_FILE = "ray.pid"
 
 
-
 @dataclass(frozen=True)
 class ServerInfo:
     """A running server: its supervisor process and the base URL of its API."""
@@ -88,5 +87,3 @@ def record_supervisor(settings: Settings, pid: int) -> ProcessId:
         raise ServerFailed(f"The server exited immediately. See {settings.folder / LOG_FILE}")
     process.write(settings.folder / PID_FILE)
     return process
-
-

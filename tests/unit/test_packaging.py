@@ -2,15 +2,15 @@
 
 import re
 import shutil
-from importlib.metadata import metadata
-from packaging.utils import canonicalize_name
 import subprocess
 import sys
 import tomllib
+from importlib.metadata import metadata
 from pathlib import Path
 
 import pytest
 from packaging.requirements import Requirement
+from packaging.utils import canonicalize_name
 
 from parley.errors import RequestError
 from parley.extras import EXTRAS

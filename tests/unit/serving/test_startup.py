@@ -17,8 +17,7 @@ from parley.settings import Settings
 from serving.runtime import driver, lifecycle
 from serving.runtime.backends import PortReservation
 from serving.runtime.progress import MAX_START_S, STALLED_AFTER_S, measure_memory
-from serving.runtime.ray_node import configure_ray
-from serving.runtime.record import ServerInfo, find_supervisor
+from serving.runtime.record import ServerInfo
 
 MB = 1024 * 1024
 
