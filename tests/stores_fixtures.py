@@ -58,7 +58,7 @@ def new_cluster(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @contextmanager
 def copy_cluster(cluster: Path, folder: Path) -> Iterator[Path]:
-    subprocess.run(["cp", "--archive", cluster, folder], check=True)
+    subprocess.run(["cp", "--archive", cluster, cluster.with_name("format"), folder], check=True)
     yield folder
     embedded_postgres.stop(folder)
 
