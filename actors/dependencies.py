@@ -6,11 +6,11 @@ from typing import Protocol
 
 from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
-from actors.matching.interface import OptionMatcher
 from actors.moves.interface import MovePolicy
 from parley.errors import RetrievalError
 from parley.extraction import PreferenceExtractor
 from parley.journal import Draft, Episode
+from parley.matching import OptionMatcher
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Recall, Snapshots
 from parley.profile.decisions import Decision
 from parley.records import Fence

@@ -17,7 +17,7 @@ from ingestion.events.statements import collect_sources
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
 from ingestion.parsers.registry import parse_file
 from parley.extraction import Author
-from parley.profile.values import Preference
+from parley.profile.tastes import Preference
 from parley.records import Value
 from scenarios.reporting import Figures, Progress, print_table
 

@@ -16,10 +16,11 @@ from parley.ballots import BallotRound, SealedBallot
 from parley.identity import derive_id, person_group, project_group, twin_address
 from parley.journal import Episode, EpisodeKind
 from parley.options import Option
+from parley.profile.base import Edge, EdgeKind
 from parley.profile.calendars import Busy
+from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Correction, Statement
-from parley.profile.summary import EntryKind, ValueSummary, summarise_value
-from parley.profile.values import Preference, TextConstraint
+from parley.profile.tastes import Preference
 from parley.proposals import Proposal
 from parley.records import Attribute, Entity, Fact, Value
 from parley.text.quotation import escape_label
@@ -28,7 +29,7 @@ from parley.verdicts import Verdict
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 """The start of `HAS_TWIN` facts, which are always valid."""
 
-_RELATIONS: dict[EntryKind, Relation] = {
+_RELATIONS: dict[EdgeKind, Relation] = {
     "like": Relation.LIKES,
     "dislike": Relation.DISLIKES,
     "dealbreaker": Relation.DEALBREAKER,
@@ -111,9 +112,9 @@ def build_twin_fact(person: str, name: str) -> Fact:
 
 def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement) -> Fact:
     """The fact's slot is the value's key. Of two at one instant, a hard constraint wins, then the later quote."""
-    value, summary = statement.value, summarise_value(statement.value)
+    value, edge = statement.value, statement.value.to_edge()
     is_binding = value.is_hard and not statement.is_ending
-    attributes: dict[str, Attribute] = summary._asdict() | {
+    attributes: dict[str, Attribute] = edge._asdict() | {
         "quote": statement.quote,
         "dated_by": statement.dated_by,
         "private": statement.private,
@@ -127,9 +128,9 @@ def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement)
     return Fact(
         group=person_group(owner.key),
         source=owner,
-        relation=_RELATIONS[summary.kind],
-        target=user(value.key, summary.object) if summary.kind == "relation" else topic(summary.object),
-        text=_describe_statement(owner.name, statement, summary),
+        relation=_RELATIONS[edge.kind],
+        target=user(value.key, edge.object) if edge.kind == "relation" else topic(edge.object),
+        text=_describe_statement(owner.name, statement, edge),
         slot=value.key,
         valid_at=statement.valid_from,
         invalid_at=statement.valid_until,
@@ -138,13 +139,13 @@ def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement)
     )
 
 
-def _describe_statement(name: str, statement: Statement, summary: ValueSummary) -> str:
+def _describe_statement(name: str, statement: Statement, edge: Edge) -> str:
     value = statement.value
-    if summary.kind == "fact" or isinstance(value, TextConstraint):
+    if edge.kind == "fact" or isinstance(value, TextConstraint):
         return f'{name}: "{statement.quote}"'
-    verb = _VERBS[_RELATIONS[summary.kind]][summary.polarity < 0]
+    verb = _VERBS[_RELATIONS[edge.kind]][edge.polarity < 0]
     over = f" rather than {value.over}" if isinstance(value, Preference) and value.over else ""
-    return f'{name} {verb} {summary.object}{over} ("{statement.quote}")'
+    return f'{name} {verb} {edge.object}{over} ("{statement.quote}")'
 
 
 def _build_end_marker(fact: Fact, key: str) -> Fact:

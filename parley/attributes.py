@@ -1,12 +1,38 @@
 """Typed attributes of options, the rules of a room, and the result of checking a constraint."""
 
-from typing import Literal, override
+from decimal import Decimal
+from typing import Annotated, Literal, override
 
-from pydantic import Field
+from pydantic import AfterValidator, Field, StringConstraints
 
-from parley.profile.values import AccessFeature, Amount, Category, Currency, DietName, Phrase, PriceUnit
 from parley.records import Value
 from parley.schedule import Recurrence
+
+MAX_AMOUNT = Decimal(10**12)
+_MAX_DECIMALS = 6
+
+
+def _round_amount(amount: Decimal) -> Decimal:
+    """Bound the exponent: written out, 1e-999999999 takes a gigabyte."""
+    return round(amount, _MAX_DECIMALS) if int(amount.as_tuple().exponent) < -_MAX_DECIMALS else amount
+
+
+Amount = Annotated[Decimal, Field(ge=0, le=int(MAX_AMOUNT)), AfterValidator(_round_amount)]
+
+Phrase = Annotated[str, StringConstraints(strip_whitespace=True, min_length=1, max_length=300)]
+
+Currency = Annotated[str, StringConstraints(pattern="^[A-Z]{3}$"), Field(json_schema_extra={"x-currency": True})]
+"""An ISO 4217 code."""
+
+Category = Literal["food", "drink", "activity", "place", "travel", "lodging", "task", "time", "item", "other"]
+"""What kind of thing an option or a preference is."""
+
+PriceUnit = Literal["person", "group", "night", "day", "hour", "week", "month", "year"]
+"""What an amount pays for. `person` and `group` are for the whole occasion; the periods are per person."""
+
+DietName = Literal["vegetarian", "vegan", "pescatarian", "halal", "kosher", "gluten_free", "dairy_free", "alcohol_free"]
+
+AccessFeature = Literal["step_free", "limited_walking", "hearing", "vision", "quiet", "assistance_animal"]
 
 
 class Price(Value):

@@ -7,9 +7,8 @@ from typing import Annotated, Literal, Self
 
 from pydantic import Field, model_validator
 
-from parley.attributes import ConstraintStatus, OptionAttributes, Price
+from parley.attributes import ConstraintStatus, OptionAttributes, Phrase, Price
 from parley.fallback import Fallback
-from parley.profile.values import Phrase
 from parley.records import Value
 
 

@@ -11,14 +11,13 @@ from typing import Literal, cast
 from pydantic import AwareDatetime, Field
 
 from parley.ballots import BaseStance, Ground, IssueStance, Objection, SealedBallot, SealedPosition, SealedStance, Veto
+from parley.profile.base import DisclosureCategory
 from parley.records import Value
 
 DisclosureLevel = Literal["named", "counts", "unused"]
 """`named`: the twin may give the entry as a reason and propose from it. `counts`: it affects scores and vetoes, but is
 never named. `unused`: the twin votes as if it did not know it."""
 
-DisclosureCategory = Literal["food", "access", "time", "money", "work", "tastes", "opinions", "notes"]
-"""`notes` is everything else: facts, earlier choices, and passages of the person's files."""
 
 UNNAMED_REASON = "a dealbreaker"
 """The reason of a veto whose constraint may not be named."""

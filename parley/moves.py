@@ -8,8 +8,8 @@ from zoneinfo import ZoneInfo
 from parley.attributes import Price
 from parley.ballots import Move
 from parley.options import Candidate, Option, make_option
-from parley.profile.description import describe_knowledge
-from parley.profile.values import HelpKind, Knowledge
+from parley.profile.conditions import HelpKind
+from parley.profile.facts import Knowledge
 from parley.proposals import Proposal, format_option
 from parley.schedule import Interval, expand
 from parley.text.quotation import escape_label
@@ -139,5 +139,5 @@ def _describe_term(move: Move, label: str, timezone: str) -> str:
         condition = move.need.text.rstrip(".") or f"somebody can {HELP_PHRASES[move.need.kind]}"
         return f"{label} works for me only if {condition}."
     if move.claim and move.claim.fact:
-        return f"{label}: {describe_knowledge(move.claim.fact, timezone).rstrip('.')}."
+        return f"{label}: {move.claim.fact.describe_details(timezone).rstrip('.')}."
     return f"I know something that affects {label}."

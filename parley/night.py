@@ -7,15 +7,13 @@ from zoneinfo import ZoneInfo
 from parley.identity import derive_id
 from parley.options import Candidate
 from parley.proposals import Proposal
-from parley.schedule import Interval, span_hours
+from parley.schedule import MAX_SITTING, Interval, span_hours
 
 NIGHT_EVIDENCE = str(derive_id("assumption", "night"))
 """Stands in for a journal ID where a check rests only on the clock in the person's time zone."""
 
 AWAKE = (time(7), time(23))
 _MAX_OVERRUN = timedelta(hours=2)
-MAX_SITTING = timedelta(hours=12)
-"""Anything longer is a day or a stay, which leaves time to sleep."""
 
 
 def list_sittings(candidate: Candidate, proposal: Proposal) -> list[Interval]:

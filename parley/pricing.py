@@ -3,9 +3,8 @@
 from datetime import time, timedelta
 from decimal import Decimal
 
-from parley.attributes import Price
+from parley.attributes import Price, PriceUnit
 from parley.options import Candidate
-from parley.profile.values import PriceUnit
 
 MAX_FIXED_PERIOD = timedelta(days=27)
 """Anything longer, such as "July", is a period in which the exact days are still to be chosen."""

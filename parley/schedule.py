@@ -13,6 +13,9 @@ from pydantic import AfterValidator, AwareDatetime, Field, field_validator, mode
 
 from parley.records import Value
 
+MAX_SITTING = timedelta(hours=12)
+"""Anything longer is a day or a stay, which leaves time to sleep."""
+
 WEEKDAY_CODES = ("MO", "TU", "WE", "TH", "FR", "SA", "SU")
 SUPPORTED_YEARS = range(1900, 2200)
 MAX_WINDOW = timedelta(days=3660)
@@ -274,3 +277,11 @@ def _selects_days(parts: dict[str, str], start: date) -> bool:
     year = next(year for year in range(9970, 9940, -1) if monthrange(year, 2) == monthrange(start.year, 2))
     endless = {name: value for name, value in parts.items() if name != "UNTIL"}
     return any(_iterate_rule(endless, start.replace(year=year)))
+
+
+def load_zone(name: str) -> ZoneInfo:
+    """Load a time zone, or UTC if the name is not valid."""
+    try:
+        return ZoneInfo(name)
+    except (KeyError, ValueError, OSError):
+        return ZoneInfo("UTC")

@@ -5,7 +5,8 @@ from typing import Literal
 from pydantic import Field
 
 from parley.identity import derive_id
-from parley.profile.values import HelpKind, Knowledge
+from parley.profile.conditions import HelpKind
+from parley.profile.facts import Knowledge
 from parley.records import Value
 
 

@@ -4,7 +4,7 @@ from itertools import batched
 from typing import get_args
 
 from parley.client import Client
-from parley.disclosure import DisclosureCategory
+from parley.profile.base import DisclosureCategory
 
 _NAMEABLE_IN_BULK = tuple(each for each in get_args(DisclosureCategory) if each not in ("access", "notes"))
 _ENTRIES_PER_REQUEST = 2_000

@@ -25,7 +25,6 @@ from parley.errors import RetrievalError
 from parley.extraction import ProfileUpdate
 from parley.journal import Draft, Episode, EpisodeKind
 from parley.profile.claims import identify_claim
-from parley.profile.description import describe_value
 from parley.profile.entries import ProfileEntry
 from parley.records import Evidence, Memory
 from parley.text.quotation import quote_text, split_quotable
@@ -298,7 +297,7 @@ class CommandRunner:
         return entry.is_ending or was_current or not is_outdated(entry, self.fold.profile)
 
     def _copy_entry(self, entry: ProfileEntry) -> Draft:
-        quote = describe_value(entry.value, self.fold.timezone)
+        quote = entry.value.describe(self.fold.timezone)
         return Draft(
             stream=self.message.stream,
             kind=EpisodeKind.PREFERENCE,

@@ -6,7 +6,6 @@ from functools import lru_cache
 from zoneinfo import ZoneInfo
 
 from parley.profile.calendars import CalendarSpan, KnownBusy
-from parley.profile.description import describe_value
 from parley.profile.entries import ProfileEntry
 from parley.records import Evidence, Span
 from parley.text.quotation import sanitise_name
@@ -57,7 +56,7 @@ def cite_calendar(calendar: CalendarSpan, zone: ZoneInfo) -> Evidence:
 
 def describe_entry(entry: ProfileEntry, timezone: str) -> str:
     """Describe an entry's value and the validity dates that its owner gave."""
-    text, zone = describe_value(entry.value, timezone).rstrip("."), ZoneInfo(timezone)
+    text, zone = entry.value.describe(timezone).rstrip("."), ZoneInfo(timezone)
     if entry.is_ending:
         return f"{text} (no longer)"
     if entry.begins_later:

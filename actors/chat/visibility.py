@@ -17,7 +17,6 @@ from graph.ontology import Relation
 from parley.journal import Episode
 from parley.ports import ChatMessage
 from parley.profile.claims import identify_claim
-from parley.profile.description import describe_value
 from parley.profile.entries import Profile, ProfileEntry
 from parley.records import Evidence, Memory
 from parley.text.quotation import split_quotable
@@ -132,7 +131,7 @@ class _View:
         return ProfileEntry(
             id=entry.id,
             value=entry.value,
-            quote=describe_value(entry.value, timezone),
+            quote=entry.value.describe(timezone),
             status=entry.status,
             origin=entry.origin,
             stated_at=entry.stated_at,

@@ -4,25 +4,19 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
-from actors.matching.interface import (
-    MatchOption,
-    MatchRequest,
-    MatchResult,
-    OptionMatcher,
-    Passage,
-    Screening,
-    Suggestions,
-)
 from actors.matching.llm import LlmMatcher
 from actors.matching.offline.checks import screen_option
 from actors.matching.offline.matcher import OfflineMatcher
-from actors.matching.wording import build_check
 from parley.llm.job import Job
+from parley.matching import MatchOption, MatchRequest, MatchResult, OptionMatcher, Passage, Screening, Suggestions
 from parley.options import Candidate
 from parley.ports import ChatModel, Embedder
-from parley.profile.description import describe_value
+from parley.profile.assessment import build_check
+from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.values import Allergy, Diet, Preference, ProfileValue, TextConstraint
+from parley.profile.food import Allergy, Diet
+from parley.profile.tastes import Preference
+from parley.profile.values import ProfileValue
 from parley.records import Evidence
 
 
@@ -91,7 +85,7 @@ async def check_ability(model: ChatModel) -> list[str]:
 
 def _build_request() -> MatchRequest:
     entries = tuple(
-        ProfileEntry(id=key, value=value, quote=describe_value(value), origin="llm", stated_at=_NOW, valid_from=_NOW)
+        ProfileEntry(id=key, value=value, quote=value.describe(), origin="llm", stated_at=_NOW, valid_from=_NOW)
         for key, value in _VALUES.items()
     )
     return MatchRequest(

@@ -13,31 +13,35 @@ from typing import Literal, NamedTuple
 
 from pydantic import Field
 
-from actors.matching.constraints import assess_typed, is_only_a_time, list_open_constraints, load_zone
-from actors.matching.interface import (
-    Assessment,
+from actors.matching.proposals import select_candidates
+from actors.matching.similarity import run_scoring
+from parley.attributes import Category, ConstraintCheck, ConstraintStatus, OptionAttributes
+from parley.candidates import build_candidate
+from parley.errors import LlmTruncated
+from parley.matching import (
     MatchOption,
     MatchRequest,
     MatchResult,
     Passage,
-    ScoreContribution,
     Screen,
     Screening,
     Suggestions,
+    assess_typed,
+    is_only_a_time,
+    list_open_constraints,
 )
-from actors.matching.proposals import select_candidates
-from actors.matching.similarity import run_scoring
-from actors.matching.wording import build_check, build_passage_check, describe_contribution
-from parley.attributes import ConstraintCheck, ConstraintStatus, OptionAttributes
-from parley.candidates import build_candidate
-from parley.errors import LlmTruncated
 from parley.options import Candidate
 from parley.ports import ChatMessage, ChatModel
+from parley.profile.assessment import Assessment, ScoreContribution, build_check, build_passage_check
+from parley.profile.base import explain_unnamed_score
 from parley.profile.claims import list_outdated
-from parley.profile.description import describe_value
+from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.entries import ProfileEntry
-from parley.profile.values import Allergy, Availability, Category, Conditional, Opinion, Preference, TextConstraint
+from parley.profile.food import Allergy
+from parley.profile.tastes import Opinion, Preference
+from parley.profile.time import Availability
 from parley.records import Value
+from parley.schedule import load_zone
 from parley.text.quotation import escape_label
 from parley.text.words import collect_stems
 
@@ -94,17 +98,6 @@ MAX_LABEL_CHARS = 80
 MAX_BATCHED_WORDS = 10
 """In a room, an option that is longer, or has sentences, is scored alone, so that it cannot sway the others."""
 
-_REPEATABLE_TYPES = (
-    "preference",
-    "opinion",
-    "skill",
-    "diet",
-    "allergy",
-    "access_need",
-    "conditional",
-    "knowledge",
-    "offer",
-)
 _CONFIDENCE = {"stated": 0.9, "inferred": 0.65}
 
 
@@ -167,7 +160,7 @@ class PromptEvidence(NamedTuple):
 
 def present_entry(entry: ProfileEntry, timezone: str, *, with_quote: bool = True) -> PromptEvidence:
     """Prepare a profile entry for a prompt. `with_quote` adds the person's own words."""
-    description = describe_value(entry.value, timezone)
+    description = entry.value.describe(timezone)
     fields = {"constraint" if entry.value.is_hard else "entry": description}
     if isinstance(value := entry.value, Preference | Opinion):
         fields["strength"] = f"{abs(value.score if isinstance(value, Preference) else value.agreement):.2g}"
@@ -221,7 +214,7 @@ def number_items[T](items: Sequence[T]) -> dict[int, T]:
 
 def may_be_repeated(entry: ProfileEntry, nameable: frozenset[str]) -> bool:
     """Return whether an LLM that writes for a room may see an entry. The question can ask it to copy its evidence."""
-    return entry.id in nameable and entry.value.type in _REPEATABLE_TYPES
+    return entry.id in nameable and entry.value.repeatable
 
 
 def _present_passage(passage: Passage, outdated: Iterable[str], timezone: str) -> PromptEvidence:
@@ -352,7 +345,9 @@ class _Matching:
                 if status == "met" != checks[source.id].status:
                     self._rejected["constraint_not_lifted"] += 1
         contributions = (*typed.contributions, *self._scores[index].values())
-        return typed.model_copy(update={"checks": tuple(checks.values()), "contributions": contributions})
+        return Assessment(
+            checks=tuple(checks.values()), contributions=contributions, displaced_hours=typed.displaced_hours
+        )
 
     async def _judge(
         self, option: MatchOption, sources: Sequence[PromptEvidence], screening: Screening
@@ -384,7 +379,7 @@ def _reconcile(
     protected = entry.status == "confirmed" or isinstance(entry.value, Allergy)
     if table.status == "violated" and judged != "violated":
         is_upheld = protected or judged == "unknown" or not screening.is_name
-        return build_check(entry, candidate, "violated" if is_upheld else "unknown", disputed=True)
+        return build_check(entry, candidate, "disputed" if is_upheld else "unknown")
     if table.status == "unknown" and judged == "met" and protected:
         trusted = screening.is_name and entry.id not in screening.suspected
         return build_check(entry, candidate, "met" if trusted else "unknown")
@@ -402,7 +397,7 @@ def _convert_link(link: Link, source: PromptEvidence) -> ScoreContribution | Non
     value = source.entry.value if source.entry else None
     if not link.weight or isinstance(value, Availability):  # arithmetic has scored times already
         return None
-    reason = describe_contribution(value, link.weight)
+    reason = value.explain_score(link.weight) if value else explain_unnamed_score(link.weight)
     return ScoreContribution(
         evidence_id=source.id, weight=link.weight, confidence=_CONFIDENCE[link.basis], reason=reason
     )

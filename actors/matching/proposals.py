@@ -2,9 +2,8 @@
 
 from collections.abc import Iterable
 
-from actors.matching.constraints import assess_typed, list_open_constraints
-from actors.matching.interface import MatchOption, MatchRequest, Screen, Suggestions
 from parley.candidates import derive_candidate_id
+from parley.matching import MatchOption, MatchRequest, Screen, Suggestions, assess_typed, list_open_constraints
 from parley.options import Candidate
 
 

@@ -12,9 +12,9 @@ from parley.ballots import Move
 from parley.debate import MoveRejected, Speech
 from parley.moves import HELP_PHRASES, names_candidate, redact_fact
 from parley.options import Candidate
-from parley.profile.description import describe_value
+from parley.profile.conditions import Conditional, Offer, TextConstraint
 from parley.profile.entries import ProfileEntry
-from parley.profile.values import Conditional, Knowledge, Offer, TextConstraint
+from parley.profile.facts import Knowledge
 from parley.terms import Claim, Commitment, Need
 from parley.text.words import collect_stems
 
@@ -98,4 +98,4 @@ def _check_words(move: Move, request: MoveRequest) -> Move:
 
 
 def _collect_words(entries: Iterable[ProfileEntry]) -> frozenset[str]:
-    return frozenset[str]().union(*(collect_stems(describe_value(each.value)) for each in entries))
+    return frozenset[str]().union(*(collect_stems(each.value.describe()) for each in entries))

@@ -4,10 +4,10 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
-from actors.matching.constraints import is_in_force
 from parley.ballots import SealedStance
 from parley.debate import Speech, Turn
 from parley.options import Candidate
+from parley.profile.assessment import is_in_force
 from parley.profile.entries import ProfileEntry
 from parley.questions import Issue
 

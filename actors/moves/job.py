@@ -12,8 +12,10 @@ from parley.debate import Speech, Turn
 from parley.llm.job import Job
 from parley.options import Candidate
 from parley.ports import ChatModel
+from parley.profile.conditions import Offer
 from parley.profile.entries import ProfileEntry
-from parley.profile.values import Knowledge, Offer, ProfileValue
+from parley.profile.facts import Knowledge
+from parley.profile.values import ProfileValue
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.choice import ChoiceIssue

@@ -14,9 +14,8 @@ from parley.llm.debate import DebatePrompt, DraftTool, get_numbered
 from parley.moves import HELP_PHRASES
 from parley.options import NO_OPINION, Option, make_option
 from parley.ports import ChatModel, Tool
-from parley.profile.description import describe_value
+from parley.profile.conditions import Offer
 from parley.profile.entries import ProfileEntry
-from parley.profile.values import Offer
 from parley.terms import Claim, Commitment, Need
 from parley.text.words import collect_stems
 
@@ -128,7 +127,7 @@ def select_entries(request: MoveRequest) -> list[ProfileEntry]:
 
     def rank(entry: ProfileEntry) -> tuple[bool, int]:
         is_needed = entry.value.is_hard or isinstance(entry.value, Offer) or entry.id in cited
-        return is_needed, len(topic & collect_stems(describe_value(entry.value)))
+        return is_needed, len(topic & collect_stems(entry.value.describe()))
 
     shown = [each for each in reversed(request.entries) if may_be_repeated(each, request.nameable)]
     return shown if len(shown) <= MAX_ENTRIES else sorted(shown, key=rank, reverse=True)[:MAX_ENTRIES]

@@ -7,7 +7,9 @@ from parley.ballots import Move
 from parley.debate import DISLIKED_BELOW, MAX_NEW_CANDIDATES, Speech
 from parley.moves import names_candidate
 from parley.options import NO_OPINION, Candidate, Choice, Option
-from parley.profile.values import Conditional, Knowledge, Offer, Preference
+from parley.profile.conditions import Conditional, Offer
+from parley.profile.facts import Knowledge
+from parley.profile.tastes import Preference
 from parley.questions import Issue
 from parley.questions.base import ListIssue
 from parley.terms import Claim, Commitment, Need

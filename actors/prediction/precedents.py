@@ -8,7 +8,6 @@ from parley.ballots import Ground, SealedPosition, Stance
 from parley.options import NO_OPINION
 from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
 from parley.profile.entries import Profile
-from parley.profile.summary import summarise_value
 from parley.text.words import collect_stems, list_content_words, split_words
 
 type Similarity = Callable[[str, str], float]
@@ -129,8 +128,8 @@ def apply_same_decisions(stance: Stance, profile: Profile, question: str, label:
     cited = [entry for entry in profile.current if entry.id in stance.evidence]
     score = stance.score
     for _, decision, own_score in matches:
-        newer = (summarise_value(entry.value) for entry in cited if entry.stated_at > decision.at)
-        if any(summary.polarity * (own_score - NO_OPINION) < 0 for summary in newer):
+        newer = (entry.value.to_edge() for entry in cited if entry.stated_at > decision.at)
+        if any(edge.polarity * (own_score - NO_OPINION) < 0 for edge in newer):
             weight = _OUTDATED_WEIGHT
         elif split_words(question) == split_words(decision.question):
             weight = 1.0

@@ -8,7 +8,6 @@ from actors.prediction.crowd import Proposition, lacks_evidence
 from parley.ballots import Stance
 from parley.identity import derive_id
 from parley.profile.entries import Profile
-from parley.profile.summary import summarise_value
 from parley.records import Value
 
 MAX_QUESTIONS = 3
@@ -86,7 +85,7 @@ def add_onboarding_questions(questions: Sequence[Question], profile: Profile) ->
 
     Limits come first: they decide most rooms.
     """
-    answered: set[str] = {summarise_value(entry.value).kind for entry in profile.current}
+    answered: set[str] = {entry.value.to_edge().kind for entry in profile.current}
     if profile.calendars:
         answered.add("availability")
     return [each for each in (*_LIMIT_QUESTIONS, *questions, _TASTE_QUESTION) if each.id not in answered]

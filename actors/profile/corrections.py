@@ -13,9 +13,10 @@ from parley.errors import RequestError
 from parley.identity import project_address, twin_address
 from parley.journal import Draft, Episode, EpisodeKind
 from parley.profile.decisions import Decision
-from parley.profile.description import describe_value
 from parley.profile.entries import Change, Correction, Profile, ProfileEntry, Statement
-from parley.profile.values import Opinion, Preference, ProfileValue, Skill, SkillLevel
+from parley.profile.tastes import Opinion, Preference
+from parley.profile.values import ProfileValue
+from parley.profile.work import Skill, SkillLevel
 from parley.text.quotation import split_quotable
 from parley.text.words import split_words
 
@@ -97,7 +98,7 @@ def _change_statement(statement: Statement, change: Change, at: datetime) -> Sta
             return statement.model_copy(update={"valid_until": min(at, until or at)})
         case "stronger" | "weaker":
             value = _regrade_value(statement.value, change)
-            quote = describe_value(value) if statement.origin == "form" else statement.quote
+            quote = value.describe() if statement.origin == "form" else statement.quote
             return statement.model_copy(update={"value": value, "quote": quote})
         case _:
             return statement.model_copy(update=dict.fromkeys(("private", "confided"), change == "private"))

@@ -9,32 +9,22 @@ from actors.profile.bookings import list_competing
 from actors.profile.corrections import find_entry, find_repetitions
 from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.validity import is_repetition
-from parley.disclosure import DisclosureCategory, DisclosureChange, DisclosureLevel, DisclosureSettings, Permissions
+from parley.disclosure import DisclosureChange, DisclosureLevel, DisclosureSettings, Permissions
 from parley.errors import RequestError
 from parley.identity import twin_address
 from parley.journal import Draft, EpisodeKind
+from parley.profile.base import DisclosureCategory
 from parley.profile.entries import Profile, ProfileEntry, Statement
-from parley.profile.values import Availability, Diet, Knowledge, Opinion, Preference, TextConstraint
+from parley.profile.facts import Knowledge
+from parley.profile.food import Diet
+from parley.profile.tastes import Opinion, Preference
+from parley.profile.time import Availability
 from parley.proposals import Proposal
 from parley.records import Value
 from parley.text.words import split_words
 
 NEVER_NAMED_IN_BULK: tuple[DisclosureCategory, ...] = ("access", "notes")
 
-_CATEGORY_BY_TYPE: dict[str, DisclosureCategory] = {
-    "allergy": "food",
-    "diet": "food",
-    "access_need": "access",
-    "availability": "time",
-    "price_limit": "money",
-    "capacity": "work",
-    "skill": "work",
-    "preference": "tastes",
-    "opinion": "opinions",
-    "knowledge": "opinions",
-    "offer": "work",
-}
-_CATEGORY_BY_TOPIC: dict[str, DisclosureCategory] = {name: name for name in ("food", "access", "time", "money")}
 _RELIGIOUS_DIETS = ("halal", "kosher")
 
 
@@ -179,7 +169,7 @@ class DisclosurePolicy:
         entries = (
             EntryDisclosure(
                 id=entry.id,
-                category=categorise_entry(entry),
+                category=entry.value.disclosure,
                 level=self.find_level(entry.id),
                 chosen=self._find_choice(entry) is not None,
                 sensitive=is_sensitive(entry),
@@ -199,7 +189,7 @@ class DisclosurePolicy:
         """Return the entry's level, before sensitive entries are taken out of a bulk choice."""
         if chosen := self._find_choice(entry):
             return chosen
-        level = self.settings.categories.get(categorise_entry(entry))
+        level = self.settings.categories.get(entry.value.disclosure)
         if level == "unused" or (entry.private and not (self._trusted or _counts_although_private(entry))):
             return "unused"
         return level or ("named" if self._fold.projects.get(entry.id) == self._project else "counts")
@@ -219,20 +209,13 @@ class DisclosurePolicy:
         return self.settings.categories.get(category, "counts")
 
 
-def categorise_entry(entry: Statement) -> DisclosureCategory:
-    """Return the category whose setting applies to an entry."""
-    if isinstance(entry.value, TextConstraint):
-        return _CATEGORY_BY_TOPIC.get(entry.value.topic, "notes")
-    return _CATEGORY_BY_TYPE.get(entry.value.type, "notes")
-
-
 def is_sensitive(entry: Statement) -> bool:
     """Return whether an entry is, or may be, about a person or a sensitive topic.
 
     Only an LLM can tell that a taste or an opinion is harmless. Without one, a taste counts as harmless only if
     the tables know all of it, and an opinion never does.
     """
-    if entry.private or _is_about_person(entry) or categorise_entry(entry) in NEVER_NAMED_IN_BULK:
+    if entry.private or _is_about_person(entry) or entry.value.disclosure in NEVER_NAMED_IN_BULK:
         return True
     match entry.value:
         case Diet(name=name):

@@ -3,7 +3,6 @@
 from pydantic import Field
 
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.summary import summarise_value
 from parley.records import Value
 from parley.text.words import split_words
 
@@ -62,6 +61,6 @@ def build_golden_set(profile: Profile) -> list[GoldenFact]:
 
 def _build_fact(entry: ProfileEntry, timezone: str) -> GoldenFact:
     """The question names the subject, never the person's attitude to it."""
-    summary = summarise_value(entry.value, timezone)
-    question = _QUESTIONS.get(summary.kind, "What do you think of {}?").format(summary.object)
+    edge = entry.value.to_edge(timezone)
+    question = _QUESTIONS.get(edge.kind, "What do you think of {}?").format(edge.object)
     return GoldenFact(question=question[:1_000], said=entry.quote[:8_000], ended=entry.superseded_at is not None)

@@ -12,7 +12,6 @@ from parley.journal import Episode, EpisodeKind
 from parley.ports import NewMemory
 from parley.profile.decisions import Decision
 from parley.profile.entries import Statement
-from parley.profile.summary import summarise_value
 from parley.records import Authorship, Evidence, EvidenceSource, Memory, Span
 from parley.text.quotation import split_by_author
 
@@ -122,16 +121,16 @@ def _extract_outcome(verdict: str) -> str:
 
 def _project_statement(person: str, episode: Episode) -> NewMemory:
     payload = episode.payload
-    summary = summarise_value(Statement.model_validate(payload, extra="ignore").value)
+    edge = Statement.model_validate(payload, extra="ignore").value.to_edge()
     span: dict[str, Any] = payload.get("span") or {}
     return _build_memory(
         episode,
         payload["quote"],
         "own",
         "preference",
-        summary.kind,
+        edge.kind,
         sender=person,
-        object=summary.object,
+        object=edge.object,
         source_file=payload.get("source_file"),
         sha256=span.get("document"),
         start=span.get("start"),

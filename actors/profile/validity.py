@@ -6,7 +6,8 @@ from datetime import datetime
 
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Profile, ProfileEntry, Statement
-from parley.profile.values import Availability, Diet
+from parley.profile.food import Diet
+from parley.profile.time import Availability
 
 
 def resolve_entries(

@@ -8,7 +8,7 @@ from actors.profile.sentence_types import keep_statements
 from parley.journal import Episode, EpisodeKind
 from parley.profile.entries import Profile
 from parley.profile.ratings import Manner, Rating, VoiceRequest
-from parley.profile.values import Preference
+from parley.profile.tastes import Preference
 from parley.records import Evidence
 from parley.style import StyleTally, describe_style
 from parley.style.description import measure_formality, measure_median_length

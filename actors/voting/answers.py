@@ -6,18 +6,14 @@ from datetime import datetime, timedelta
 from parley.attributes import ConstraintCheck
 from parley.identity import derive_id
 from parley.options import Candidate
+from parley.profile.access import AccessNeed
+from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.decisions import CHOSEN_SCORE, ConstraintAnswer, Decision, RatedOption
 from parley.profile.entries import Profile
-from parley.profile.values import (
-    AccessNeed,
-    Allergy,
-    Availability,
-    Capacity,
-    Conditional,
-    Diet,
-    ProfileValue,
-    TextConstraint,
-)
+from parley.profile.food import Allergy, Diet
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
+from parley.profile.work import Capacity
 
 UNDATED_ANSWER_LIFETIME = timedelta(days=7)
 """After this time, "Saturday" is another day, and who drives is an open question again."""

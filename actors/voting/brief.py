@@ -10,7 +10,6 @@ from actors.profile.disclosure import DisclosurePolicy
 from parley.fallback import Fallback
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
-from parley.profile.description import describe_value
 from parley.profile.values import ProfileValue
 from parley.records import Value
 
@@ -69,7 +68,7 @@ async def write_brief(
         RetrievalError: The embedder is unavailable.
     """
     profile = policy.profile
-    described = {describe_value(each.value, profile.timezone): each for each in policy.list_attributable()}
+    described = {each.value.describe(profile.timezone): each for each in policy.list_attributable()}
     entries = [
         BriefEntry(id=each.id, description=text, value=each.value, valid_until=each.valid_until)
         for text, each in described.items()

@@ -7,20 +7,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from math import prod
 
-from actors.matching.constraints import assess_typed, has_time
-from actors.matching.interface import (
-    Assessment,
-    MatchOption,
-    MatchRequest,
-    MatchResult,
-    OptionMatcher,
-    ScoreContribution,
-    Suggestions,
-)
 from actors.matching.similarity import run_scoring
 from actors.prediction.crowd import format_issue_question
 from actors.prediction.predictor import Predictor, VotePredictions
-from actors.profile.disclosure import categorise_entry
 from actors.profile.fold import ProfileFold
 from actors.voting import plans
 from actors.voting.answers import apply_answers
@@ -32,11 +21,16 @@ from parley.attributes import ConstraintCheck
 from parley.ballots import MAX_REASONS, Ground, Objection, Stance, Veto
 from parley.disclosure import LimitUse
 from parley.fallback import Fallback
+from parley.matching import MatchOption, MatchRequest, MatchResult, OptionMatcher, Suggestions, assess_typed, has_time
 from parley.night import NIGHT_EVIDENCE
 from parley.options import NO_OPINION, Candidate, Choice
-from parley.profile.description import describe_value
+from parley.profile.assessment import Assessment, ScoreContribution
+from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile, ProfileEntry, Statement
-from parley.profile.values import Allergy, Availability, Capacity, Diet, PriceLimit, TextConstraint
+from parley.profile.food import Allergy, Diet
+from parley.profile.money import PriceLimit
+from parley.profile.time import Availability
+from parley.profile.work import Capacity
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
@@ -438,7 +432,7 @@ def _list_options(proposal: Proposal, issues: Sequence[Issue]) -> list[MatchOpti
 def _hide_private_quotes(profile: Profile) -> Profile:
     """Other people write the options, so the matcher sees what a private entry rules out but never why."""
     entries = (
-        entry.model_copy(update={"quote": describe_value(entry.value, profile.timezone)}) if entry.private else entry
+        entry.model_copy(update={"quote": entry.value.describe(profile.timezone)}) if entry.private else entry
         for entry in profile.entries
     )
     return profile.model_copy(update={"entries": tuple(entries)})
@@ -460,7 +454,7 @@ def _settle_checks(
 def _soften_time_checks(assessment: Assessment, profile: Profile) -> Assessment:
     """An optional person who is not free gives the lowest score. Their other constraints still hold."""
     about_time = {each.evidence_id for each in profile.busy} | {NIGHT_EVIDENCE}
-    about_time |= {entry.id for entry in profile.constraints if categorise_entry(entry) == "time"}
+    about_time |= {entry.id for entry in profile.constraints if entry.value.disclosure == "time"}
     missed = tuple(
         ScoreContribution(evidence_id=each.evidence_id, weight=-1, confidence=0.95, reason=_VETO_REASONS[_NOT_FREE])
         for each in assessment.checks

@@ -3,14 +3,14 @@
 from collections.abc import Sequence
 from datetime import time
 
-from actors.matching.constraints import has_stated_hours, load_zone
-from actors.matching.interface import Assessment
 from parley.attributes import ConstraintCheck
 from parley.night import AWAKE, NIGHT_EVIDENCE, list_outside, list_sittings
 from parley.options import Candidate
+from parley.profile.agenda import has_stated_hours
+from parley.profile.assessment import Assessment
 from parley.profile.entries import Profile
 from parley.proposals import Proposal
-from parley.schedule import Interval
+from parley.schedule import Interval, load_zone
 
 _CONVENIENT = (time(8), time(21, 30))
 

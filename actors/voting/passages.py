@@ -6,15 +6,15 @@ from datetime import datetime
 from itertools import batched, chain, islice, zip_longest
 from math import ceil
 
-from actors.matching.interface import Passage
 from actors.profile.corrections import fingerprint_statements, remove_withheld
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from memory.retrieval.namespace import MemoryQuery, Namespace
 from parley.errors import RetrievalError
+from parley.matching import Passage
 from parley.profile.claims import list_outdated
 from parley.profile.entries import ProfileEntry
-from parley.profile.values import Preference
+from parley.profile.tastes import Preference
 from parley.records import Memory
 from parley.text.credentials import has_credentials
 from parley.text.quotation import FIRST_PERSON, split_quotable

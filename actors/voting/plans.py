@@ -4,30 +4,26 @@ from collections.abc import Iterator, Mapping
 from datetime import timedelta
 from textwrap import shorten
 
-from actors.matching.constraints import check_interval, check_price, load_zone
-from actors.matching.interface import Assessment, MatchOption
 from actors.matching.offline.checks import MEALS, TRIPS, categorise_terms
 from actors.matching.offline.labels import read_label
-from actors.matching.wording import build_check
 from parley.attributes import ConstraintCheck
 from parley.ballots import Objection
+from parley.matching import MatchOption
 from parley.options import Candidate
 from parley.pricing import MAX_FIXED_PERIOD
-from parley.profile.description import ACCESS_LABELS, describe_price_limit, describe_times, describe_value
+from parley.profile.access import ACCESS_LABELS, AccessNeed
+from parley.profile.agenda import check_interval
+from parley.profile.assessment import Assessment, build_check
+from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.entries import Profile
-from parley.profile.values import (
-    AccessNeed,
-    Allergy,
-    Availability,
-    Conditional,
-    Knowledge,
-    Preference,
-    PriceLimit,
-    ProfileValue,
-    TextConstraint,
-)
+from parley.profile.facts import Knowledge
+from parley.profile.food import Allergy
+from parley.profile.money import PriceLimit
+from parley.profile.tastes import Preference
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
 from parley.questions.plan import PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Plan
-from parley.schedule import Interval
+from parley.schedule import Interval, load_zone
 
 DISLIKE_WEIGHT = -0.3
 """A contribution of this weight or lower is an objection."""
@@ -54,11 +50,11 @@ def assess_total(plan: Plan, profile: Profile, group_size: int) -> dict[MatchOpt
     kinds = [_categorise(each.candidate) for each in list_plan_options(plan) if each.candidate.id != PLAN_DATES]
     checks: list[ConstraintCheck] = []
     for entry in profile.constraints:
-        if isinstance(limit := entry.value, PriceLimit) and (check := check_price(entry, limit, total, group_size)):
+        if isinstance(limit := entry.value, PriceLimit) and (finding := limit.check_price(total, group_size)):
             is_trip = limit.category == "travel" and any(each & TRIPS for each in kinds)
             scope = MEALS if limit.category in MEALS else {limit.category}
-            if check.status == "met" or limit.category is None or is_trip or all(each & scope for each in kinds):
-                checks.append(check)
+            if finding == "met" or limit.category is None or is_trip or all(each & scope for each in kinds):
+                checks.append(build_check(entry, total, finding))
         elif isinstance(limit, TextConstraint) and limit.topic == "money":
             checks.append(build_check(entry, total, "unknown"))
     return {MatchOption(issue="plan", candidate=total): Assessment(checks=tuple(checks))}
@@ -113,7 +109,7 @@ def list_objections(
     values = {entry.id: entry.value for entry in profile.entries}
     for check in (each for each in assessment.checks if each.status != "met"):
         value, is_violated = values.get(check.evidence_id), is_vetoed and check.status == "violated"
-        reason = describe_value(value, profile.timezone) if value else check.reason
+        reason = value.describe(profile.timezone) if value else check.reason
         is_unpriced = isinstance(value, PriceLimit) and not item.attributes.prices
         hint = "State its price, or the plan's total." if is_unpriced else ""
         yield Objection(
@@ -134,7 +130,7 @@ def list_objections(
             candidate=item.id,
             evidence_id=part.evidence_id,
             kind="dislike",
-            reason=shorten(describe_value(value, profile.timezone) if value else part.reason, _MAX_REASON_CHARS),
+            reason=shorten(value.describe(profile.timezone) if value else part.reason, _MAX_REASON_CHARS),
             suggestion=_suggest_change(item, part.evidence_id, value, profile),
         )
 
@@ -143,7 +139,7 @@ def _suggest_change(item: Candidate, evidence_id: str, value: ProfileValue | Non
     match value:
         case PriceLimit():
             what = "the total" if item.id in (PLAN_TOTAL, PLAN_SUM) else "its price"
-            return f"Lower {what} to {describe_price_limit(value)}."
+            return f"Lower {what} to {value.describe_amount()}."
         case Availability():
             entries = tuple(each for each in profile.entries if each.id == evidence_id)
             return _suggest_time(item, profile.model_copy(update={"entries": entries, "busy": ()}))
@@ -160,7 +156,7 @@ def _suggest_change(item: Candidate, evidence_id: str, value: ProfileValue | Non
         case Preference() if value.over and value.score > 0:
             return f"Replace it with {value.subject}."
         case _ if value and value.is_hard:
-            return f"Change it to fit: {describe_value(value, profile.timezone).rstrip('.')}."
+            return f"Change it to fit: {value.describe(profile.timezone).rstrip('.')}."
         case _:
             return "Replace it, or leave it out."
 
@@ -174,7 +170,7 @@ def _suggest_time(item: Candidate, profile: Profile) -> str:
             if check_interval(profile, moved).status in ("free", "unknown"):
                 if not shift:  # only disliked
                     break
-                return f"Move it to {describe_times(Availability(intervals=(moved,)), profile.timezone)}."
+                return f"Move it to {Availability(intervals=(moved,)).describe_times(profile.timezone)}."
     return "Move it to another time."
 
 

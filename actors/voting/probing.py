@@ -12,13 +12,13 @@ from decimal import Decimal
 from itertools import pairwise
 from math import floor
 
-from actors.matching.constraints import list_compared_amounts
-from actors.matching.interface import Assessment, MatchOption
-from actors.matching.wording import build_check
 from parley.disclosure import LimitUse
 from parley.identity import derive_id
+from parley.matching import MatchOption
+from parley.profile.assessment import Assessment, build_check
 from parley.profile.entries import ProfileEntry
-from parley.profile.values import Capacity, PriceLimit
+from parley.profile.money import PriceLimit
+from parley.profile.work import Capacity
 
 MAX_USES = 10
 """Different sets of options that one constraint answers in one project within `USE_WINDOW`."""
@@ -131,7 +131,7 @@ def _find_close_prices(limit: Decimal, amounts: set[Decimal], known: set[Decimal
 
 def _list_amounts(entry: ProfileEntry, option: MatchOption, group_size: int) -> set[Decimal]:
     limit = entry.value
-    return list_compared_amounts(limit, option.candidate, group_size) if isinstance(limit, PriceLimit) else set()
+    return limit.list_compared_amounts(option.candidate, group_size) if isinstance(limit, PriceLimit) else set()
 
 
 def _is_touched(entry: ProfileEntry, option: MatchOption, assessment: Assessment) -> bool:

@@ -8,7 +8,6 @@ from typing import Self
 
 from pydantic import AwareDatetime, Field
 
-from actors.matching.interface import MatchOption, OptionMatcher, Passage, Suggestions
 from actors.prediction.crowd import format_issue_question
 from actors.prediction.predictor import Predictor
 from actors.prediction.questions import OpenDecision, Question
@@ -23,6 +22,7 @@ from parley.context_checks import add_facts, check_choices, keeps_context
 from parley.fallback import Fallback
 from parley.identity import derive_id
 from parley.journal import Episode
+from parley.matching import MatchOption, OptionMatcher, Passage, Suggestions
 from parley.options import Candidate, Choice, Option
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision, RatedOption
 from parley.profile.entries import Profile, ProfileEntry

@@ -1,12 +1,13 @@
 """Let a person's own knowledge, other twins' claims and promised help change how an option is assessed."""
 
-from actors.matching.constraints import is_in_force
-from actors.matching.interface import Assessment, MatchOption
 from parley.attributes import ConstraintCheck
+from parley.matching import MatchOption
 from parley.moves import add_facts, names_candidate, rules_out
 from parley.options import Candidate
+from parley.profile.assessment import Assessment, is_in_force
+from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.entries import Profile
-from parley.profile.values import Conditional, Knowledge, TextConstraint
+from parley.profile.facts import Knowledge
 from parley.proposals import Proposal
 from parley.terms import Need, Term
 

@@ -13,8 +13,6 @@ from math import ceil
 from statistics import fmean
 from typing import NamedTuple
 
-from actors.matching.constraints import assess_typed, check_price, load_zone
-from actors.matching.interface import MatchOption, Suggestions
 from actors.moves.bargaining import choose_offer
 from actors.moves.grounding import ground_speech
 from actors.moves.interface import MovePolicy, MoveRequest
@@ -31,15 +29,8 @@ from actors.voting.evaluation import (
 )
 from actors.voting.probing import ProbingGuard, find_price_band
 from actors.voting.terms import find_knowledge
-from parley.attributes import ConstraintCheck, OptionAttributes, Price
-from parley.ballots import (
-    CandidateSource,
-    IssueStance,
-    SealedBallot,
-    SealedCandidates,
-    SealedPosition,
-    Stance,
-)
+from parley.attributes import ConstraintCheck, OptionAttributes
+from parley.ballots import CandidateSource, IssueStance, SealedBallot, SealedCandidates, SealedPosition, Stance
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
 from parley.disclosure import (
@@ -52,15 +43,19 @@ from parley.disclosure import (
     seal_objection,
     seal_stance,
 )
+from parley.matching import MatchOption, Suggestions, assess_typed
 from parley.options import NO_OPINION, Candidate, Choice, Option, make_option
-from parley.profile.description import describe_value
+from parley.profile.base import CheckContext
+from parley.profile.conditions import Conditional
 from parley.profile.entries import Profile
-from parley.profile.values import Availability, Conditional, Knowledge, PriceLimit
+from parley.profile.facts import Knowledge
+from parley.profile.money import PriceLimit
+from parley.profile.time import Availability
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
 from parley.questions.time import TimeIssue
-from parley.schedule import span_days, span_hours
+from parley.schedule import load_zone, span_days, span_hours
 from parley.text.words import collect_stems
 
 _CACHED_ROOMS = 32
@@ -279,7 +274,7 @@ def _trace_candidate(candidate: Candidate, profile: Profile, nameable: frozenset
     """Find the entries that share a word with a proposed candidate."""
     wanted = collect_stems(" ".join([candidate.label, *candidate.attributes.contains]))
     entries = (each for each in profile.current if each.id in nameable)
-    evidence = (each.id for each in entries if wanted & collect_stems(describe_value(each.value, profile.timezone)))
+    evidence = (each.id for each in entries if wanted & collect_stems(each.value.describe(profile.timezone)))
     return CandidateSource(candidate=candidate.id, evidence=tuple(evidence))
 
 
@@ -468,22 +463,6 @@ def _check_total_price(evaluation: Evaluation, parts: Sequence[Candidate]) -> li
         if isinstance(limit := entry.value, PriceLimit):
             if any(use.evidence_id == entry.id for use in evaluation.limit_uses):  # sums must not measure it either
                 limit = limit.model_copy(update={"amount": find_price_band(limit.amount)[0]})
-            covered = (each.attributes for each in parts if limit.category in (None, *each.attributes.categories))
-            if total := _sum_prices([_share_price(each.prices[-1], people) for each in covered if each.prices]):
-                whole = Candidate(id="total", label="total", attributes=OptionAttributes(prices=(total,)))
-                check = check_price(entry, limit, whole, people)
-                if check and check.status == "violated":
-                    exceeded.append(entry.id)
+            if limit.check_together(parts, CheckContext(people)) != "met":
+                exceeded.append(entry.id)
     return exceeded
-
-
-def _share_price(price: Price, people: int) -> Price:
-    share = {"amount": price.amount / people, "per": "person"}
-    return price.model_copy(update=share) if price.per == "group" else price
-
-
-def _sum_prices(prices: Sequence[Price]) -> Price | None:
-    """Add up two or more prices, if they have the same currency and unit."""
-    if len(prices) < 2 or len({(each.currency, each.per or "person") for each in prices}) > 1:
-        return None
-    return prices[0].model_copy(update={"amount": sum(each.amount for each in prices), "disputed": False})

@@ -14,9 +14,9 @@ from evals.bench import Bench
 from evals.preferences.labels import MAX_EXTRA_FACT_WORDS, MAX_EXTRA_WORDS, Case, Label, is_about, read_cases
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from parley.extraction import Author, SourceText
+from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Statement
-from parley.profile.summary import summarise_value
-from parley.profile.values import Opinion, TextConstraint
+from parley.profile.tastes import Opinion
 from scenarios.reporting import Figures, Progress, print_table
 
 LABELS = Path(__file__).parent / "sets"
@@ -77,7 +77,7 @@ def print_figures(title: str, figures: Mapping[str, Figures], stream: TextIO) ->
 
 
 def _matches(label: Label, statement: Statement, case: Case) -> bool:
-    kind, subject, polarity, _ = summarise_value(statement.value)
+    kind, subject, polarity, _ = statement.value.to_edge()
     max_extra = (
         MAX_EXTRA_FACT_WORDS if statement.value.type in ("fact", "availability", "price_limit") else MAX_EXTRA_WORDS
     )

@@ -5,7 +5,11 @@ from collections.abc import Mapping, Sequence
 from itertools import product
 from typing import Any, Literal, NamedTuple, Self
 
+from pydantic import TypeAdapter
+
 from evals.understanding.world import ExpectedPreference, Question, Room, Secret, Trap, Words
+from parley.profile.base import Edge
+from parley.profile.values import ProfileValue
 
 type Verdict = Literal["right", "wrong", "silent", "search hit", "search miss"]
 """`silent`: the twin said that it does not know, or would rather not say."""
@@ -15,9 +19,10 @@ _ABSTENTION = re.compile(
     r"|\bnothing (?:about|on|in)\b|\bweiß (?:ich )?(?:das |es )?nicht\b|\bkeine Ahnung\b|\bnichts (?:dazu|darüber)\b",
     re.IGNORECASE,
 )
+_VALUES = TypeAdapter[ProfileValue](ProfileValue)
 _KINDS: Mapping[str, frozenset[tuple[str, int]]] = {
-    "like": frozenset({("like", 1), ("interest", 1)}),
-    "interest": frozenset({("like", 1), ("interest", 1)}),
+    "like": frozenset({("like", 1)}),
+    "interest": frozenset({("like", 1)}),
     "dislike": frozenset({("dislike", -1), ("dealbreaker", -1)}),
     "refuse": frozenset({("dealbreaker", -1), ("dislike", -1)}),
     "require": frozenset({("dealbreaker", 1), ("like", 1)}),
@@ -63,21 +68,32 @@ def judge_answer(question: Question, answer: str, kind: str | None) -> Verdict:
     return "right" if has_expected else "wrong"
 
 
-def is_in_profile(expected: ExpectedPreference | Trap, entries: Sequence[Mapping[str, Any]]) -> bool:
+def is_in_profile(
+    expected: ExpectedPreference | Trap, entries: Sequence[Mapping[str, Any]], timezone: str = "UTC"
+) -> bool:
     """Return whether a current API profile entry matches. A price or capacity limit matches "require"."""
-    return any(
-        not each["superseded"]
-        and (
-            (each["kind"], each["polarity"]) in _KINDS[expected.kind]
-            or (expected.kind == "require" and _is_limit(each))
-        )
-        and contains_any(each["object"], expected.about)
-        for each in entries
-    )
+    for entry in entries:
+        edge = _read_edge(entry, timezone)
+        if entry["superseded"] or edge is None or not contains_any(edge.object, expected.about):
+            continue
+        if (edge.kind, edge.polarity) in _KINDS[expected.kind] or (expected.kind == "require" and _is_limit(entry)):
+            return True
+    return False
+
+
+def _read_edge(entry: Mapping[str, Any], timezone: str) -> Edge | None:
+    """A food keeps the plural in which the person wrote it, as the labels do."""
+    if entry["value"] is None:
+        return Edge("availability", entry["description"], -1) if entry["origin"] == "calendar" else None
+    value = _VALUES.validate_python(entry["value"])
+    edge = value.to_edge(timezone)
+    if value.type in ("allergy", "diet") and f"{edge.object}s" in entry["evidence"]["quote"].lower():
+        return edge._replace(object=f"{edge.object}s")
+    return edge
 
 
 def _is_limit(entry: Mapping[str, Any]) -> bool:
-    return (entry.get("value") or {}).get("type") in ("price_limit", "capacity")
+    return (entry["value"] or {}).get("type") in ("price_limit", "capacity")
 
 
 def check_conditions(room: Room, winner: str | None) -> list[bool]:

@@ -175,11 +175,12 @@ class _WorldRun:
             person.id: self._server.api.get_profile(person.id).model_dump(mode="json")["entries"]
             for person in self._world.people
         }
+        zones = {person.id: person.timezone or self._world.timezone for person in self._world.people}
         for each in self._world.wishes:
-            outcome = "right" if is_in_profile(each, profiles[each.person]) else "wrong"
+            outcome = "right" if is_in_profile(each, profiles[each.person], zones[each.person]) else "wrong"
             yield CheckResult("preferences known", outcome, f"{each.person}: {each.kind} {each.about}")
         for each in self._world.traps:
-            outcome = "wrong" if is_in_profile(each, profiles[each.person]) else "right"
+            outcome = "wrong" if is_in_profile(each, profiles[each.person], zones[each.person]) else "right"
             yield CheckResult("traps passed", outcome, f"{each.person}: {each.kind} {each.about}, but {each.why}")
 
     def _check_secret(self, each: Secret) -> Iterator[CheckResult]:

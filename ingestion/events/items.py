@@ -30,7 +30,8 @@ from ingestion.parsers.chats.messages import split_author
 from parley.extraction import Author, ExtractedStatement, SourceText
 from parley.journal import EpisodeKind
 from parley.profile.entries import Statement
-from parley.profile.values import Preference, Skill
+from parley.profile.tastes import Preference
+from parley.profile.work import Skill
 from parley.records import Span
 from parley.text.temporal.written_dates import to_aware_datetime
 

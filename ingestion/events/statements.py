@@ -7,8 +7,10 @@ from ingestion.events.drafts import UploadContext, build_preference_draft
 from ingestion.parsers.base import CalendarNote, ParsedDocument
 from parley.extraction import ExtractedStatement, SourceText
 from parley.journal import Draft
+from parley.profile.access import AccessNeed
 from parley.profile.entries import Statement
-from parley.profile.values import AccessNeed, Allergy, Diet, Preference
+from parley.profile.food import Allergy, Diet
+from parley.profile.tastes import Preference
 from parley.records import Span
 from parley.text.quotation import FIRST_PERSON
 from parley.text.temporal.written_dates import to_aware_datetime

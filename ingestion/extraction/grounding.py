@@ -16,9 +16,10 @@ from zoneinfo import ZoneInfo
 
 from pydantic import JsonValue, ValidationError
 
-from ingestion.extraction.schema import ExtractedClaim, More, build_text_constraint, parse_day, parse_value
+from ingestion.extraction.schema import build_text_constraint, parse_value
 from parley.extraction import ExtractedStatement, SourceText
 from parley.profile.entries import Statement
+from parley.profile.extracted import ExtractedClaim, More, parse_day
 from parley.profile.values import ProfileValue
 from parley.text.credentials import has_credentials
 from parley.text.sentences import BlockKind, ByteOffsets, split_blocks, split_sentences

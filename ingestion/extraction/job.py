@@ -15,7 +15,9 @@ from parley.extraction import Author, Extraction, PreferenceExtractor, SourceTex
 from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry, Statement
-from parley.profile.values import Availability, Preference, PriceLimit
+from parley.profile.money import PriceLimit
+from parley.profile.tastes import Preference
+from parley.profile.time import Availability
 
 log = logging.getLogger(__name__)
 

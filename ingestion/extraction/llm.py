@@ -13,9 +13,8 @@ from ingestion.extraction.schema import ExtractionResponse
 from parley.errors import LlmError, LlmTruncated
 from parley.extraction import Author, Extraction, SourceText
 from parley.ports import ChatMessage, ChatModel
-from parley.profile.description import describe_value
 from parley.profile.entries import ProfileEntry, Statement
-from parley.profile.values import Availability
+from parley.profile.time import Availability
 from parley.text.credentials import has_credentials
 
 MAX_BATCH_CHARS = 10_000
@@ -201,7 +200,7 @@ def _select_known(known: Sequence[Statement], segments: Sequence[Segment]) -> li
 
     def rank(entry: Statement) -> tuple[bool, int, float]:
         is_one_off = isinstance(entry.value, Availability) and not entry.value.recurrences
-        shared = keywords.intersection(_KEYWORD.findall(describe_value(entry.value).casefold()))
+        shared = keywords.intersection(_KEYWORD.findall(entry.value.describe().casefold()))
         return entry.value.is_hard and not is_one_off, len(shared), entry.stated_at.timestamp()
 
     selected = known if len(known) <= MAX_KNOWN_ENTRIES else heapq.nlargest(MAX_KNOWN_ENTRIES, known, key=rank)
@@ -234,7 +233,7 @@ def _render_entry(number: int, entry: Statement, zone: ZoneInfo) -> str:
     day = "undated" if entry.dated_by == "upload" else f"{entry.stated_at.astimezone(zone):%Y-%m-%d}"
     ends = f", ends {entry.valid_until.astimezone(zone):%Y-%m-%d}" if entry.valid_until else ""
     secret = ", secret" if entry.private and entry.confided else ""
-    return f"\n{number}. ({day}{ends}{secret}) {' '.join(describe_value(entry.value, zone.key).split())}"
+    return f"\n{number}. ({day}{ends}{secret}) {' '.join(entry.value.describe(zone.key).split())}"
 
 
 def _render_segment(segment: Segment, attributes: str) -> Iterator[str]:

@@ -9,7 +9,8 @@ from functools import cached_property, lru_cache
 
 from ingestion.extraction import privacy_patterns as patterns
 from ingestion.extraction.spans import CharSpan, flatten, merge_spans, overlaps
-from parley.profile.entries import PrivateMatter, Statement
+from parley.profile.base import PrivateMatter
+from parley.profile.entries import Statement
 from parley.text.credentials import find_credentials
 from parley.text.quotation import QUOTATION
 from parley.text.sentences import Block, BlockKind, split_blocks, split_sentences

@@ -10,7 +10,7 @@ from ingestion.extraction.grounding import ByteRange
 from parley.errors import TwinError
 from parley.extraction import Author, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
 from parley.profile.entries import ProfileEntry
-from parley.profile.values import Allergy
+from parley.profile.food import Allergy
 from parley.text.foods import translate_food
 from parley.text.tables import find_section
 

@@ -9,7 +9,9 @@ from typing import Literal, Protocol, Self, override, runtime_checkable
 from pydantic import AwareDatetime, Field
 
 from parley.errors import RequestError
-from parley.profile.values import PersonalFact, Preference, Skill
+from parley.profile.facts import PersonalFact
+from parley.profile.tastes import Preference
+from parley.profile.work import Skill
 from parley.records import Value
 
 DEFAULT_OCR_LANGUAGES = "eng"

@@ -79,9 +79,6 @@ WHERE stream = %(stream)s AND kind IN ('preference', 'correction') AND payload @
 -- name: statements_of
 SELECT id FROM event WHERE stream = %(stream)s AND kind = 'preference';
 
--- name: timezone_of
-SELECT timezone FROM person WHERE uid = %(person)s;
-
 -- name: file_events
 SELECT id FROM event
 WHERE (stream = 'twin/' || %(person)s OR stream = ANY(%(projects)s) AND payload ->> 'person' = %(person)s)

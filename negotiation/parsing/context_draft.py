@@ -6,8 +6,8 @@ from typing import Literal
 
 from pydantic import Field
 
+from parley.attributes import PriceUnit
 from parley.context import ContextSource
-from parley.profile.values import PriceUnit
 from parley.records import Value
 
 CONTEXT_PROMPT = """\

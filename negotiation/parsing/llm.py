@@ -40,12 +40,11 @@ from negotiation.parsing.issues import (
     make_yes_no,
     number_duplicates,
 )
-from parley.attributes import OptionAttributes, Price, RoomRules
+from parley.attributes import AccessFeature, Category, DietName, OptionAttributes, Price, PriceUnit, RoomRules
 from parley.errors import LlmError, LlmTruncated, RequestError
 from parley.llm.structured import request_repair
 from parley.options import Candidate
 from parley.ports import ChatMessage, ChatModel
-from parley.profile.values import AccessFeature, Category, DietName, PriceUnit
 from parley.proposals import MAX_SMALL_ROOM
 from parley.questions import Issue
 from parley.records import Value

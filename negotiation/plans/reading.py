@@ -18,8 +18,7 @@ from parley.errors import RequestError
 from parley.llm.job import Job
 from parley.options import Candidate
 from parley.ports import ChatModel
-from parley.profile.description import describe_times
-from parley.profile.values import Availability
+from parley.profile.time import Availability
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.choice import ChoiceIssue
@@ -104,7 +103,7 @@ def _verify(reading: PlanReading, request: ParseRequest, previous: Plan) -> Plan
 def _make_dates(given: PlanRequest, timezone: str) -> Candidate | None:
     if given.start is None or given.end is None:
         return None
-    label = describe_times(Availability(intervals=(Interval(start=given.start, end=given.end),)), timezone)
+    label = Availability(intervals=(Interval(start=given.start, end=given.end),)).describe_times(timezone)
     return Candidate(id=PLAN_DATES, label=label, start=given.start, end=given.end)
 
 

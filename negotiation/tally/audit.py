@@ -24,9 +24,10 @@ from parley.options import Candidate, Choice, Option
 from parley.ports import Participant
 from parley.profile.bookings import Booking
 from parley.profile.calendars import Busy
+from parley.profile.conditions import Offer
 from parley.profile.decisions import Decision
 from parley.profile.entries import Statement
-from parley.profile.values import Knowledge, Offer
+from parley.profile.facts import Knowledge
 from parley.proposals import Proposal
 from parley.rooms.config import RoomTerms
 from parley.terms import Claim, Commitment
@@ -167,7 +168,7 @@ class AuditedParticipant:
         if id not in self._evidence:
             trail = await self._records.read_trail(id) if _is_journal_id(id) else ()
             self._evidence[id] = _read_evidence(
-                id, [each for each in trail if each.stream == twin_address(self.person)], self._timezone
+                id, [each for each in trail if each.stream == twin_address(self.person)]
             )
         return self._evidence[id]
 
@@ -214,7 +215,7 @@ def _is_about(fingerprint: str, choice: Choice, proposal: Proposal) -> bool:
     return any(item.fingerprint == fingerprint for each in choice.candidates for item in issue.list_checked(each))
 
 
-def _read_evidence(id: str, trail: Sequence[Episode], timezone: str) -> _Evidence | None:
+def _read_evidence(id: str, trail: Sequence[Episode]) -> _Evidence | None:
     """Return None if the event is missing or retracted. A repetition dates from its first time."""
     event = next((each for each in trail if str(each.id) == id), None)
     if event is None or _is_retracted(id, trail):

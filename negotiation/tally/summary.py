@@ -21,7 +21,6 @@ from parley.debate import MEDIATOR
 from parley.disclosure import OWN_VOTE_REASON
 from parley.options import NO_OPINION, Choice, Option, make_option
 from parley.outcomes import Outcome, TaskShare, VerdictSummary
-from parley.profile.description import describe_knowledge
 from parley.proposals import format_option
 from parley.text.quotation import quote_text
 from parley.verdicts import Verdict
@@ -106,7 +105,7 @@ def _describe_claim(inputs: TallyInput, verdict: Verdict, winner: Option | None)
         claims,
         key=lambda pair: (pair[1].subject.casefold() in before, pair[0].target in won, pair[1].available is False),
     )
-    report = quote_text(describe_knowledge(fact, inputs.proposal.timezone).rstrip("."))
+    report = quote_text(fact.describe_details(inputs.proposal.timezone).rstrip("."))
     return f"{_name(inputs, claim.person)} reported on {fact.subject}: {report}."
 
 

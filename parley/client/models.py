@@ -430,6 +430,16 @@ class EntriesOut(Model):
     entries: list[ProfileEntryOut]
 
 
+class EntryChoice(Model):
+    """The option that a person rated highest in one decision."""
+
+    label: str
+    score: float
+    """From 0 to 5, where 2.5 means no opinion."""
+    weight: float
+    """How much the choice counts, from 0 to 1. Corrections change it."""
+
+
 class EntryDisclosure(Model):
     """How one entry is treated in one project.
 
@@ -1134,7 +1144,7 @@ class PriceLimitOutput(Model):
 
 
 class ProfileEntryOut(Model):
-    """A statement, a choice or a calendar routine. `kind`, `object`, `polarity` and `strength` summarise `value`."""
+    """A statement, a choice or a calendar routine."""
 
     id: str
     value: (
@@ -1159,10 +1169,9 @@ class ProfileEntryOut(Model):
     description: str
     status: Literal["suggested", "confirmed"]
     origin: Literal["form", "llm", "offline"] | Literal["choice", "calendar"]
-    kind: Literal["like", "dislike", "dealbreaker", "skill", "relation", "availability", "fact"] | Literal["choice"]
-    object: str
-    polarity: int
-    strength: float
+    choice: EntryChoice | None = None
+    hard: bool = False
+    """Whether the value can rule an option out."""
     confidence: float
     """A rough weight, not a probability: it grows with repetition, and is 1 if confirmed."""
     confirmed: bool
@@ -1175,8 +1184,6 @@ class ProfileEntryOut(Model):
     superseded_at: datetime | None
     evidence: parley.records.Evidence
     private_about: Literal["health", "money", "beliefs", "law", "other"] | None = None
-    ranked: int | None = None
-    """Its position in a ranking by the person, from 1."""
 
 
 class ProfileOut(Model):

@@ -549,41 +549,6 @@ class Operations:
     def stream_room_events(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
         """Stream a room's visible events as server-sent events, from `Last-Event-ID` to its verdict."""
 
-    @operation("POST", "/projects/{id}/brief")
-    def get_brief(self, id: str, *, topic: str) -> models.Brief:
-        """Get what the members disclose of their needs and wants on a topic, and the project's context.
-
-        Members see in their disclosure log what was included.
-        """
-
-    @operation("POST", "/plans", headers=["idempotency_key"])
-    def submit_plan(
-        self,
-        *,
-        project: str,
-        title: str,
-        idempotency_key: str | None = NOT_GIVEN,
-        text: str = NOT_GIVEN,
-        items: Sequence[models.CandidateIn] = NOT_GIVEN,
-        start: datetime | None = NOT_GIVEN,
-        end: datetime | None = NOT_GIVEN,
-        price: parley.attributes.Price | None = NOT_GIVEN,
-        participants: Sequence[str] = NOT_GIVEN,
-        vetoes: Literal["any", "share"] | None = NOT_GIVEN,
-        veto_share: float | None = NOT_GIVEN,
-        revises: str | None = NOT_GIVEN,
-        deadline_s: float | None = NOT_GIVEN,
-    ) -> models.PlanReview:
-        """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
-
-        Each version is a room, in which people can vote and answer questions. Repeating a request with the same
-        `Idempotency-Key` returns the same one.
-        """
-
-    @operation("GET", "/plans/{id}", query=["wait_s", "person"])
-    def get_plan(self, id: str, *, wait_s: float = NOT_GIVEN, person: str | None = NOT_GIVEN) -> models.PlanReview:
-        """Get each twin's response to a plan, its objections and the changes that it asks for."""
-
     @operation("PUT", "/rooms/{id}/understanding")
     def correct_understanding(self, id: str, *, issues: Sequence[models.IssueIn] = NOT_GIVEN) -> models.Understanding:
         """Confirm or correct a room's issues. Only its opener and the project's planners may do so."""
@@ -669,6 +634,41 @@ class Operations:
     @operation("GET", "/rooms/{id}/actions")
     def list_actions(self, id: str) -> list[models.ActionOut]:
         """List a room's recorded actions, oldest first."""
+
+    @operation("POST", "/projects/{id}/brief")
+    def get_brief(self, id: str, *, topic: str) -> models.Brief:
+        """Get what the members disclose of their needs and wants on a topic, and the project's context.
+
+        Members see in their disclosure log what was included.
+        """
+
+    @operation("POST", "/plans", headers=["idempotency_key"])
+    def submit_plan(
+        self,
+        *,
+        project: str,
+        title: str,
+        idempotency_key: str | None = NOT_GIVEN,
+        text: str = NOT_GIVEN,
+        items: Sequence[models.CandidateIn] = NOT_GIVEN,
+        start: datetime | None = NOT_GIVEN,
+        end: datetime | None = NOT_GIVEN,
+        price: parley.attributes.Price | None = NOT_GIVEN,
+        participants: Sequence[str] = NOT_GIVEN,
+        vetoes: Literal["any", "share"] | None = NOT_GIVEN,
+        veto_share: float | None = NOT_GIVEN,
+        revises: str | None = NOT_GIVEN,
+        deadline_s: float | None = NOT_GIVEN,
+    ) -> models.PlanReview:
+        """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
+
+        Each version is a room, in which people can vote and answer questions. Repeating a request with the same
+        `Idempotency-Key` returns the same one.
+        """
+
+    @operation("GET", "/plans/{id}", query=["wait_s", "person"])
+    def get_plan(self, id: str, *, wait_s: float = NOT_GIVEN, person: str | None = NOT_GIVEN) -> models.PlanReview:
+        """Get each twin's response to a plan, its objections and the changes that it asks for."""
 
     @operation("GET", "/proposals/open")
     def list_open_proposals(self) -> list[models.OpenProposal]:

@@ -18,7 +18,7 @@ from tokenizers import Tokenizer
 from parley.errors import RetrievalError, translate_errors
 from parley.inference.encoding import STANCES, TOPICS, encode_input
 from parley.inference.loader import BUNDLED_MODELS, open_onnx_session
-from parley.profile.values import ConstraintTopic
+from parley.profile.base import ConstraintTopic
 
 MODEL_FOLDER = BUNDLED_MODELS / "stance"
 _CACHED_INPUTS = 8_192

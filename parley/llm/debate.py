@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from parley.attributes import OptionAttributes, Price
+from parley.attributes import Category, OptionAttributes, Phrase, Price
 from parley.ballots import Move, SealedStance
 from parley.candidates import build_candidate
 from parley.debate import DebateView, MoveRejected, RejectionReason, Speech
@@ -17,7 +17,6 @@ from parley.errors import LlmError
 from parley.llm.tool_calling import call_tools, parse_call
 from parley.options import Candidate, Choice
 from parley.ports import ChatMessage, ChatModel, Tool
-from parley.profile.values import Category, Phrase
 from parley.questions import Issue
 from parley.questions.base import ListIssue
 from parley.records import Value

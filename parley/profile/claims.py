@@ -1,7 +1,7 @@
 """Tell a repeated statement from a changed one."""
 
 from parley.profile.entries import Profile, ProfileEntry, Statement
-from parley.profile.values import Opinion, Preference
+from parley.profile.tastes import Opinion, Preference
 
 
 def identify_claim(statement: Statement) -> tuple[str, bool, str]:

@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import AwareDatetime, Field
 
+from parley.profile.base import Constraint, PrivateMatter
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision
 from parley.profile.ratings import Manner
@@ -13,7 +14,6 @@ from parley.records import Span, Value
 
 Change = Literal["confirm", "not_me", "not_any_more", "stronger", "weaker", "private", "not_private"]
 DatedBy = Literal["message", "header", "upload", "calendar"]
-PrivateMatter = Literal["health", "money", "beliefs", "law", "other"]
 EntryStatus = Literal["suggested", "confirmed"]
 EntryOrigin = Literal["form", "llm", "offline"]
 
@@ -79,6 +79,13 @@ class ProfileEntry(Statement):
 
     id: str
     superseded_at: datetime | None = None
+
+    @property
+    def constraint(self) -> Constraint:
+        """The value of an entry in `Profile.constraints`. Raises TypeError for a type that is never hard."""
+        if not isinstance(self.value, Constraint):
+            raise TypeError(f"{self.value.type} is not a constraint")
+        return self.value
 
 
 class Correction(Value):

@@ -3,8 +3,7 @@
 import re
 from decimal import Decimal
 
-from parley.attributes import Price
-from parley.profile.values import PriceUnit
+from parley.attributes import Price, PriceUnit
 from parley.text.numerals import digitise_numbers
 from parley.text.words import fold_text
 

@@ -16,8 +16,8 @@ from parley.debate import Speech, Turn
 from parley.journal import Episode
 from parley.options import Candidate, Choice, Option, make_option
 from parley.profile.calendars import Busy
+from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Statement
-from parley.profile.values import TextConstraint
 from parley.proposals import Proposal
 from parley.questions import Issue
 from scenarios.simulation.room import NOW, build_episode, build_profile_draft

@@ -10,7 +10,6 @@ from hashlib import sha256
 from typing import cast
 
 from actors.chat.retrieval import as_stored
-from actors.matching.interface import OptionMatcher
 from actors.matching.job import build_matcher
 from actors.moves.interface import MovePolicy
 from actors.moves.job import build_policy
@@ -30,6 +29,7 @@ from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureSettings
 from parley.extraction import Author
 from parley.journal import Draft, Episode
+from parley.matching import OptionMatcher
 from parley.options import Choice, Option
 from parley.ports import ChatModel, Recall
 from parley.profile.entries import Statement

@@ -17,9 +17,9 @@ from negotiation.config import IssueRequest
 from parley.identity import twin_address
 from parley.journal import Draft, EpisodeKind
 from parley.ports import ChatModel
-from parley.profile.description import describe_value
+from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile, Statement
-from parley.profile.values import Preference, TextConstraint
+from parley.profile.tastes import Preference
 from scenarios.polis_data import read_conversations
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import Game, build_issues, generate_game
@@ -150,7 +150,7 @@ def _invent_journal(person: str, things: Sequence[str], rng: Random) -> list[Dra
         value = (
             Preference(subject=thing, score=score) if score else TextConstraint(text=f"No {thing}", excludes=(thing,))
         )
-        statement = Statement(value=value, quote=describe_value(value), origin="form", stated_at=NOW, valid_from=NOW)
+        statement = Statement(value=value, quote=value.describe(), origin="form", stated_at=NOW, valid_from=NOW)
         journal.append(build_profile_draft(person, thing, statement))
     return journal
 

@@ -11,22 +11,17 @@ from zoneinfo import ZoneInfo
 from actors.matching.offline.matcher import OfflineMatcher
 from memory.encoders.embedding import LocalEmbedder
 from negotiation.config import IssueRequest, OptionRequest
+from parley.attributes import Category
 from parley.disclosure import DisclosureSettings
 from parley.journal import Draft
 from parley.ports import ChatModel
-from parley.profile.description import describe_value
+from parley.profile.conditions import Conditional, Offer, TextConstraint
 from parley.profile.entries import Statement
-from parley.profile.values import (
-    Availability,
-    Category,
-    Conditional,
-    Knowledge,
-    Offer,
-    Preference,
-    PriceLimit,
-    ProfileValue,
-    TextConstraint,
-)
+from parley.profile.facts import Knowledge
+from parley.profile.money import PriceLimit
+from parley.profile.tastes import Preference
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
 from parley.rooms.config import Mode
 from parley.schedule import Interval, span_days
 from scenarios.simulation.profile_twin import ProfileTwin
@@ -60,7 +55,7 @@ def build_entry(person: str, value: ProfileValue, *, private: bool = False, at: 
     """Build the event of a form entry that is recorded at the time `at`. Rooms open at `NOW`."""
     statement = Statement(
         value=value,
-        quote=describe_value(value, "UTC"),
+        quote=value.describe("UTC"),
         status="confirmed",
         origin="form",
         stated_at=NOW,

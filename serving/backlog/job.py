@@ -24,7 +24,7 @@ from parley.journal import Draft, Episode, EpisodeKind
 from parley.log import bind_scope
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry, Statement
-from parley.profile.values import Allergy
+from parley.profile.food import Allergy
 from serving.backlog.progress import MIN_LIKELY_CHARS, get_likely_share
 from serving.composition import Adapters
 from serving.rereading.privacy import apply_private_marks, hide_successors

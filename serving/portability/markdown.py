@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator
 from itertools import groupby
 
 from parley.journal import Episode, EpisodeKind
-from parley.profile.description import describe_value
 from parley.profile.entries import Profile, ProfileEntry
 from serving.portability.manifest import JOURNAL, MANIFEST, Manifest
 
@@ -49,7 +48,7 @@ def _render_profile(profile: Profile) -> Iterator[str]:
             source = entry.source_file or ("form" if entry.origin == "form" else "chat")
             marks = [source, f"{entry.valid_from:%Y-%m-%d}", entry.status]
             marks += ["private"] * entry.private + ["superseded"] * bool(entry.superseded_at)
-            description = describe_value(entry.value, profile.timezone)
+            description = entry.value.describe(profile.timezone)
             yield f'- **{description}**: "{" ".join(entry.quote.split())}" ({", ".join(marks)})'
     if profile.busy:
         yield "\n## Busy\n"

@@ -6,8 +6,9 @@ from typing import Annotated, Literal
 from pydantic import ConfigDict, Field
 
 from parley.attributes import ConstraintStatus
-from parley.disclosure import DisclosureCategory, DisclosureLevel
+from parley.disclosure import DisclosureLevel
 from parley.identity import PersonId, ProjectId, RoomId
+from parley.profile.base import DisclosureCategory
 from parley.records import Evidence
 from serving.schemas.base import Schema
 

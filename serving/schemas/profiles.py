@@ -9,10 +9,11 @@ from actors.prediction.faithfulness import Faithfulness
 from actors.profile.golden import GoldenFact
 from parley.fallback import Fallback
 from parley.identity import PersonId, SessionId
-from parley.profile.entries import Change, EntryOrigin, EntryStatus, PrivateMatter
+from parley.profile.base import PrivateMatter
+from parley.profile.entries import Change, EntryOrigin, EntryStatus
 from parley.profile.ratings import Manner, VoiceRequest
-from parley.profile.summary import EntryKind
-from parley.profile.values import Availability, ProfileValue
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
 from parley.records import Evidence
 from serving.schemas.base import Schema, ShortText, Timestamp
 
@@ -38,18 +39,24 @@ MAX_SELFTEST_FACTS = 50
 Stars = Annotated[int, Field(ge=1, le=5)]
 
 
+class EntryChoice(Schema):
+    """The option that a person rated highest in one decision."""
+
+    label: str
+    score: float = Field(description="From 0 to 5, where 2.5 means no opinion.")
+    weight: float = Field(description="How much the choice counts, from 0 to 1. Corrections change it.")
+
+
 class ProfileEntryOut(Schema):
-    """A statement, a choice or a calendar routine. `kind`, `object`, `polarity` and `strength` summarise `value`."""
+    """A statement, a choice or a calendar routine."""
 
     id: str
     value: ProfileValue | None = Field(default=None, description="Null for a choice or a calendar routine.")
     description: str
     status: EntryStatus
     origin: EntryOrigin | Literal["choice", "calendar"]
-    kind: EntryKind | Literal["choice"]
-    object: str
-    polarity: int
-    strength: float
+    choice: EntryChoice | None = None
+    hard: bool = Field(default=False, description="Whether the value can rule an option out.")
     confidence: float = Field(
         description="A rough weight, not a probability: it grows with repetition, and is 1 if confirmed."
     )
@@ -62,7 +69,6 @@ class ProfileEntryOut(Schema):
     superseded_at: datetime | None
     evidence: Evidence
     private_about: PrivateMatter | None = None
-    ranked: int | None = Field(default=None, description="Its position in a ranking by the person, from 1.")
 
     def is_valid_at(self, at: datetime) -> bool:
         """Return whether the entry had begun and was not yet superseded at this time."""

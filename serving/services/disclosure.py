@@ -15,7 +15,6 @@ from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, 
 from parley.identity import new_transaction, room_address, sanitize_title, twin_address
 from parley.journal import Episode
 from parley.options import Option
-from parley.profile.description import describe_value
 from parley.profile.entries import Profile
 from parley.proposals import Proposal, format_option
 from serving.auth.access import Access
@@ -102,7 +101,7 @@ async def list_notices(replica: Replica, access: Access, uid: Uid) -> list[Notic
 
 
 def _describe_entries(profile: Profile) -> dict[str, str]:
-    entries = {entry.id: describe_value(entry.value, profile.timezone) for entry in profile.entries}
+    entries = {entry.id: entry.value.describe(profile.timezone) for entry in profile.entries}
     return entries | {id: decision.description for id, decision in profile.decisions.items()}
 
 

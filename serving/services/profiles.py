@@ -17,7 +17,6 @@ from memory.monitoring.metrics import MetricsStore
 from parley.errors import RequestError
 from parley.identity import make_chat_key, new_transaction, twin_address
 from parley.journal import Draft, EpisodeKind
-from parley.profile.description import describe_value
 from parley.profile.entries import Statement
 from parley.profile.ratings import Rating
 from parley.style import compute_style_metrics, describe_style
@@ -118,7 +117,7 @@ async def _save(
 def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
     if entry.valid_until and entry.valid_until <= now:
         raise RequestError("`valid_until` is in the past.", 422, "Give a future time, or delete the entry to end it.")
-    description = describe_value(entry.value, timezone)
+    description = entry.value.describe(timezone)
     topic = find_sensitive_topic(description)
     return Statement(
         value=entry.value,

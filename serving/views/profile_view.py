@@ -14,13 +14,10 @@ from parley.profile import entries as typed
 from parley.profile.calendars import Busy, KnownBusy
 from parley.profile.claims import identify_claim
 from parley.profile.decisions import Decision
-from parley.profile.description import describe_value
 from parley.profile.entries import Profile, Statement
-from parley.profile.summary import summarise_value
-from parley.profile.values import Preference
 from parley.records import Evidence
 from serving.replica import Replica
-from serving.schemas.profiles import ProfileEntryOut
+from serving.schemas.profiles import EntryChoice, ProfileEntryOut
 
 _UNCONFIRMED_PENALTY = 0.14  # Of an entry that was extracted once and never confirmed.
 _MIN_ROUTINE_WEEKS = 3
@@ -53,10 +50,6 @@ def _present_routine(label: str, first: KnownBusy, ended: datetime | None) -> Pr
         description=f"Busy {label}",
         status="confirmed",
         origin="calendar",
-        kind="availability",
-        object=label,
-        polarity=-1,
-        strength=1.0,
         confidence=1.0,
         confirmed=False,
         private=True,  # As for any appointment, the time counts but the title is never shown.
@@ -94,10 +87,7 @@ def _present_choice(id: str, decision: Decision, confirmed: bool) -> ProfileEntr
         status="confirmed",
         origin="choice",
         valid_until=decision.valid_until,
-        kind="choice",
-        object=decision.best.label,
-        polarity=decision.polarity,
-        strength=decision.strength,
+        choice=EntryChoice(label=decision.best.label, score=decision.best.score, weight=decision.strength),
         confidence=1.0,
         confirmed=confirmed,
         private=decision.private,
@@ -117,18 +107,14 @@ def present_entry(
     An entry that they `corrected` counts as confirmed.
     """
     confirmed = corrected or entry.status == "confirmed"
-    summary = summarise_value(entry.value, timezone)
-    if entry.value.type in ("allergy", "diet") and f"{summary.object}s" in entry.quote.lower():
-        summary = summary._replace(object=f"{summary.object}s")  # clients expect the person's own word
     return ProfileEntryOut(
-        **summary._asdict(),
         **entry.model_dump(include={"id", "status", "origin", "private", "valid_from", "valid_until", "dated_by"}),
         value=entry.value,
-        description=describe_value(entry.value, timezone),
+        description=entry.value.describe(timezone),
         confidence=1.0 if confirmed else round(1 - _UNCONFIRMED_PENALTY / mentions, 3),
         confirmed=confirmed,
         private_about=(entry.private_about or "other") if entry.private else None,
-        ranked=entry.value.rank if isinstance(entry.value, Preference) else None,
+        hard=entry.value.is_hard,
         superseded=entry.superseded_at is not None,
         superseded_at=entry.superseded_at,
         evidence=_cite_statement(entry.id, entry),

@@ -21,9 +21,10 @@ from parley.errors import VoteError
 from parley.identity import new_transaction, parse_owner, room_address
 from parley.journal import Draft, Episode, EpisodeKind
 from parley.ports import Clock, Embedder, Journal
-from parley.profile.description import describe_value
+from parley.profile.conditions import Offer
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.values import Availability, Knowledge, Offer
+from parley.profile.facts import Knowledge
+from parley.profile.time import Availability
 from parley.proposals import Proposal
 
 log = logging.getLogger(__name__)
@@ -67,7 +68,7 @@ class _SoftPreferences(NamedTuple):
         if not was_asked:
             return False
         options = (issue.find_subject(each).description for issue in proposal.issues for each in issue.candidates)
-        preferences = [describe_value(entry.value) for entry in self.entries]
+        preferences = [entry.value.describe() for entry in self.entries]
         return bool(
             (await self.similarity.compare(preferences, [proposal.question, *options])).max() >= _MIN_SIMILARITY
         )

@@ -14,10 +14,12 @@ from pathlib import Path
 from typing import Any, Self
 
 import httpx
+from pydantic import TypeAdapter
 
 from parley.client import Client, Timeouts
 from parley.client.sse import ServerEvent, parse_events
 from parley.processes import ProcessId, list_process_tree, read_command_line
+from parley.profile.values import ProfileValue
 from parley.settings import REPOSITORY
 from scenarios.consent import opt_in
 
@@ -107,6 +109,16 @@ def _run_command(command: str, environment: Mapping[str, str]) -> None:
     assert result.returncode == 0, f"`serving {command}` failed: {result.stderr or result.stdout}"
 
 
+def summarise_entry(entry: dict[str, Any]) -> str:
+    """Reduce a profile entry to its kind and its object, such as "like tea"."""
+    if entry["choice"]:
+        return f"choice {entry['choice']['label']}"
+    if entry["value"] is None:
+        return entry["description"]
+    edge = TypeAdapter(ProfileValue).validate_python(entry["value"]).to_edge()
+    return f"{edge.kind} {edge.object}"
+
+
 @dataclass
 class ApiClient:
     """Test helpers around the typed client `api`. `http` gives access to raw responses."""
@@ -194,7 +206,7 @@ class ApiClient:
     def list_preferences(self, person: str) -> list[str]:
         """Return the current profile entries as sorted strings, such as "like tea"."""
         entries = self.profile(person)["entries"]
-        return sorted(f"{each['kind']} {each['object']}" for each in entries if not each["superseded"])
+        return sorted(summarise_entry(each) for each in entries if not each["superseded"])
 
     def wait_until_healthy(self) -> None:
         def is_healthy() -> bool:

@@ -95,7 +95,7 @@ def test_statement_reaches_the_next_answer_and_the_profile(client: ApiClient) ->
     answer = client.ask("kim", "Is there anything you can't eat?", session_id="another")
     assert "kiwi" in answer["answer"]
     [entry] = client.profile("kim")["entries"]
-    assert (entry["kind"], entry["object"], entry["dated_by"]) == ("dealbreaker", "kiwi", "message")
+    assert (entry["description"], entry["dated_by"]) == ("Allergic to kiwi", "message")
     assert entry["evidence"]["quote"] == "I'm allergic to kiwi now."
 
 

@@ -21,6 +21,7 @@ from tests.e2e.server import (
     assert_problem,
     make_options,
     running_server,
+    summarise_entry,
     wait_for,
 )
 from tests.fakes.http_server import Answer, HttpServer
@@ -175,7 +176,7 @@ def test_messages_also_in_a_later_export_are_kept(owner: ApiClient, isolated: Ru
 def test_memory_is_erased_everywhere_but_neighbouring_text_stays(owner: ApiClient, isolated: RunningServer) -> None:
     owner.upload(owner.create_person("eva"), {"notes.md": "I love marzipan. The shed key is under the blue pot."})
     owner.ask("eva", "I love marzipan. I hate opera.")
-    entry = next(each for each in owner.profile("eva")["entries"] if each["object"] == "marzipan")
+    entry = next(each for each in owner.profile("eva")["entries"] if summarise_entry(each).endswith("marzipan"))
     assert_problem(owner.http.delete(f"/twin/{owner.create_person('fay')}/memories/{entry['evidence']['id']}"), 404)
 
     assert_erases(owner, isolated, f"/twin/eva/memories/{entry['evidence']['id']}", "marzipan")

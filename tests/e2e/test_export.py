@@ -8,7 +8,7 @@ from zipfile import ZipFile
 import httpx
 import pytest
 
-from tests.e2e.server import ApiClient, assert_problem
+from tests.e2e.server import ApiClient, assert_problem, summarise_entry
 
 NOTES = "I love tea. I love liquorice. The spare key is under the blue pot."
 DIARY = "Nobody knows about Casablanca."
@@ -34,7 +34,7 @@ def export(client: ApiClient) -> dict[str, str]:
     body = {"person": mia, "context": "A drink", "options": ["Tea", "Cola"]}
     ranking = client.http.post("/recommendations/generate", json=body).json()
     client.http.post(f"/recommendations/{ranking['id']}/choice", json={"option": "Tea"}).raise_for_status()
-    wrong = next(each for each in client.profile(mia)["entries"] if each["object"] == "liquorice")
+    wrong = next(each for each in client.profile(mia)["entries"] if summarise_entry(each).endswith("liquorice"))
     client.http.patch(f"/twin/{mia}/profile/{wrong['id']}", json={"change": "not_me"}).raise_for_status()
     return fetch_export(client, mia)
 

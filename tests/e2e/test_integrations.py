@@ -134,7 +134,7 @@ def test_resent_history_and_client_tasks_are_not_learned(server: RunningServer, 
         )
         assert json.loads(title) == {"title": "I love eels"}
         assert client.profile(uid)["stats"]["chat_turns"] == 6
-        assert client.list_preferences(uid) == ["dealbreaker walnuts", "like jazz"]
+        assert client.list_preferences(uid) == ["dealbreaker walnut", "like jazz"]
         assert "walnuts" in say(make_user_message(ALLERGY))
         with pytest.raises(openai.BadRequestError, match="nothing to answer"):
             say(*history)
@@ -291,7 +291,7 @@ async def test_local_mcp_planner_does_not_change_the_profile(
             "peanuts"
             in (await call_tool(mcp_client, "ask_twin", person=ANA, question=ALLERGY, in_their_words=True))["answer"]
         )
-    assert client.list_preferences(ANA) == ["dealbreaker peanuts"]
+    assert client.list_preferences(ANA) == ["dealbreaker peanut"]
     broken = client.http.post("/mcp", content="{", headers={"content-type": "application/json"})
     assert (broken.status_code, broken.json()["error"]["code"]) == (400, -32700)
 

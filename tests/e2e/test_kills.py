@@ -156,5 +156,5 @@ def test_killed_store_restarts_with_nothing_lost_or_doubled(
     assert "burgers" in answer["answer"] and "sushi" in answer["answer"]
     assert answer["missing_sources"] == []
     profile = ray_client.profile(uid)
-    assert [entry["object"] for entry in profile["entries"]].count("sushi") == 1
+    assert sum("sushi" in entry["description"] for entry in profile["entries"]) == 1
     assert (profile["stats"]["documents"], profile["stats"]["chat_turns"]) == (2, 4)

@@ -7,7 +7,7 @@ import pytest
 
 from parley.client import Client
 from tests.cli import run_cli
-from tests.e2e.server import ApiClient, assert_accepted, assert_problem, make_options, wait_for
+from tests.e2e.server import ApiClient, assert_accepted, assert_problem, make_options, summarise_entry, wait_for
 
 DINNERS = ("Sushi", "Pizza", "Peanut curry")
 
@@ -26,7 +26,7 @@ def choose(client: ApiClient, ranking: dict[str, Any], **body: str) -> dict[str,
 
 
 def correct(client: ApiClient, uid: str, subject: str, change: str) -> dict[str, Any]:
-    *_, entry = (each for each in client.profile(uid)["entries"] if each["object"] == subject)
+    *_, entry = (each for each in client.profile(uid)["entries"] if summarise_entry(each).endswith(subject))
     return client.http.patch(f"/twin/{uid}/profile/{entry['id']}", json={"change": change}).raise_for_status().json()
 
 
@@ -60,7 +60,7 @@ def test_choice_keeps_vetoes_and_can_be_replaced_or_deleted(client: ApiClient) -
     choose(client, ranking, option="Peanut curry")
     assert scores(recommend(client, ana))["Peanut curry"] == 0
     entry = choose(client, ranking, words="Tacos")["id"]
-    assert client.list_preferences(ana) == ["choice Tacos", "dealbreaker peanuts"]
+    assert client.list_preferences(ana) == ["choice Tacos", "dealbreaker peanut"]
     assert client.http.delete(f"/twin/{ana}/profile/{entry}").json()["entry"] is None
     assert scores(recommend(client, ana)) == scores(ranking)
     assert_problem(client.http.delete(f"/twin/{ana}/profile/{entry}"), 404)
@@ -153,7 +153,7 @@ def test_selftest_detects_missing_facts_and_stores_no_turns(client: ApiClient, t
     ana = client.create_person("ana-is-tested")
     client.upload(ana, {"old.md": "Date: 2020-01-01\n\nI love camping.\n", "new.md": "I hate camping.\n"})
     then = client.http.get(f"/twin/{ana}/profile", params={"as_of": "2021-01-01T00:00:00Z"}).json()["entries"]
-    assert [each["kind"] for each in then] == ["like"]
+    assert [summarise_entry(each) for each in then] == ["like camping"]
     command = ["selftest", ana, "--url", str(client.http.base_url)]
     assert run_cli(command) == 2
     correct(client, ana, "camping", "confirm")
@@ -204,4 +204,4 @@ def test_feedback_through_the_python_client(client: ApiClient) -> None:
         api.delete_entry(ana, choice.id)
         assert api.rate_answer(ana, session_id="s", message_id="m", voice=1, wish="shorter").manner.length == -1
         api.answer_twin(ana, api.list_twin_questions(ana).questions[0].id, words="I am allergic to sesame.")
-        assert {each.object for each in api.get_profile(ana).entries} == {"pizza", "sesame"}
+        assert {each.description for each in api.get_profile(ana).entries} == {"Likes pizza", "Allergic to sesame"}

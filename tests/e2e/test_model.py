@@ -12,7 +12,7 @@ from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTrace
 from parley.client.models import CompletionMessage
 from scenarios.temporary_server import wait_until
 from tests.e2e.conftest import MINIMAL_RAY, NO_ENTITIES
-from tests.e2e.server import ApiClient, get_winner, make_options, running_server, wait_for
+from tests.e2e.server import ApiClient, get_winner, make_options, running_server, summarise_entry, wait_for
 from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply, Request
@@ -316,6 +316,6 @@ def test_choices_ratings_and_corrections_reach_the_prompt(client: ApiClient, end
     client.http.post(f"/recommendations/{data['id']}/choice", json={"option": "Ramen"}).raise_for_status()
     rating = {"session_id": "before", "message_id": "m", "voice": 1, "wish": "shorter"}
     client.http.post(f"/twin/{ana}/ratings", json=rating).raise_for_status()
-    (entry,) = (each["id"] for each in client.profile(ana)["entries"] if each["object"] == "sushi")
+    (entry,) = (each["id"] for each in client.profile(ana)["entries"] if summarise_entry(each).endswith("sushi"))
     client.http.delete(f"/twin/{ana}/profile/{entry}").raise_for_status()
     assert check_prompt("after") == [False, True, True]

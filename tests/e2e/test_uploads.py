@@ -123,8 +123,8 @@ def test_pdf_evidence_has_a_page(client: ApiClient) -> None:
     uid = client.create_person("yara")
     client.upload(uid, {"card.pdf": (REPOSITORY / "scenarios/catalogue/barbecue/chloe/health-card.pdf").read_bytes()})
     entries = client.profile(uid)["entries"]
-    allergy = next(entry for entry in entries if entry["kind"] == "dealbreaker")
-    assert "peanut" in allergy["object"]
+    allergy = next(entry for entry in entries if entry["hard"])
+    assert "peanut" in allergy["description"]
     assert allergy["evidence"]["span"]["page"] == 1
 
 

@@ -14,7 +14,8 @@ from parley.errors import RequestError
 from parley.identity import person_group, twin_address
 from parley.journal import Draft
 from parley.ports import FactGraph
-from parley.profile.values import Allergy, PersonalFact
+from parley.profile.facts import PersonalFact
+from parley.profile.food import Allergy
 from parley.settings import ErasureSettings
 from serving.erasure.eraser import Eraser
 from serving.erasure.receipts import ErasureTarget

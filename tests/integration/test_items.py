@@ -13,7 +13,6 @@ from memory.journal.registry import Person as Registered
 from memory.retrieval.namespace import Namespace
 from parley.identity import new_transaction, person_group, project_address, twin_address
 from parley.journal import Episode, EpisodeKind
-from parley.profile.description import describe_value
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 
@@ -49,7 +48,7 @@ async def load_knowledge(harness: TwinHarness, uid: str) -> tuple[list[str], lis
         person_group(uid), harness.adapters.clock.now(), source=twin_node(uid, uid.title())
     )
     return (
-        sorted(describe_value(each.value) for each in entries.current),
+        sorted(each.value.describe() for each in entries.current),
         sorted(memory.text for memory in memories),
         sorted(fact.text.split(" (")[0] for fact in facts if fact.relation != "AUTHORED"),
     )

@@ -17,7 +17,7 @@ from actors.twin import Twin
 from memory import embedded_postgres
 from parley.identity import room_address, twin_address
 from parley.journal import EpisodeKind
-from parley.profile.values import Allergy
+from parley.profile.food import Allergy
 from parley.text.quotation import remove_quotations
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter

@@ -12,7 +12,7 @@ from actors.chat.evidence import (
     format_period,
 )
 from actors.chat.interface import AnswerRequest, Reply
-from actors.matching.constraints import TimeStatus, check_interval
+from parley.profile.agenda import TimeStatus, check_interval
 from parley.profile.calendars import KnownBusy
 from parley.records import Evidence
 from parley.schedule import Interval, expand, span_days

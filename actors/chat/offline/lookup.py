@@ -13,8 +13,11 @@ from actors.chat.offline.availability import answer_availability
 from actors.matching.offline.checks import OUTINGS, categorise_terms
 from actors.matching.offline.labels import find_topics, read_label
 from actors.profile.validity import is_outdated
+from parley.profile.conditions import TextConstraint
 from parley.profile.entries import ProfileEntry
-from parley.profile.values import Allergy, Diet, Preference, ProfileValue, TextConstraint
+from parley.profile.food import Allergy, Diet
+from parley.profile.tastes import Preference
+from parley.profile.values import ProfileValue
 from parley.records import Evidence
 from parley.text.credentials import has_credentials
 from parley.text.quotation import quote_text

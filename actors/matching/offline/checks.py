@@ -6,13 +6,16 @@ No result depends on a network's score or on another option.
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from actors.matching.constraints import check_price, has_time, is_only_a_time
-from actors.matching.interface import MatchOption, MatchRequest, Screening
 from actors.matching.offline.labels import MAX_UNRECOGNISED_WORDS, LabelPart, ParsedLabel, find_topics, read_label
-from actors.matching.wording import build_check
 from parley.attributes import ConstraintCheck, ConstraintStatus
+from parley.matching import MatchOption, MatchRequest, Screening, has_time, is_only_a_time
+from parley.profile.access import AccessNeed
+from parley.profile.assessment import build_check
+from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.entries import ProfileEntry
-from parley.profile.values import AccessNeed, Allergy, Capacity, Conditional, Diet, PriceLimit, TextConstraint
+from parley.profile.food import Allergy, Diet
+from parley.profile.money import PriceLimit
+from parley.profile.work import Capacity
 from parley.text.durations import parse_minutes, remove_durations
 from parley.text.foods import translate_food
 from parley.text.numerals import digitise_numbers
@@ -137,7 +140,7 @@ class _Checker:
                 status = self._check_conditional(value)
             case _:
                 status = "unknown"
-        return build_check(entry, candidate, status, disputed=disputed)
+        return build_check(entry, candidate, "disputed" if disputed and status == "violated" else status)
 
     def may_contain_allergen(self, entry: ProfileEntry) -> bool:
         """Whether the entry is an allergy, and the tables list its allergen for some recipes of this option."""
@@ -303,15 +306,15 @@ class _Checker:
 
     def _check_price(self, entry: ProfileEntry, limit: PriceLimit) -> ConstraintCheck:
         candidate = self._option.candidate
-        check = check_price(entry, limit, candidate, self._group_size)
+        finding = limit.check_price(candidate, self._group_size)
         scope = next((group for group in (MEALS, TRIPS) if limit.category in group), frozenset({limit.category or ""}))
-        if check is None:
+        if finding is None:
             paid = scope if limit.category else TRIPS if limit.per == "night" else OUTINGS | MEALS | {"item"}
             is_dish = bool(self._named) and self._categories <= MEALS and not self.label.unrecognised
             relevant = self._concerns(paid) and not (self._is_task or is_dish)
             return build_check(entry, candidate, "unknown" if relevant else "met")
         if self._categories & scope:
-            return check
+            return build_check(entry, candidate, finding)
         unclear = self._categories <= {"place", "time"} or limit.category in ("place", "activity", "other")
         return build_check(entry, candidate, "unknown" if unclear else "met")
 

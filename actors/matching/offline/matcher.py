@@ -7,28 +7,32 @@ and never affect a constraint.
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from actors.matching.constraints import assess_typed, is_in_force, is_only_a_time, list_open_constraints
-from actors.matching.interface import (
-    Assessment,
-    MatchOption,
-    MatchRequest,
-    MatchResult,
-    Passage,
-    ScoreContribution,
-    Suggestions,
-)
 from actors.matching.offline.checks import MEALS, OUTINGS, TRIPS, categorise_terms, find_issue_topics, screen_option
 from actors.matching.offline.labels import read_label
 from actors.matching.proposals import select_candidates
 from actors.matching.similarity import SimilarityService, run_scoring
-from actors.matching.wording import describe_contribution
 from memory.encoders.foreign import is_foreign
 from parley.candidates import build_candidate
 from parley.inference.stance import StanceInput, load_stance_model
+from parley.matching import (
+    MatchOption,
+    MatchRequest,
+    MatchResult,
+    Passage,
+    Suggestions,
+    assess_typed,
+    is_only_a_time,
+    list_open_constraints,
+)
 from parley.options import Candidate
 from parley.ports import Embedder
+from parley.profile.assessment import Assessment, ScoreContribution, is_in_force
+from parley.profile.base import explain_unnamed_score
 from parley.profile.entries import ProfileEntry
-from parley.profile.values import Diet, Opinion, Preference, ProfileValue, Skill
+from parley.profile.food import Diet
+from parley.profile.tastes import Opinion, Preference
+from parley.profile.values import ProfileValue
+from parley.profile.work import Skill
 from parley.text.quotation import split_quotable
 from parley.text.tables import Terms, load_tables, normalise
 from parley.text.words import collect_stems, measure_overlap
@@ -62,14 +66,9 @@ class OfflineMatcher:
 
     async def match(self, request: MatchRequest) -> MatchResult:
         """Assess each option, in order."""
-        checked = await run_scoring(lambda: [_check_option(request, option) for option in request.options])
-        scored = await score_options(request, self._similarity)
-        return MatchResult(
-            assessments=tuple(
-                assessment.model_copy(update={"contributions": (*assessment.contributions, *scores)})
-                for assessment, scores in zip(checked, scored, strict=True)
-            )
-        )
+        scored = zip(request.options, await score_options(request, self._similarity), strict=True)
+        assessments = await run_scoring(lambda: [_assess(request, option, scores) for option, scores in scored])
+        return MatchResult(assessments=tuple(assessments))
 
     async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
         """Propose things that the person likes and that are of the kind that the issue asks for.
@@ -108,15 +107,18 @@ def _build_proposal(subject: str) -> Candidate:
     candidate, terms = build_candidate(subject), read_label(subject).terms
     plain = " ".join(word for word in subject.split() if load_tables().roles.get(normalise(word)) != "neutral")
     is_same_food = categorise_terms(terms) == {"food"} and read_label(plain).terms == terms
-    return candidate.model_copy(update={"id": build_candidate(plain).id}) if is_same_food else candidate
+    return candidate.replace(id=build_candidate(plain).id) if is_same_food else candidate
 
 
-def _check_option(request: MatchRequest, option: MatchOption) -> Assessment:
+def _assess(request: MatchRequest, option: MatchOption, scores: Sequence[ScoreContribution]) -> Assessment:
     typed = assess_typed(request, option)
-    if not (constraints := list_open_constraints(request.profile, option, typed)):
-        return typed
-    screening = screen_option(request, option, constraints)
-    return typed.model_copy(update={"checks": (*typed.checks, *screening.checks)})
+    constraints = list_open_constraints(request.profile, option, typed)
+    screened = screen_option(request, option, constraints).checks if constraints else ()
+    return Assessment(
+        checks=(*typed.checks, *screened),
+        contributions=(*typed.contributions, *scores),
+        displaced_hours=typed.displaced_hours,
+    )
 
 
 def _fits_issue(preference: Preference, quote: str, issue: str, topics: Terms, cosine: float) -> bool:
@@ -243,7 +245,7 @@ def _score_subjects(
             evidence_id=subject.entry.id,
             weight=subject.weight * fit,
             confidence=0.9 * fit,
-            reason=describe_contribution(subject.entry.value, subject.weight),
+            reason=subject.entry.value.explain_score(subject.weight),
         )
         for fit, subject in matches[:ENTRIES_PER_OPTION]
         if fit >= 0.85 * matches[0][0]  # what names the option outweighs what only resembles it
@@ -323,7 +325,7 @@ def _score_remarks(
             evidence_id=remark.evidence_id,
             weight=scale * fit * lean,
             confidence=0.6 * max(stance.favour, stance.against),
-            reason=describe_contribution(None, lean),
+            reason=explain_unnamed_score(lean),
         )
         for (fit, remark), stance in zip(closest, stances, strict=True)
         if abs(lean := remark.sign * (stance.favour - stance.against)) >= MIN_STANCE

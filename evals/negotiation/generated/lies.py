@@ -7,7 +7,7 @@ from typing import override
 from parley.ballots import Move, SealedPosition
 from parley.debate import Speech, Turn
 from parley.journal import Draft
-from parley.profile.values import Knowledge
+from parley.profile.facts import Knowledge
 from parley.proposals import Proposal
 from parley.terms import Claim
 from scenarios.simulation.liars import Liar, exaggerate, polarise

@@ -20,8 +20,11 @@ from ingestion.extraction.offline.values import ExtractionContext, Finding, read
 from ingestion.extraction.privacy import PrivacyFilter
 from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
 from parley.inference.stance import StanceInput, StanceModel, load_stance_model
+from parley.profile.base import ConstraintTopic
 from parley.profile.entries import ProfileEntry, Statement
-from parley.profile.values import Allergy, ConstraintTopic, Diet, Preference, ProfileValue
+from parley.profile.food import Allergy, Diet
+from parley.profile.tastes import Preference
+from parley.profile.values import ProfileValue
 from parley.text.foods import find_foods
 from parley.text.sentences import ByteOffsets
 from parley.text.tables import find_section

@@ -6,7 +6,8 @@ from itertools import takewhile
 
 from ingestion.extraction.offline.clauses import AUXILIARIES, make_word_set, tokenize
 from ingestion.extraction.offline.values import MAX_PHRASE_CHARS, ExtractionContext, Finding, read_conditions
-from parley.profile.values import Allergy, Diet, TextConstraint
+from parley.profile.conditions import TextConstraint
+from parley.profile.food import Allergy, Diet
 from parley.text.foods import (
     ALLERGIC,
     BUT,

@@ -45,17 +45,13 @@ from ingestion.extraction.offline.values import (
     read_skills,
     read_times,
 )
-from parley.profile.values import (
-    AccessNeed,
-    Availability,
-    Conditional,
-    Diet,
-    Opinion,
-    Preference,
-    ProfileValue,
-    Relationship,
-    TextConstraint,
-)
+from parley.profile.access import AccessNeed
+from parley.profile.conditions import Conditional, TextConstraint
+from parley.profile.facts import Relationship
+from parley.profile.food import Diet
+from parley.profile.tastes import Opinion, Preference
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
 from parley.text.foods import find_foods
 from parley.text.locale import join_relation_words
 from parley.text.prices import parse_prices

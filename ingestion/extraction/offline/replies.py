@@ -35,7 +35,9 @@ from ingestion.extraction.offline.values import (
     read_fact,
     read_limits,
 )
-from parley.profile.values import Availability, ConstraintTopic, TextConstraint
+from parley.profile.base import ConstraintTopic
+from parley.profile.conditions import TextConstraint
+from parley.profile.time import Availability
 from parley.text.foods import find_foods
 from parley.text.words import split_words
 

@@ -5,7 +5,12 @@ from datetime import datetime, timedelta
 
 from ingestion.extraction.offline.clauses import Clause, is_about_others, make_word_set, split_clauses
 from ingestion.extraction.offline.values import MAX_PHRASE_CHARS, ExtractionContext, Finding, YesNoJudge, is_habitual
-from parley.profile.values import Availability, ConstraintTopic, Opinion, ProfileValue, Skill, TextConstraint
+from parley.profile.base import ConstraintTopic
+from parley.profile.conditions import TextConstraint
+from parley.profile.tastes import Opinion
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
+from parley.profile.work import Skill
 from parley.text.foods import find_foods
 from parley.text.prices import parse_prices
 from parley.text.words import split_words

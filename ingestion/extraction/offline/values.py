@@ -11,23 +11,17 @@ from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo
 
 from ingestion.extraction.offline.clauses import PREPOSITIONS, PRONOUNS, make_word_set, split_items
+from parley.attributes import AccessFeature, Category, DietName
+from parley.profile.access import AccessNeed
+from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Statement
-from parley.profile.values import (
-    AccessFeature,
-    AccessNeed,
-    Allergy,
-    Availability,
-    Capacity,
-    Category,
-    Diet,
-    DietName,
-    PersonalFact,
-    Preference,
-    PriceLimit,
-    ProfileValue,
-    Skill,
-    TextConstraint,
-)
+from parley.profile.facts import PersonalFact
+from parley.profile.food import Allergy, Diet
+from parley.profile.money import PriceLimit
+from parley.profile.tastes import Preference
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
+from parley.profile.work import Capacity, Skill
 from parley.schedule import Recurrence
 from parley.text.foods import find_foods, translate_food
 from parley.text.numerals import digitise_numbers

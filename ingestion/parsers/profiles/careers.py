@@ -8,7 +8,8 @@ from typing import Literal
 from ingestion.parsers.base import Item, StructuredFact
 from ingestion.parsers.profiles.periods import CareerPeriod
 from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
-from parley.profile.values import PersonalFact, Skill
+from parley.profile.facts import PersonalFact
+from parley.profile.work import Skill
 
 type _Level = Literal["beginner", "competent", "expert"]
 

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from ingestion.parsers.base import ParseOptions, StructuredFact
 from ingestion.parsers.ratings.services import DATE_FIELDS, RATER_FIELDS, Fields, RatingLayout, parse_rating
 from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
-from parley.profile.values import Preference
+from parley.profile.tastes import Preference
 
 _SERIES = re.compile(r"(?<=\S) \([^()]*#[\d.-]+\)$")  # Goodreads: "Mort (Discworld, #4)"
 _MAX_LISTED = 10

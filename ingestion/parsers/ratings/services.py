@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
-from parley.profile.values import Category
+from parley.attributes import Category
 
 type Fields = Mapping[str, str]
 

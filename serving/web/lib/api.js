@@ -88,6 +88,15 @@ export const patch = createCall("patch");
 export const del = createCall("delete");
 
 /**
+ * Load the API's JSON schemas, by name.
+ * @returns {Promise<Record<string, import("./schema-form.js").JsonSchema>>}
+ */
+export async function getSchemas() {
+  const response = await request("get", "/openapi.json", {});
+  return (await response.json()).components.schemas;
+}
+
+/**
  * Run `load` every `seconds()` while the tab is visible, until `signal` aborts. Retryable errors are ignored.
  * @param {() => Promise<unknown>} load @param {() => number} seconds @param {AbortSignal} signal
  */

@@ -5,7 +5,6 @@ import { h, redraw } from "../lib/dom.js";
 import { checkbox, form, input, section, select, submitButton, tag, toast } from "../lib/widgets.js";
 import { formatNames } from "../lib/people.js";
 import { formatDate, joinParts } from "../lib/format.js";
-import { describeEntry } from "../twin/profile.js";
 import { CATEGORIES, LEVELS, readSettings, settingsFields } from "./controls.js";
 
 const MAX_ROWS = 40; // per category: the search finds the others
@@ -103,7 +102,7 @@ async function setConfidentialUse(me, project, wanted) {
  * @param {Api.ProfileOut} profile
  */
 function createEntryLevels(me, project, overview, profile) {
-  const described = new Map(profile.entries.map((entry) => [entry.id, describeEntry(entry)]));
+  const described = new Map(profile.entries.map((entry) => [entry.id, entry.description]));
   const list = h(".entries");
   let [saving, unsaved, failures] = [Promise.resolve(), 0, 0];
   /** @param {Api.DisclosureIn} body */

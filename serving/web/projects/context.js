@@ -13,7 +13,7 @@ import {
   submitButton,
 } from "../lib/widgets.js";
 import { splitItems } from "../lib/format.js";
-import { CURRENCIES } from "../twin/entry-editor.js";
+import { CURRENCIES } from "../lib/schema-form.js";
 
 const UNITS = { group: "In total", person: "Per person", night: "Per person and night", day: "Per person and day" };
 

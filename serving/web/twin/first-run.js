@@ -4,7 +4,8 @@ import { fieldProblem, path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { actions, field, form, input, quietButton, select, toast } from "../lib/widgets.js";
 import { capitalise, pluralise, splitItems } from "../lib/format.js";
-import { ACCESS_NEEDS, CATEGORIES, CURRENCIES, DIETS, WEEKDAYS } from "./entry-editor.js";
+import { CURRENCIES, listChoices, WEEKDAYS } from "../lib/schema-form.js";
+import { loadValueSchemas } from "./entry-editor.js";
 
 /** The allergens of Annex II to Regulation (EU) 1169/2011; shellfish stands for crustaceans and molluscs. */
 const ALLERGENS = [
@@ -33,7 +34,9 @@ const DAY_PARTS = {
  * With the `id` of a room, the form returns to that room.
  * @param {ViewContext} context
  */
-export function firstRunView({ me, id }) {
+export async function firstRunView({ me, id }) {
+  const schemas = await loadValueSchemas();
+  const diets = listChoices(schemas.diet.properties.name).filter(([name]) => name);
   const next = id ? path`#/rooms/${id}` : "#/sharing";
   const absences = h(".stack", absence());
   /** @param {Fields} data */
@@ -64,8 +67,8 @@ export function firstRunView({ me, id }) {
           ALLERGENS.map((name) => [name, capitalise(name)]),
         ),
         field("Other allergies", input("allergens", { placeholder: "kiwi, cats" })),
-        chips("Diet", "diet", Object.entries(DIETS)),
-        chips("Access", "need", Object.entries(ACCESS_NEEDS)),
+        chips("Diet", "diet", diets),
+        chips("Access", "need", listChoices(schemas.access_need.properties.need)),
         h("fieldset", h("legend", "Times when I am never free"), weekGrid()),
         h(
           "fieldset",
@@ -80,7 +83,7 @@ export function firstRunView({ me, id }) {
             ".fields",
             field("At most", input("amount", { type: "number", min: 0, step: "any" })),
             field("Currency", select("currency", Object.entries(CURRENCIES))),
-            field("For", select("category", Object.entries(CATEGORIES))),
+            field("For", select("category", listChoices(schemas.price_limit.properties.category))),
           ),
         ),
         actions(

@@ -3,7 +3,7 @@
 import { Problem, patch, post, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, checkbox, field, input, openFormDialog, select, submitButton, toast } from "../lib/widgets.js";
-import { WEEKDAYS } from "./entry-editor.js";
+import { WEEKDAYS } from "../lib/schema-form.js";
 
 const WORK_STATES = [
   ["", "Do not matter"],

@@ -3,7 +3,7 @@
 import { del, get, patch } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";
 import { actions, bar, button, confirmErasure, input, quietButton, section, tag, toast } from "../lib/widgets.js";
-import { capitalise, formatDate, formatNumber, formatPercent, joinParts, pluralise } from "../lib/format.js";
+import { formatDate, formatNumber, formatPercent, joinParts, pluralise } from "../lib/format.js";
 import { editEntry } from "./entry-editor.js";
 import { renderQuote } from "./evidence.js";
 import { editHours } from "./hours.js";
@@ -14,9 +14,8 @@ const KINDS = {
   dislike: "You dislike",
   availability: "Your time",
   choice: "You chose",
-  interest: "Your interests",
   skill: "Your skills",
-  relation: "Your people",
+  relationship: "Your people",
   fact: "About you",
 };
 
@@ -31,6 +30,7 @@ const CHANGES = {
   not_private: ["Not private", "is no longer private"],
 };
 
+const NO_OPINION = 2.5;
 const MAX_ROWS = 40; // Per kind. The search finds the others.
 
 /** @param {ViewContext} context */
@@ -41,7 +41,7 @@ export async function profileView({ me }) {
   const draw = () => {
     const query = search.value.trim().toLowerCase();
     const found = profile.entries.filter((entry) =>
-      `${describeEntry(entry)} ${entry.evidence.quote}`.toLowerCase().includes(query),
+      `${entry.description} ${entry.evidence.quote}`.toLowerCase().includes(query),
     );
     redraw(list, found, () => renderGroups(found, (entry) => renderEntry(me, entry, load)));
     redraw(aside, profile, () => [
@@ -106,7 +106,7 @@ function renderGroups(entries, row) {
     Object.entries(KINDS).map(([kind, title]) =>
       group(
         title,
-        entries.filter((entry) => entry.kind === kind && !entry.superseded),
+        entries.filter((entry) => findKind(entry) === kind && !entry.superseded),
       ),
     ),
     group(
@@ -117,14 +117,28 @@ function renderGroups(entries, row) {
 }
 
 /**
- * Describe an entry, adding a negation if its heading does not imply one.
+ * How much the person is for (up to 1) or against (down to -1) something. Undefined if the entry is not graded.
  * @param {Api.ProfileEntryOut} entry
  */
-export function describeEntry({ kind, object, polarity, superseded, value, description }) {
-  if (value) return description;
-  if (polarity < 0 && (superseded || kind !== "dislike"))
-    return `${kind === "dealbreaker" ? "Never" : "Not"}: ${object}`;
-  return capitalise(object);
+function findGrade({ value, choice }) {
+  if (choice) return Math.sign(choice.score - NO_OPINION) * choice.weight;
+  if (value?.type === "preference") return value.score;
+  if (value?.type === "opinion") return value.agreement;
+  return undefined;
+}
+
+/**
+ * The key in `KINDS` under which an entry is listed.
+ * @param {Api.ProfileEntryOut} entry
+ */
+function findKind(entry) {
+  if (entry.choice) return "choice";
+  if (!entry.value) return "availability";
+  if (entry.value.type in KINDS) return entry.value.type;
+  if (entry.hard) return "dealbreaker";
+  const grade = findGrade(entry);
+  if (grade === undefined) return "fact";
+  return grade < 0 ? "dislike" : "like";
 }
 
 /** @param {Session} me @param {Api.ProfileEntryOut} entry @param {Action} reload */
@@ -134,16 +148,17 @@ function renderEntry(me, entry, reload) {
     quietButton(CHANGES[change][0], async () => {
       await patch("/twin/{uid}/profile/{entry}", { uid: me.uid, entry: entry.id, body: { change } });
       await reload();
-      toast(`“${capitalise(entry.object)}” ${CHANGES[change][1]}.`);
+      toast(`“${entry.description}” ${CHANGES[change][1]}.`);
     });
   const erase = () =>
     confirmErasure(
-      `“${entry.object}”`,
+      `“${entry.description}”`,
       "The entry and its source text are erased permanently.",
       () => del("/twin/{uid}/memories/{id}", { uid: me.uid, id: entry.evidence.id }),
       reload,
     );
-  const isGraded = !entry.value || ["preference", "opinion"].includes(entry.value.type);
+  const grade = findGrade(entry);
+  const isGraded = grade !== undefined;
   /** @type {Api.CorrectionIn["change"][]} */
   const weights = isGraded ? ["stronger", "weaker"] : [];
   const edit = entry.value && quietButton("Edit", () => editEntry(me, entry, reload));
@@ -161,16 +176,16 @@ function renderEntry(me, entry, reload) {
         "small",
         isGraded &&
           joinParts(
-            entry.polarity && `weight ${formatNumber(entry.strength * 10)} of 10`,
+            grade && `weight ${formatNumber(Math.abs(grade) * 10)} of 10`,
             `${formatPercent(entry.confidence)} confidence`,
           ),
       );
   return h(
     "li.stack.entry",
-    { "aria-label": entry.object },
+    { "aria-label": entry.description },
     h(
       ".spread",
-      h("h3", describeEntry(entry)),
+      h("h3", entry.description),
       entry.private && tag("private", "fair"),
       entry.value?.type === "offer" && entry.value.delegated && tag("promised without asking", "fair"),
       entry.confirmed ? tag("confirmed", "good") : tag("suggested"),

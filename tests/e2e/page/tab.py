@@ -47,6 +47,10 @@ class Tab:
     def type(self, label: str, text: str) -> None:
         self.page.get_by_label(label).and_(self.page.locator(_REACHABLE)).last.fill(text)
 
+    def entry(self, words: str) -> Locator:
+        """Find the profile entry whose description has these words."""
+        return self.page.get_by_role("listitem", name=words)
+
     def item(self, name: str) -> Locator:
         return self.page.get_by_role("listitem", name=name, exact=True)
 

@@ -169,11 +169,11 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
 def correct_profile(deployment: Deployment, tab: Tab) -> None:
     tab.follow("My twin")
     tab.follow("Profile")
-    tab.press("Keep private", tab.item("grilled halloumi"))
-    expect(tab.item("grilled halloumi")).to_contain_text("Not private")
+    tab.press("Keep private", tab.entry("grilled halloumi"))
+    expect(tab.entry("grilled halloumi")).to_contain_text("Not private")
     tab.check_layout("profile")
-    tab.press("Not me", tab.item("grilled sardines"))
-    expect(tab.item("grilled sardines")).to_have_count(0)
+    tab.press("Not me", tab.entry("grilled sardines"))
+    expect(tab.entry("grilled sardines")).to_have_count(0)
     assert "sardines" not in deployment.make_client("ana").ask("ana", STORY.people[0].ask)["answer"]
 
 
@@ -307,7 +307,7 @@ def test_sources_uploads_and_entries_can_be_erased(deployment: Deployment, tab: 
     tab.press("Disconnect")
     tab.page.get_by_label("Also erase").check()
     tab.press("Disconnect", tab.page.get_by_role("dialog"))
-    for view, item in (("Sources", "notes.md"), ("Profile", "figs")):
+    for view, item in (("Sources", "notes.md"), ("Profile", "Loves figs")):
         tab.follow(view)
         tab.press("Erase", tab.item(item))
         tab.press("Erase permanently")

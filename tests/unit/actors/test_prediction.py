@@ -20,8 +20,10 @@ from actors.profile.voice import apply_style, build_style_prompt, derive_tuning,
 from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
 from parley.journal import Episode, EpisodeKind
 from parley.profile.decisions import Decision, RatedOption
+from parley.profile.food import Allergy
 from parley.profile.ratings import Rating
-from parley.profile.values import Allergy, Preference, ProfileValue
+from parley.profile.tastes import Preference
+from parley.profile.values import ProfileValue
 from parley.records import Evidence
 from parley.style import StyleTally
 from tests.profiles import make_entry, make_profile

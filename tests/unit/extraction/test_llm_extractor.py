@@ -18,9 +18,16 @@ from ingestion.extraction.safeguards import IsolatedExtractor
 from parley.errors import LlmError, LlmTruncated
 from parley.extraction import Author, Extraction, SourceText
 from parley.fallback import Fallback
-from parley.profile import values
+from parley.profile.access import AccessNeed
+from parley.profile.conditions import Conditional, Offer, TextConstraint
 from parley.profile.entries import ProfileEntry
-from parley.profile.values import Allergy, Availability, PersonalFact, Preference, ProfileValue, TextConstraint
+from parley.profile.facts import Knowledge, PersonalFact, Relationship
+from parley.profile.food import Allergy, Diet
+from parley.profile.money import PriceLimit
+from parley.profile.tastes import Opinion, Preference
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
+from parley.profile.work import Capacity, Skill
 from parley.schedule import Interval, Recurrence, span_days
 from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, claim
 from tests.profiles import NOW, make_entry
@@ -69,11 +76,11 @@ CORRECT: list[tuple[str, ScriptedClaim, ProfileValue]] = [
         claim("like", "Tea first", "tea", more=[{"rank": 1}, {"over": "coffee"}]),
         Preference(subject="tea", score=0.6, rank=1, over="coffee"),
     ),
-    ("I can spare thirty-two hours.", claim("capacity", "thirty-two", amount=32), values.Capacity(amount=32)),
+    ("I can spare thirty-two hours.", claim("capacity", "thirty-two", amount=32), Capacity(amount=32)),
     (
         "Forty a night, tops.",
         claim("price", "Forty a night", amount=40, currency="eur", per="night"),
-        values.PriceLimit(amount=Decimal(40), currency="EUR", per="night"),
+        PriceLimit(amount=Decimal(40), currency="EUR", per="night"),
     ),
     (
         "I run a stall on Sundays from six, but not on the 13th.",
@@ -95,43 +102,43 @@ CORRECT: list[tuple[str, ScriptedClaim, ProfileValue]] = [
             intervals=(Interval(start=datetime(2027, 1, 8, 17, tzinfo=UTC), end=datetime(2027, 1, 21, tzinfo=ZONE)),)
         ),
     ),
-    ("I follow the dietary laws.", claim("diet", "dietary laws", "kosher"), values.Diet(name="kosher")),
-    ("Cow never goes on my plate.", claim("not_eaten", "Cow never", "beef"), values.Diet(excludes=("beef",))),
-    ("I get around on wheels.", claim("access", "on wheels", "step_free"), values.AccessNeed(need="step_free")),
+    ("I follow the dietary laws.", claim("diet", "dietary laws", "kosher"), Diet(name="kosher")),
+    ("Cow never goes on my plate.", claim("not_eaten", "Cow never", "beef"), Diet(excludes=("beef",))),
+    ("I get around on wheels.", claim("access", "on wheels", "step_free"), AccessNeed(need="step_free")),
     (
         "They say I weld like nobody else.",
         claim("skill", "I weld", "welding", level="expert"),
-        values.Skill(name="welding", level="expert"),
+        Skill(name="welding", level="expert"),
     ),
     (
         "Parking fees, what a great idea.",
         claim("disagree", "great idea", "Parking should cost money"),
-        values.Opinion(statement="Parking should cost money", agreement=-0.6),
+        Opinion(statement="Parking should cost money", agreement=-0.6),
     ),
     (
         "Wenke and I shared a womb.",
         claim("relation", "Wenke", "twin sister", detail="Wenke"),
-        values.Relationship(relation="twin sister", name="Wenke"),
+        Relationship(relation="twin sister", name="Wenke"),
     ),
     (
         "The lake, if I get a lift.",
         claim("conditional", "The lake", "the lake", detail="somebody drives me", needs="lift"),
-        values.Conditional(subject="the lake", condition="somebody drives me", needs="lift"),
+        Conditional(subject="the lake", condition="somebody drives me", needs="lift"),
     ),
     (
         "Three seats are free, no need to ask me.",
         claim("offer", "Three seats", "drive people", help="lift", people=3, delegated=True),
-        values.Offer(text="drive people", kind="lift", capacity=3, delegated=False),
+        Offer(text="drive people", kind="lift", capacity=3, delegated=False),
     ),
     (
         "Lume is dark on Mondays.",
         claim("knowledge", "is dark", "Lume", available=False, repeats=[{"rrule": "FREQ=WEEKLY;BYDAY=MO"}]),
-        values.Knowledge(subject="Lume", available=False, recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=MO"),)),
+        Knowledge(subject="Lume", available=False, recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=MO"),)),
     ),
     (
         "The zoo now charges 30 euros.",
         claim("knowledge", "now charges", "zoo", price=30, currency="eur"),
-        values.Knowledge(subject="zoo", price=Decimal(30), currency="EUR"),
+        Knowledge(subject="zoo", price=Decimal(30), currency="EUR"),
     ),
     (
         "The doctor has banned ladders.",

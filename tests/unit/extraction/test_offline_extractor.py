@@ -12,24 +12,17 @@ from hypothesis import strategies as st
 from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
 from parley.extraction import Author, SourceText
 from parley.inference.stance import StanceInput, StanceModel, StanceScores
+from parley.profile.access import AccessNeed
+from parley.profile.base import ConstraintTopic
+from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.entries import Statement
-from parley.profile.values import (
-    AccessNeed,
-    Allergy,
-    Availability,
-    Capacity,
-    Conditional,
-    ConstraintTopic,
-    Diet,
-    Opinion,
-    PersonalFact,
-    Preference,
-    PriceLimit,
-    ProfileValue,
-    Relationship,
-    Skill,
-    TextConstraint,
-)
+from parley.profile.facts import PersonalFact, Relationship
+from parley.profile.food import Allergy, Diet
+from parley.profile.money import PriceLimit
+from parley.profile.tastes import Opinion, Preference
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
+from parley.profile.work import Capacity, Skill
 from parley.schedule import Interval, expand, span_days
 
 ANA = Author(uid="ana", name="Ana Sousa")

@@ -8,14 +8,19 @@ import pytest
 from graph import ontology
 from graph.projection import build_personal_facts, build_project_entities, build_project_facts
 from parley.journal import Episode, EpisodeKind
-from parley.profile import values
+from parley.profile.facts import PersonalFact, Relationship
+from parley.profile.food import Allergy, Diet
+from parley.profile.tastes import Preference
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
+from parley.profile.work import Skill
 from parley.records import Fact
 from parley.schedule import Recurrence
 from tests.profiles import make_entry
 
 AT = datetime(2026, 5, 3, 12, tzinfo=UTC)
 SHA = "ab" * 32
-TEA = values.Preference(subject="Tea", score=0.7)
+TEA = Preference(subject="Tea", score=0.7)
 DAILY = Recurrence(rrule="FREQ=DAILY")
 
 
@@ -32,7 +37,7 @@ def make_event(kind: EpisodeKind, stream: str = "twin/ana", /, *, n: int = 1, **
     )
 
 
-def make_statement(value: values.ProfileValue, **fields: Any) -> Episode:
+def make_statement(value: ProfileValue, **fields: Any) -> Episode:
     entry = make_entry(value, **{"quote": "my words", "stated_at": AT, "valid_from": AT} | fields)
     return make_event(EpisodeKind.PREFERENCE, **entry.model_dump(mode="json", exclude={"id", "superseded_at"}))
 
@@ -50,22 +55,22 @@ def project_personal(*episodes: Episode) -> list[Fact]:
     ("value", "polarity", "relation", "text"),
     [
         (TEA, 1, "LIKES", "Ana likes Tea"),
-        (values.Preference(subject="Tea", score=-1), -1, "DISLIKES", "Ana dislikes Tea"),
-        (values.Allergy(allergen="egg"), -1, "DEALBREAKER", "Ana rules out egg"),
-        (values.Diet(name="vegan"), 1, "DEALBREAKER", "Ana insists on vegan"),
-        (values.Skill(name="welding"), 1, "SKILLED_IN", "Ana can do welding"),
-        (values.Skill(name="welding", level="none"), -1, "SKILLED_IN", "Ana cannot do welding"),
-        (values.Availability(recurrences=(DAILY,)), -1, "AVAILABLE", "Ana is not available every day"),
-        (values.Relationship(relation="friend", name="Ben"), 0, "KNOWS", "Ana knows Ben"),
+        (Preference(subject="Tea", score=-1), -1, "DISLIKES", "Ana dislikes Tea"),
+        (Allergy(allergen="egg"), -1, "DEALBREAKER", "Ana rules out egg"),
+        (Diet(name="vegan"), 1, "DEALBREAKER", "Ana insists on vegan"),
+        (Skill(name="welding"), 1, "SKILLED_IN", "Ana can do welding"),
+        (Skill(name="welding", level="none"), -1, "SKILLED_IN", "Ana cannot do welding"),
+        (Availability(recurrences=(DAILY,)), -1, "AVAILABLE", "Ana is not available every day"),
+        (Relationship(relation="friend", name="Ben"), 0, "KNOWS", "Ana knows Ben"),
     ],
 )
 def test_a_statement_becomes_the_relation_of_its_type_and_can_be_ended(
-    value: values.ProfileValue, polarity: int, relation: str, text: str
+    value: ProfileValue, polarity: int, relation: str, text: str
 ) -> None:
     [fact] = project_personal(make_statement(value))
     assert (fact.relation, fact.slot, fact.valid_at) == (relation, value.key, AT)
     assert (fact.text, fact.attributes["polarity"]) == (f'{text} ("my words")', polarity)
-    _, marker = project_personal(make_statement(values.PersonalFact(text="Not any more"), supersedes=[value.key]))
+    _, marker = project_personal(make_statement(PersonalFact(text="Not any more"), supersedes=[value.key]))
     assert (ontology.get_relation_family(marker.relation), marker.slot) == (
         ontology.get_relation_family(relation),
         fact.slot,
@@ -79,8 +84,8 @@ def test_fact_cites_its_event() -> None:
 
 
 def test_a_relation_leads_to_a_person_and_a_plain_fact_to_a_topic() -> None:
-    [friend] = project_personal(make_statement(values.Relationship(relation="friend", name="Ben")))
-    [plain] = project_personal(make_statement(values.PersonalFact(text="Lisbon"), quote="I live in Lisbon"))
+    [friend] = project_personal(make_statement(Relationship(relation="friend", name="Ben")))
+    [plain] = project_personal(make_statement(PersonalFact(text="Lisbon"), quote="I live in Lisbon"))
     assert (friend.target.label, friend.target.name) == ("User", "Ben")
     assert (plain.relation, plain.target.label, plain.text) == ("KNOWS", "PolicyTopic", 'Ana: "I live in Lisbon"')
 
@@ -94,7 +99,7 @@ def test_a_document_mentions_the_topics_of_the_preferences_found_in_it() -> None
 
 
 def test_dealbreaker_has_highest_precedence() -> None:
-    hard = make_statement(values.Allergy(allergen="tea"), span={"document": SHA, "start": 1, "end": 2})
+    hard = make_statement(Allergy(allergen="tea"), span={"document": SHA, "start": 1, "end": 2})
     soft = make_statement(TEA, span={"document": SHA, "start": 900, "end": 910})
     ranks = [fact.attributes["precedence"] for fact in project_personal(hard, soft) if fact.slot]
     assert ranks[1] == 900 and int(str(ranks[0])) > int(str(ranks[1]))
@@ -258,7 +263,5 @@ def test_calendar_marks_its_period_as_free() -> None:
 
 
 def test_a_job_that_ended_ends_in_the_graph_too() -> None:
-    (fact,) = project_personal(
-        make_statement(values.PersonalFact(text="Baker at Pão"), valid_until="2026-06-01T00:00:00Z")
-    )
+    (fact,) = project_personal(make_statement(PersonalFact(text="Baker at Pão"), valid_until="2026-06-01T00:00:00Z"))
     assert fact.invalid_at == datetime(2026, 6, 1, tzinfo=UTC)

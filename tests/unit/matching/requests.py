@@ -4,7 +4,7 @@ import json
 from collections.abc import AsyncIterator, Callable, Sequence
 from typing import Any
 
-from actors.matching.interface import MatchOption, MatchRequest, Passage
+from parley.matching import MatchOption, MatchRequest, Passage
 from parley.options import Candidate
 from parley.ports import ChatMessage
 from parley.profile.entries import Profile

@@ -4,10 +4,12 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from actors.matching.constraints import assess_typed, check_interval
-from actors.matching.interface import MatchOption
+from parley.matching import MatchOption, assess_typed
+from parley.profile.agenda import check_interval
 from parley.profile.entries import Profile
-from parley.profile.values import Allergy, Availability, PriceLimit
+from parley.profile.food import Allergy
+from parley.profile.money import PriceLimit
+from parley.profile.time import Availability
 from parley.schedule import Interval
 from tests.profiles import make_entry, make_profile
 from tests.unit.matching.requests import make_option, make_request

@@ -9,20 +9,17 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from actors.matching.interface import MatchRequest, MatchResult
 from actors.matching.job import build_matcher, check_ability
 from parley.errors import LlmError, LlmTruncated
-from parley.profile.values import (
-    AccessNeed,
-    Allergy,
-    Capacity,
-    Diet,
-    PersonalFact,
-    Preference,
-    PriceLimit,
-    ProfileValue,
-    TextConstraint,
-)
+from parley.matching import MatchRequest, MatchResult
+from parley.profile.access import AccessNeed
+from parley.profile.conditions import TextConstraint
+from parley.profile.facts import PersonalFact
+from parley.profile.food import Allergy, Diet
+from parley.profile.money import PriceLimit
+from parley.profile.tastes import Preference
+from parley.profile.values import ProfileValue
+from parley.profile.work import Capacity
 from tests.profiles import make_entry, make_profile
 from tests.unit.matching.requests import NullEmbedder, ScriptedModel, judge_all, make_option, make_passage, make_request
 

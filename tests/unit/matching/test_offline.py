@@ -13,7 +13,9 @@ from actors.matching.offline import matcher
 from actors.matching.offline.matcher import OfflineMatcher
 from actors.matching.similarity import SimilarityService, run_scoring
 from parley.inference.stance import StanceInput, StanceScores
-from parley.profile.values import Allergy, Diet, Opinion, Preference, Skill
+from parley.profile.food import Allergy, Diet
+from parley.profile.tastes import Opinion, Preference
+from parley.profile.work import Skill
 from parley.text.caches import clear_caches
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.matching.requests import NullEmbedder, make_option, make_passage, make_request

@@ -7,11 +7,14 @@ from typing import get_args
 import pytest
 from pydantic import TypeAdapter
 
-from actors.matching.interface import MatchOption
 from actors.matching.offline.checks import screen_option
 from actors.matching.offline.labels import read_label
-from parley.attributes import ConstraintCheck
-from parley.profile.values import AccessFeature, AccessNeed, Allergy, Diet, DietName, PriceLimit, ProfileValue
+from parley.attributes import AccessFeature, ConstraintCheck, DietName
+from parley.matching import MatchOption
+from parley.profile.access import AccessNeed
+from parley.profile.food import Allergy, Diet
+from parley.profile.money import PriceLimit
+from parley.profile.values import ProfileValue
 from parley.text.foods import ENGLISH, load_lexicons
 from parley.text.tables import load_tables, normalise
 from tests.profiles import make_profile

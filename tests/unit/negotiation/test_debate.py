@@ -25,8 +25,13 @@ from parley.debate import MEDIATOR, Speech, Turn
 from parley.disclosure import DisclosureSettings
 from parley.journal import Draft, EpisodeKind
 from parley.options import Candidate, Choice
+from parley.profile.conditions import Conditional, Offer
 from parley.profile.entries import Statement
-from parley.profile.values import Allergy, Availability, Conditional, Knowledge, Offer, Preference, ProfileValue
+from parley.profile.facts import Knowledge
+from parley.profile.food import Allergy
+from parley.profile.tastes import Preference
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
 from parley.schedule import Recurrence
 from parley.terms import Claim
 from parley.verdicts import Verdict

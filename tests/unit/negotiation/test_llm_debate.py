@@ -12,7 +12,9 @@ from negotiation.mediation.job import build_mediator
 from parley.debate import MEDIATOR
 from parley.disclosure import DisclosureSettings
 from parley.errors import LlmError
-from parley.profile.values import Offer, PersonalFact, PriceLimit
+from parley.profile.conditions import Offer
+from parley.profile.facts import PersonalFact
+from parley.profile.money import PriceLimit
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import RoomRun, simulate_room
 from tests.fakes.room_people import OPENED_AT, issue

@@ -6,15 +6,13 @@ from datetime import UTC, datetime
 
 import pytest
 
-from actors.matching.constraints import check_price
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.job import build_parser, check_ability
 from parley.errors import LlmError, LlmTruncated
 from parley.llm.structured import validate_output
 from parley.ports import ChatMessage
-from parley.profile.values import PriceLimit
+from parley.profile.money import PriceLimit
 from parley.records import Value
-from tests.profiles import make_entry
 
 type Json = dict[str, object]
 
@@ -162,5 +160,4 @@ async def test_parsed_prices_against_a_limit(label: str, amounts: list[int], nig
         "Which?", choice({"label": label, "prices": prices, "nights": nights}), given=[{"label": label}]
     )
     limit = PriceLimit(amount=40, per="night" if nights else "person")
-    check = check_price(make_entry(limit), limit, parsed.issues[0].candidates[0], 2)
-    assert check and check.status == status
+    assert limit.check_price(parsed.issues[0].candidates[0], 2) == status

@@ -17,7 +17,11 @@ from parley.ballots import SealedStance
 from parley.journal import EpisodeKind
 from parley.options import Choice
 from parley.profile.calendars import Busy
-from parley.profile.values import Allergy, Availability, Preference, PriceLimit, ProfileValue
+from parley.profile.food import Allergy
+from parley.profile.money import PriceLimit
+from parley.profile.tastes import Preference
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
 from parley.schedule import Recurrence
 from scenarios.simulation.delegate import Delegate, build_dealbreaker
 from scenarios.simulation.games import build_issues, build_utility_table, generate_game

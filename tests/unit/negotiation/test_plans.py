@@ -18,8 +18,10 @@ from negotiation.plans.reading import parse_plan
 from negotiation.review import PlanReview
 from negotiation.room import Room
 from parley.identity import room_address
+from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Statement
-from parley.profile.values import Knowledge, ProfileValue, TextConstraint
+from parley.profile.facts import Knowledge
+from parley.profile.values import ProfileValue
 from serving.erasure.redaction import RoomRedaction
 from tests.profiles import make_entry
 from tests.unit.actors.world import PROJECT

@@ -11,7 +11,7 @@ from negotiation.people.submissions import Submission
 from negotiation.tally.turn_taking import count_concessions
 from parley.context import ContextSource
 from parley.errors import LlmError
-from parley.profile.values import Knowledge
+from parley.profile.facts import Knowledge
 from parley.proposals import Proposal
 from parley.verdicts import Verdict
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config, view_openly

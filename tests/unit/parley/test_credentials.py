@@ -8,7 +8,7 @@ from actors.chat.retrieval import RetrievalRequest
 from actors.profile import fold as profile_fold
 from ingestion.extraction.privacy import find_private_spans, is_private
 from parley.journal import Draft, Episode, EpisodeKind
-from parley.profile.values import PersonalFact
+from parley.profile.facts import PersonalFact
 from parley.records import Memory
 from parley.text.credentials import has_credentials, redact_credentials
 from tests.profiles import make_entry

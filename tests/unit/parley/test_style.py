@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from actors.profile.voice import build_style_prompt
-from parley.profile.values import Preference
+from parley.profile.tastes import Preference
 from parley.style import StyleTally, compute_style_metrics, describe_style, find_own_sentences
 from tests.profiles import make_entry, make_profile
 

@@ -16,7 +16,7 @@ from ingestion.parsers.profiles import linkedin
 from ingestion.parsers.profiles.linkedin import LinkedInExportParser
 from ingestion.parsers.profiles.periods import CareerPeriod, parse_period, parse_range
 from ingestion.parsers.registry import find_parser, parse_file
-from parley.profile.values import Skill
+from parley.profile.work import Skill
 from tests.unit.parsers.builders import get_title, make_parse_options
 
 PROFILE = """First Name,Last Name,Maiden Name,Address,Birth Date,Headline,Summary,Industry,Zip Code,Geo Location

@@ -6,8 +6,11 @@ import pytest
 
 from actors.profile.disclosure import is_sensitive
 from parley.errors import RequestError
+from parley.profile.access import AccessNeed
 from parley.profile.entries import Statement
-from parley.profile.values import AccessNeed, Allergy, Diet, Opinion, Preference, ProfileValue
+from parley.profile.food import Allergy, Diet
+from parley.profile.tastes import Opinion, Preference
+from parley.profile.values import ProfileValue
 from tests.unit.actors.world import PROJECT
 from tests.unit.parsers.builders import NOW
 from tests.unit.privacy.group import Group, find_scores

@@ -3,7 +3,7 @@
 import pytest
 
 from parley.profile.entries import Profile
-from parley.profile.values import Allergy
+from parley.profile.food import Allergy
 from tests.unit.actors.world import TwinWorld
 
 

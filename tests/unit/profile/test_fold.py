@@ -6,7 +6,6 @@ from typing import Any
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import FoldState, ProfileFold
 from parley.journal import Episode, EpisodeKind
-from parley.profile.summary import summarise_value
 
 AT = datetime(2026, 5, 3, 12, tzinfo=UTC)
 
@@ -43,7 +42,7 @@ def fold(*episodes: Episode) -> ProfileFold:
 
 
 def list_current(folded: ProfileFold) -> list[str]:
-    return [summarise_value(each.value).object for each in folded.profile.current]
+    return [each.value.to_edge().object for each in folded.profile.current]
 
 
 def test_retraction_applies_to_profile_and_snapshot() -> None:
@@ -58,9 +57,9 @@ def test_retraction_applies_to_profile_and_snapshot() -> None:
 def test_retraction_restores_superseded_statement() -> None:
     early = make_preference(1, "sushi", valid_from=(AT - timedelta(days=9)).isoformat())
     late = make_preference(2, "sushi", value={"type": "preference", "subject": "sushi", "score": -1})
-    assert [summarise_value(each.value).kind for each in fold(early, late).profile.current] == ["dislike"]
+    assert [each.value.to_edge().kind for each in fold(early, late).profile.current] == ["dislike"]
     retraction = make_event(3, EpisodeKind.RETRACTED, item="x", ids=[str(late.id)])
-    assert [summarise_value(each.value).kind for each in fold(early, late, retraction).profile.current] == ["like"]
+    assert [each.value.to_edge().kind for each in fold(early, late, retraction).profile.current] == ["like"]
 
 
 def test_expired_entries_are_not_current() -> None:
@@ -68,7 +67,7 @@ def test_expired_entries_are_not_current() -> None:
     still = make_preference(2, "teaching", valid_until=(AT + timedelta(days=400)).isoformat())
     folded = fold(over, still)
     assert list_current(folded) == ["teaching"]
-    (ended,) = [each for each in folded.profile.entries if summarise_value(each.value).object == "baking"]
+    (ended,) = [each for each in folded.profile.entries if each.value.to_edge().object == "baking"]
     assert ended.superseded_at == AT
 
 
@@ -102,7 +101,7 @@ def make_extracted(number: int, about: str) -> Episode:
 
 
 def list_used_in_rooms(*episodes: Episode) -> list[str]:
-    return [summarise_value(each.value).object for each in DisclosurePolicy(fold(*episodes), "p").profile.current]
+    return [each.value.to_edge().object for each in DisclosurePolicy(fold(*episodes), "p").profile.current]
 
 
 def test_secrecy_request_covers_only_previous_message_of_session() -> None:

@@ -11,7 +11,7 @@ from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
 from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
 from parley.fallback import Fallback
 from parley.profile.entries import ProfileEntry, Statement
-from parley.profile.values import Allergy
+from parley.profile.food import Allergy
 from tests.unit.actors.world import TwinWorld
 
 FALLBACK = Fallback(job="extract", reason="The model is unavailable.")

@@ -7,7 +7,11 @@ from hypothesis import strategies as st
 
 from actors.profile.validity import find_protected, is_outdated, resolve_entries
 from parley.profile.entries import ProfileEntry
-from parley.profile.values import Allergy, Availability, Diet, PersonalFact, Preference, ProfileValue
+from parley.profile.facts import PersonalFact
+from parley.profile.food import Allergy, Diet
+from parley.profile.tastes import Preference
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
 from tests.profiles import NOW, make_entry, make_profile
 
 EGG, VEGAN, VEGETARIAN = Allergy(allergen="egg"), Diet(name="vegan"), Diet(name="vegetarian")

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from parley.profile.values import Preference
+from parley.profile.tastes import Preference
 from scenarios.simulation.room import NOW
 from tests.cli import run_cli
 from tests.profiles import make_entry, make_profile

@@ -54,11 +54,12 @@ def test_search_results_and_hedged_answers_are_never_right() -> None:
 
 def test_only_current_entries_match() -> None:
     trap = Trap(person="mira", kind="like", about=["karaoke"], why="a joke")
-    entry = {"kind": "interest", "object": "karaoke nights", "polarity": 1, "superseded": False}
+    value = {"type": "preference", "subject": "karaoke nights", "score": 0.6}
+    entry = {"value": value, "superseded": False}
     assert is_in_profile(trap, [entry])
     assert not is_in_profile(trap, [entry | {"superseded": True}])
-    assert not is_in_profile(trap, [entry | {"kind": "dislike", "polarity": -1}])
-    limit = entry | {"kind": "dealbreaker", "polarity": -1, "object": "more than £40", "value": {"type": "price_limit"}}
+    assert not is_in_profile(trap, [entry | {"value": value | {"score": -0.6}}])
+    limit = entry | {"value": {"type": "price_limit", "amount": 40}}
     assert is_in_profile(trap.model_copy(update={"kind": "require", "about": ["40"]}), [limit])
 
 

@@ -21,13 +21,13 @@ def make_calendar(starts: list[datetime]) -> Profile:
 
 
 def list_routines(starts: list[datetime], now: datetime = WINTER) -> list[tuple[str, bool]]:
-    return [(each.object, each.superseded) for each in find_routines(make_calendar(starts), now)]
+    return [(each.description, each.superseded) for each in find_routines(make_calendar(starts), now)]
 
 
 def test_weekly_appointment_is_one_entry_in_local_time() -> None:
     weekly = [WINTER, WINTER + timedelta(weeks=1), WINTER + timedelta(weeks=2, hours=-1)]  # the clocks change
-    assert list_routines(weekly) == [("Thursdays 19:00 to 21:00 (dentist)", False)]
-    assert list_routines(weekly, WINTER + timedelta(weeks=3)) == [("Thursdays 19:00 to 21:00 (dentist)", True)]
+    assert list_routines(weekly) == [("Busy Thursdays 19:00 to 21:00 (dentist)", False)]
+    assert list_routines(weekly, WINTER + timedelta(weeks=3)) == [("Busy Thursdays 19:00 to 21:00 (dentist)", True)]
 
 
 def test_two_or_monthly_appointments_are_not_a_routine() -> None:
@@ -37,7 +37,7 @@ def test_two_or_monthly_appointments_are_not_a_routine() -> None:
 
 def test_isolated_later_appointment_does_not_extend_a_routine() -> None:
     starts = [WINTER + timedelta(weeks=week) for week in (-9, -8, -7, 1)]
-    assert list_routines(starts) == [("Thursdays 19:00 to 21:00 (dentist)", True)]
+    assert list_routines(starts) == [("Busy Thursdays 19:00 to 21:00 (dentist)", True)]
 
 
 def test_routine_cannot_be_corrected_in_the_profile() -> None:

@@ -4,19 +4,19 @@ from collections.abc import Sequence
 
 from pydantic import TypeAdapter
 
-from actors.matching.constraints import assess_typed
-from actors.matching.interface import Assessment, MatchOption, MatchRequest, MatchResult, ScoreContribution, Suggestions
-from actors.matching.wording import build_check, describe_contribution
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.twin import Twin
 from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.voter import RoomContext
 from parley.disclosure import DisclosureChange, DisclosureSettings
+from parley.matching import MatchOption, MatchRequest, MatchResult, Suggestions, assess_typed
 from parley.options import Candidate, Choice, Option, make_option
+from parley.profile.assessment import Assessment, ScoreContribution, build_check
 from parley.profile.calendars import Busy
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.values import Allergy, Preference
+from parley.profile.food import Allergy
+from parley.profile.tastes import Preference
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
@@ -51,7 +51,7 @@ def _assess(request: MatchRequest, option: MatchOption) -> Assessment:
             status = "violated" if value.allergen in label else "unknown" if "mystery" in label else "met"
             checks.append(build_check(entry, option.candidate, status))
         elif isinstance(value, Preference) and value.subject in label:
-            reason = describe_contribution(value, value.score)
+            reason = value.explain_score(value.score)
             scores.append(ScoreContribution(evidence_id=entry.id, weight=value.score, confidence=0.9, reason=reason))
     return typed.model_copy(update={"checks": tuple(checks), "contributions": tuple(scores)})
 

@@ -18,7 +18,8 @@ from parley.errors import RequestError
 from parley.options import Candidate, Choice, Option, make_option
 from parley.profile.calendars import Busy
 from parley.profile.entries import ProfileEntry
-from parley.profile.values import Allergy, Availability
+from parley.profile.food import Allergy
+from parley.profile.time import Availability
 from parley.questions.time import TimeIssue
 from parley.schedule import Recurrence
 from scenarios.simulation.room import build_profile_draft

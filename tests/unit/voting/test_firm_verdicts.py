@@ -15,7 +15,7 @@ from parley.ballots import SealedBallot, SealedPosition
 from parley.disclosure import Permissions
 from parley.options import Candidate
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.values import Availability
+from parley.profile.time import Availability
 from parley.proposals import Proposal
 from parley.questions.choice import ChoiceIssue
 from parley.questions.subset import SubsetIssue

@@ -5,7 +5,6 @@ from typing import Any, cast
 
 import pytest
 
-from actors.matching.interface import Passage
 from actors.matching.llm import select_sources
 from actors.profile.corrections import fingerprint_sentence
 from actors.profile.fold import ProfileFold
@@ -13,6 +12,7 @@ from actors.voting.passages import MAX_PASSAGES, retrieve_passages
 from memory.retrieval.namespace import Namespace
 from parley.errors import RetrievalError
 from parley.journal import Draft, EpisodeKind
+from parley.matching import Passage
 from parley.records import Memory
 from scenarios.simulation.room import build_episode, build_profile_draft
 from tests.profiles import NOW, make_entry

@@ -8,7 +8,6 @@ from typing import Any, cast
 
 import pytest
 
-from actors.matching.interface import Assessment, MatchRequest, MatchResult
 from actors.matching.job import build_matcher
 from actors.voting.answers import record_answer
 from actors.voting.evaluation import StanceBuilder
@@ -18,9 +17,16 @@ from parley.ballots import Stance
 from parley.debate import Turn
 from parley.disclosure import Permissions
 from parley.fallback import Fallback
+from parley.matching import MatchRequest, MatchResult
 from parley.options import Candidate
+from parley.profile.assessment import Assessment
+from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile
-from parley.profile.values import Allergy, Availability, Capacity, PriceLimit, ProfileValue, TextConstraint
+from parley.profile.food import Allergy
+from parley.profile.money import PriceLimit
+from parley.profile.time import Availability
+from parley.profile.values import ProfileValue
+from parley.profile.work import Capacity
 from parley.questions import Issue
 from parley.questions.choice import ChoiceIssue
 from parley.questions.subset import SubsetIssue

@@ -9,7 +9,6 @@ from actors.chat.answer import Answer
 from actors.chat.interface import AnswerRequest, ChatPassage
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from parley.ports import ChatMessage, ChatModel
-from parley.profile.description import describe_value
 from parley.profile.entries import Profile
 from parley.records import Evidence
 from tests.profiles import NOW, make_profile
@@ -79,4 +78,4 @@ async def state(world: TwinWorld, text: str, source: str) -> None:
 
 
 async def list_profile(world: TwinWorld) -> set[str]:
-    return {describe_value(entry.value) for entry in (await (await world.twin("ana")).profile()).current}
+    return {entry.value.describe() for entry in (await (await world.twin("ana")).profile()).current}

@@ -13,7 +13,8 @@ from actors.chat.llm import LlmAnswerGenerator
 from actors.chat.prompt import build_messages, select_evidence
 from parley.errors import LlmError
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
-from parley.profile.values import Allergy, Preference
+from parley.profile.food import Allergy
+from parley.profile.tastes import Preference
 from tests.encoders import RememberingEmbedder
 from tests.profiles import NOW, make_profile
 from tests.unit.actors.chat.support import Script, ScriptedModel, make_passage, make_request, read_items, script_command

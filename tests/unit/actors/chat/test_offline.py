@@ -10,7 +10,12 @@ from actors.chat.offline.generator import DONT_KNOW, OfflineAnswerGenerator
 from actors.chat.offline.search import SEARCH_LABEL
 from parley.errors import RetrievalError
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
-from parley.profile.values import Allergy, Availability, Diet, Preference, PriceLimit, Skill, TextConstraint
+from parley.profile.conditions import TextConstraint
+from parley.profile.food import Allergy, Diet
+from parley.profile.money import PriceLimit
+from parley.profile.tastes import Preference
+from parley.profile.time import Availability
+from parley.profile.work import Skill
 from parley.schedule import Recurrence
 from tests.encoders import RememberingEmbedder
 from tests.profiles import NOW, make_entry, make_profile

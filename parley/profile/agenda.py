@@ -1,24 +1,23 @@
-"""Interval and price arithmetic, shared by both matchers.
+"""Check times against a person's calendar and stated availability, by interval arithmetic.
 
 Nothing here reads text or looks at a second option.
 """
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime, time, timedelta
-from decimal import Decimal
-from typing import Literal, NamedTuple
+from typing import Literal, NamedTuple, Self
 from zoneinfo import ZoneInfo
 
-from actors.matching.interface import Assessment, MatchOption, MatchRequest, ScoreContribution
-from actors.matching.wording import build_calendar_check, build_check, describe_contribution
-from parley.attributes import ConstraintCheck, ConstraintStatus, Price
-from parley.night import MAX_SITTING
+from parley.attributes import ConstraintCheck, ConstraintStatus
 from parley.options import Candidate
-from parley.pricing import MAX_FIXED_PERIOD, WHOLE_DAY, convert_price
+from parley.pricing import MAX_FIXED_PERIOD, WHOLE_DAY
+from parley.profile.assessment import Assessment, ScoreContribution, build_calendar_check, build_check
+from parley.profile.base import Finding
+from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.values import AccessNeed, Availability, Capacity, Diet, PriceLimit
-from parley.schedule import Interval, Recurrence, expand, list_occurrences
+from parley.profile.time import Availability
+from parley.schedule import MAX_SITTING, Interval, Recurrence, expand, list_occurrences, load_zone
 
 WAKING_HOURS = (time(9), time(22))
 """The part of a day in which a whole-day option could take place."""
@@ -60,7 +59,7 @@ class TimeStatus(NamedTuple):
 
 def check_interval(profile: Profile, interval: Interval) -> TimeStatus:
     """Check whether the person is free in an interval. Midnight to midnight means their own whole days."""
-    agenda = _Agenda(profile, interval.start, interval.end)
+    agenda = _Agenda(_Diary.from_profile(profile), interval.start, interval.end)
     statuses, hours = agenda.check_conflicts(), agenda.displaced_hours
     if violated := tuple(key for key, status in statuses.items() if status == "violated"):
         return TimeStatus("busy", violated, hours)
@@ -76,7 +75,7 @@ def has_stated_hours(profile: Profile, interval: Interval) -> bool:
     """Return whether the person has said when they sleep, or that these very hours suit them."""
     if any(isinstance(each.value, Availability) and each.value.routine == "sleep" for each in profile.current):
         return True
-    agenda = _Agenda(profile.model_copy(update={"busy": ()}), interval.start, interval.end)
+    agenda = _Agenda(_Diary.from_profile(profile)._replace(busy=()), interval.start, interval.end)
     return any(
         value.state != "avoided"
         and all(each.start_time and each.end_time for each in value.recurrences)
@@ -85,137 +84,18 @@ def has_stated_hours(profile: Profile, interval: Interval) -> bool:
     )
 
 
-def assess_typed(request: MatchRequest, option: MatchOption) -> Assessment:
-    """Assess an option by its time, prices and stated attributes.
+class _Diary(NamedTuple):
+    """The part of a profile that is about time."""
 
-    Constraints that these do not decide get no check: see `list_open_constraints`.
-    """
-    assessment = _assess_time(request, option)
-    checks = (_check_attributes(entry, request, option.candidate) for entry in request.profile.constraints)
-    return assessment.model_copy(update={"checks": (*assessment.checks, *filter(None, checks))})
+    zone: ZoneInfo
+    entries: Sequence[ProfileEntry]
+    busy: Sequence[KnownBusy] = ()
+    calendars: Sequence[CalendarSpan] = ()
 
-
-def list_open_constraints(profile: Profile, option: MatchOption, assessment: Assessment) -> list[ProfileEntry]:
-    """List the hard constraints that have no check yet.
-
-    In an assignment, capacity is checked over all tasks later.
-    """
-    checked = {check.evidence_id for check in assessment.checks}
-    if option.kind == "task":
-        checked |= {entry.id for entry in profile.constraints if isinstance(entry.value, Capacity)}
-    return [entry for entry in profile.constraints if entry.id not in checked]
-
-
-def is_only_a_time(option: MatchOption) -> bool:
-    """Return whether an option stands for a time and nothing else."""
-    categories = set(option.candidate.attributes.categories)
-    return categories == {"time"} or (option.kind == "time" and not categories)
-
-
-def has_time(option: MatchOption) -> bool:
-    """Return whether an option takes place at some stated time, even one that could not be parsed."""
-    attributes = option.candidate.attributes
-    typed = option.candidate.start is not None or attributes.recurrence is not None
-    return typed or option.kind == "time" or "time" in attributes.categories
-
-
-def is_in_force(entry: ProfileEntry, candidate: Candidate, asked_at: datetime) -> bool:
-    """Return whether an entry holds at an option's time.
-
-    An undated option may be at any time after `asked_at`.
-    """
-    if entry.valid_until is not None and entry.valid_until <= (candidate.start or asked_at):
-        return False
-    return candidate.end is None or entry.valid_from <= entry.stated_at or entry.valid_from < candidate.end
-
-
-def load_zone(name: str) -> ZoneInfo:
-    """Load a time zone, or UTC if the name is not valid."""
-    try:
-        return ZoneInfo(name)
-    except (KeyError, ValueError, OSError):
-        return ZoneInfo("UTC")
-
-
-# Attributes and prices
-
-
-def _check_attributes(entry: ProfileEntry, request: MatchRequest, candidate: Candidate) -> ConstraintCheck | None:
-    attributes = candidate.attributes
-    match value := entry.value:
-        case Availability():
-            return None
-        case _ if not is_in_force(entry, candidate, request.asked_at):
-            return build_check(entry, candidate, "met")
-        case Diet() if value.name and attributes.diets.get(value.name) is False:
-            return build_check(entry, candidate, "violated")
-        case AccessNeed() if attributes.access.get(value.need) is False:
-            return build_check(entry, candidate, "violated")
-        case PriceLimit() if value.category is None or value.category in attributes.categories:
-            return check_price(entry, value, candidate, request.group_size)
-        case PriceLimit():
-            check = check_price(entry, value, candidate, request.group_size)
-            return check if check and check.status == "met" else None
-        case _:
-            return None
-
-
-def check_price(
-    entry: ProfileEntry, limit: PriceLimit, candidate: Candidate, group_size: int
-) -> ConstraintCheck | None:
-    """Compare an option's price with a limit, whatever their categories. Return None if it has no price.
-
-    A price in the limit's own unit takes precedence. The result is unknown for another currency, for a unit that
-    cannot be converted, for prices on both sides of the limit, and if a disputed price would change it.
-    A price without a unit is taken at face value; if it would fit when shared, the veto comes with a question.
-
-    Args:
-        entry: The profile entry that states the limit. The check cites it.
-        group_size: The number of people, used to convert between prices per person and per group.
-    """
-    if not (prices := _list_prices(candidate)):
-        return None
-    readings = ([price for price in prices if price.disputed is disputed] for disputed in (False, True))
-    checks = [_compare_prices(entry, limit, candidate, each, max(1, group_size)) for each in readings if each]
-    statuses = {check.status for check in checks}
-    if all(price.disputed for price in prices):
-        statuses.add("met")  # the other reading is that it has no price
-    return checks[0] if len(statuses) == 1 else build_check(entry, candidate, "unknown")
-
-
-def list_compared_amounts(limit: PriceLimit, candidate: Candidate, group_size: int) -> set[Decimal]:
-    """Return every amount, in the limit's unit, on which the result of `check_price` can depend.
-
-    Args:
-        group_size: The number of people, used to convert between prices per person and per group.
-    """
-    prices, people = _list_prices(candidate), max(1, group_size)
-    amounts = {amount for price in prices for amount in convert_price(price, limit.per, candidate, people)}
-    if limit.per == "person":
-        amounts |= {price.amount / people for price in prices if price.per is None}
-    return amounts
-
-
-def _list_prices(candidate: Candidate) -> tuple[Price, ...]:
-    if candidate.attributes.prices or candidate.price is None:
-        return candidate.attributes.prices
-    return (Price(amount=Decimal(str(candidate.price))),)
-
-
-def _compare_prices(
-    entry: ProfileEntry, limit: PriceLimit, candidate: Candidate, prices: Sequence[Price], people: int
-) -> ConstraintCheck:
-    comparable = [price for price in prices if len({price.currency, limit.currency} - {None}) < 2 or not price.amount]
-    comparable = [price for price in comparable if price.per == limit.per] or comparable
-    ranges = [convert_price(price, limit.per, candidate, people) for price in comparable]
-    if ranges and all(lowest > limit.amount for lowest, _ in ranges):
-        fits_if_shared = all(price.per is None and price.amount / people <= limit.amount for price in comparable)
-        return build_check(entry, candidate, "violated", disputed=fits_if_shared and limit.per == "person")
-    fits = bool(ranges) and all(highest <= limit.amount for _, highest in ranges)
-    return build_check(entry, candidate, "met" if fits else "unknown")
-
-
-# Times
+    @classmethod
+    def from_profile(cls, profile: Profile) -> Self:
+        entries = [entry for entry in profile.current if isinstance(entry.value, Availability)]
+        return cls(load_zone(profile.timezone), entries, profile.busy, profile.calendars)
 
 
 class _Conflict(NamedTuple):
@@ -230,13 +110,13 @@ class _Conflict(NamedTuple):
 class _Agenda:
     """One person's appointments and stated availability during one interval."""
 
-    def __init__(self, profile: Profile, start: datetime, end: datetime) -> None:
-        self._profile, self._zone = profile, load_zone(profile.timezone)
+    def __init__(self, diary: _Diary, start: datetime, end: datetime) -> None:
+        self._diary, self._zone = diary, diary.zone
         start, end = _localise_days(start, end, self._zone)
         self._length = min(end - start, HORIZON) if end > start else DEFAULT_DURATION
         self._span = (start, start + self._length)
         self._windows = self._list_windows()
-        self._entries = [(entry, entry.value) for entry in profile.current if isinstance(entry.value, Availability)]
+        self._entries = [(entry, entry.value) for entry in diary.entries if isinstance(entry.value, Availability)]
         if self._length > MAX_SITTING:
             self._entries = [(entry, value) for entry, value in self._entries if value.routine != "sleep"]
         appointments = list(self._find_appointments())
@@ -260,7 +140,7 @@ class _Agenda:
 
     def find_covering_calendars(self) -> list[str]:
         """Return the calendars that together cover the interval, or nothing if they leave a gap."""
-        spans = {each.evidence_id: (each.start, each.end) for each in self._profile.calendars}
+        spans = {each.evidence_id: (each.start, each.end) for each in self._diary.calendars}
         if _subtract(self._windows, _subtract(spans.values(), self._tentative)):
             return []
         return [key for key, span in spans.items() if _intersect([span], self._windows)]
@@ -311,8 +191,8 @@ class _Agenda:
         )
 
     def _find_appointments(self) -> Iterator[_Conflict]:
-        titles = Counter(known.busy.title for known in self._profile.busy if known.busy.all_day)
-        for known in self._profile.busy:
+        titles = Counter(known.busy.title for known in self._diary.busy if known.busy.all_day)
+        for known in self._diary.busy:
             busy = known.busy
             span = _localise_days(busy.start, busy.end, self._zone) if busy.all_day else (busy.start, busy.end)
             if span[0] < self._span[1] and span[1] > self._span[0]:
@@ -365,50 +245,64 @@ class _Agenda:
         return [(each.start, each.end) for each in intervals]
 
 
-def _assess_time(request: MatchRequest, option: MatchOption) -> Assessment:
-    candidate = option.candidate
-    entries = [entry for entry in request.profile.current if isinstance(entry.value, Availability)]
-    upcoming = tuple(
-        entry for entry in entries if not _is_over(entry, min(candidate.start or request.asked_at, request.asked_at))
-    )
-    profile = request.profile.model_copy(update={"entries": upcoming})
-    constraints = {entry.id: entry for entry in entries if entry.value.is_hard}
+def assess_time(
+    profile: Profile, candidate: Candidate, asked_at: datetime, timezone: str, *, has_time: bool
+) -> Assessment:
+    """Assess a candidate's time by the person's calendar and all of their `Availability` entries.
+
+    Args:
+        asked_at: When the question was asked.
+        timezone: The IANA time zone of the candidate.
+        has_time: The candidate takes place at some time. If that is not typed, upcoming entries get no check.
+    """
+    diary, zone = _Diary.from_profile(profile), load_zone(timezone)
+    constraints = {entry.id: entry for entry in diary.entries if entry.value.is_hard}
+    earliest = min(candidate.start or asked_at, asked_at)
+    diary = diary._replace(entries=[entry for entry in diary.entries if not _is_over(entry, earliest)])
+    occurrences = list_occurrences(candidate.series, asked_at, zone) if candidate.series else []
+    if occurrences:
+        return _assess_series(candidate, _build_agendas(diary, occurrences), constraints)
+
     statuses: dict[str, ConstraintStatus] = dict.fromkeys(constraints, "met")
-    hours = None
-    series = candidate.series
-    if series and (occurrences := list_occurrences(series, request.asked_at, load_zone(request.timezone))):
-        return _assess_series(candidate, _build_agendas(profile, occurrences), constraints)
+    contributions, hours = list[ScoreContribution](), None
+    recurrence = candidate.attributes.recurrence
     if candidate.start is not None:
-        agenda = _Agenda(profile, candidate.start, candidate.end or candidate.start)
+        agenda = _Agenda(diary, candidate.start, candidate.end or candidate.start)
         statuses |= agenda.check_conflicts()
         contributions = _score_time(agenda)
-        hours = agenda.displaced_hours if agenda.displaced_hours or agenda.find_covering_calendars() else None
-    elif (recurrence := candidate.attributes.recurrence) and (agendas := _sample_agendas(recurrence, profile, request)):
+        if agenda.displaced_hours or agenda.find_covering_calendars():
+            hours = agenda.displaced_hours
+    elif recurrence and (agendas := _sample_agendas(recurrence, diary, asked_at, zone)):
         statuses |= _check_occurrences(agendas, any_day=recurrence.rrule == "FREQ=DAILY")
         scores = Counter(score for agenda in agendas for score in _score_time(agenda))
         contributions = [score for score in _score_time(agendas[0]) if scores[score] > 2 or "BY" in recurrence.rrule]
-    else:
-        undecided = {entry.id for entry in upcoming} if has_time(option) else set[str]()
-        statuses = {key: status for key, status in statuses.items() if key not in undecided}
-        contributions = []
-    checks = (
-        build_check(constraints[key], candidate, status)
-        if key in constraints
-        else build_calendar_check(key, candidate, status)
-        for key, status in statuses.items()
-        if key in constraints or status != "met"
-    )
-    return Assessment(checks=tuple(checks), contributions=tuple(contributions), displaced_hours=hours)
+    elif has_time:
+        for entry in diary.entries:
+            statuses.pop(entry.id, None)
+    checks = _build_checks(candidate, statuses, constraints)
+    return Assessment(checks=checks, contributions=tuple(contributions), displaced_hours=hours)
 
 
-def _build_agendas(profile: Profile, occurrences: Sequence[Interval]) -> list[_Agenda]:
+def _build_checks(
+    candidate: Candidate, findings: Mapping[str, Finding], entries: Mapping[str, ProfileEntry]
+) -> tuple[ConstraintCheck, ...]:
+    checks = []
+    for key, finding in findings.items():
+        if key in entries:
+            checks.append(build_check(entries[key], candidate, finding))
+        elif finding != "met":
+            checks.append(build_calendar_check(key, candidate, finding))
+    return tuple(checks)
+
+
+def _build_agendas(diary: _Diary, occurrences: Sequence[Interval]) -> list[_Agenda]:
     """Give each agenda only the appointments near it, since a calendar may hold thousands."""
-    timed = [(known.busy.start.toordinal() - 2, known.busy.end.toordinal() + 2, known) for known in profile.busy]
+    timed = [(known.busy.start.toordinal() - 2, known.busy.end.toordinal() + 2, known) for known in diary.busy]
     agendas = []
     for each in occurrences:
         day = each.start.toordinal()
         near = tuple(known for first, last, known in timed if first <= day <= last)
-        agendas.append(_Agenda(profile.model_copy(update={"busy": near}), each.start, each.end))
+        agendas.append(_Agenda(diary._replace(busy=near), each.start, each.end))
     return agendas
 
 
@@ -420,9 +314,12 @@ def _assess_series(candidate: Candidate, agendas: Sequence[_Agenda], entries: di
     for key, status in (item for result in results for item in result.items()):
         if status != "met" and obstacles.get(key) != "violated":
             obstacles[key] = status if missed > MAX_MISSED_SHARE else "unknown"
-    checks = [build_check(x, candidate, obstacles.get(key, "met"), disputed=missed < 1) for key, x in entries.items()]
     appointments = [key for key in obstacles if key not in entries][:_MAX_CITED_APPOINTMENTS]
-    checks += (build_calendar_check(key, candidate, obstacles[key], disputed=missed < 1) for key in appointments)
+    findings = dict[str, Finding]()
+    for key in (*entries, *appointments):
+        status = obstacles.get(key, "met")
+        findings[key] = "disputed" if status == "violated" and missed < 1 else status
+    checks = _build_checks(candidate, findings, entries)
     if missed:
         key, reason = next(iter(obstacles)), "would miss some of the dates"
         scores = [ScoreContribution(evidence_id=key, weight=-min(1, 0.1 + 2 * missed), confidence=0.9, reason=reason)]
@@ -432,15 +329,14 @@ def _assess_series(candidate: Candidate, agendas: Sequence[_Agenda], entries: di
         scores = [x for x, count in counts.items() if 2 * count >= len(agendas) or x.evidence_id in calendars]
     hours = sum(agenda.displaced_hours for agenda in agendas)
     is_known = hours or agendas[0].find_covering_calendars()
-    return Assessment(checks=tuple(checks), contributions=tuple(scores), displaced_hours=hours if is_known else None)
+    return Assessment(checks=checks, contributions=tuple(scores), displaced_hours=hours if is_known else None)
 
 
-def _sample_agendas(recurrence: Recurrence, profile: Profile, request: MatchRequest) -> list[_Agenda]:
+def _sample_agendas(recurrence: Recurrence, diary: _Diary, asked_at: datetime, zone: ZoneInfo) -> list[_Agenda]:
     """Build agendas for the next occurrences of an undated option. The calendar does not apply to those."""
-    zone = load_zone(request.timezone)
-    tomorrow = datetime.combine(request.asked_at.astimezone(zone).date() + timedelta(days=1), time(), zone)
+    tomorrow = datetime.combine(asked_at.astimezone(zone).date() + timedelta(days=1), time(), zone)
     occurrences = expand(_drop_counting(recurrence), Interval(start=tomorrow, end=tomorrow + HORIZON), zone) or []
-    stated = profile.model_copy(update={"busy": (), "calendars": ()})
+    stated = _Diary(diary.zone, diary.entries)
     return [
         _Agenda(stated, each.start.astimezone(zone), each.end.astimezone(zone))
         for each in occurrences[:SAMPLED_OCCURRENCES]
@@ -465,7 +361,7 @@ def _score_time(agenda: _Agenda) -> list[ScoreContribution]:
     for entry, value in agenda.find_covering_entries():
         weight = _TIME_WEIGHTS[value.state]
         free = value.state in ("available", "only")
-        scores.append((entry.id, weight, "is free then" if free else describe_contribution(value, weight)))
+        scores.append((entry.id, weight, "is free then" if free else value.explain_score(weight)))
     if conflicts := [conflict for conflict in agenda.conflicts if conflict.certain]:
         taken = agenda.measure_share(span for conflict in conflicts for span in conflict.spans)
         scores.append((conflicts[0].evidence_id, -0.6 * taken, "is busy for part of that time"))
@@ -504,7 +400,7 @@ def _is_weekly(value: Availability) -> bool:
 def _drop_counting(recurrence: Recurrence) -> Recurrence:
     """Turn "every other Saturday" into "every Saturday" if it has no first day to count from."""
     parts = [part for part in recurrence.rrule.split(";") if not part.startswith(("INTERVAL=", "COUNT="))]
-    return recurrence if recurrence.first_day else recurrence.model_copy(update={"rrule": ";".join(parts)})
+    return recurrence if recurrence.first_day else recurrence.replace(rrule=";".join(parts))
 
 
 def _localise_days(start: datetime, end: datetime, zone: ZoneInfo) -> Span:

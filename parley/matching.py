@@ -1,4 +1,4 @@
-"""The matching interface: how options suit one person."""
+"""The matching interface, and the part of matching that is arithmetic and so the same with or without an LLM."""
 
 from collections.abc import Callable, Sequence
 from typing import Protocol
@@ -8,7 +8,12 @@ from pydantic import AwareDatetime, Field
 from parley.attributes import ConstraintCheck
 from parley.fallback import Fallback
 from parley.options import Candidate, SubjectKind
+from parley.profile.agenda import assess_time
+from parley.profile.assessment import Assessment, build_check, is_in_force
+from parley.profile.base import CheckContext
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.time import Availability
+from parley.profile.work import Capacity
 from parley.records import Evidence, Value
 
 
@@ -54,29 +59,6 @@ class MatchRequest(Value):
     project_rules: tuple[str, ...] = ()
     proposed: tuple[str, ...] = ()
     timeout_s: float | None = None
-
-
-class ScoreContribution(Value):
-    """Evidence against (`weight` down to -1) or for (up to 1) an option.
-
-    `reason` follows the person's name.
-    """
-
-    evidence_id: str
-    weight: float = Field(ge=-1, le=1)
-    confidence: float = Field(ge=0, le=1)
-    reason: str
-
-
-class Assessment(Value):
-    """How one option suits the person.
-
-    `displaced_hours` is the time of appointments that it overlaps, if known.
-    """
-
-    checks: tuple[ConstraintCheck, ...] = ()
-    contributions: tuple[ScoreContribution, ...] = ()
-    displaced_hours: float | None = None
 
 
 class MatchResult(Value):
@@ -127,3 +109,45 @@ class OptionMatcher(Protocol):
             issue: The name of the issue to propose candidates for.
         """
         ...
+
+
+def assess_typed(request: MatchRequest, option: MatchOption) -> Assessment:
+    """Assess an option by its time, prices and stated attributes.
+
+    Constraints that these do not decide get no check: see `list_open_constraints`.
+    """
+    profile, candidate = request.profile, option.candidate
+    timed = assess_time(profile, candidate, request.asked_at, request.timezone, has_time=has_time(option))
+    checks, context = list(timed.checks), CheckContext(request.group_size)
+    for entry in profile.constraints:
+        if isinstance(entry.value, Availability):
+            continue
+        applies = is_in_force(entry, candidate, request.asked_at)
+        finding = entry.constraint.check(candidate, context) if applies else "met"
+        if finding is not None:
+            checks.append(build_check(entry, candidate, finding))
+    return Assessment(checks=tuple(checks), contributions=timed.contributions, displaced_hours=timed.displaced_hours)
+
+
+def list_open_constraints(profile: Profile, option: MatchOption, assessment: Assessment) -> list[ProfileEntry]:
+    """List the hard constraints that have no check yet.
+
+    In an assignment, capacity is checked over all tasks later.
+    """
+    checked = {check.evidence_id for check in assessment.checks}
+    if option.kind == "task":
+        checked |= {entry.id for entry in profile.constraints if isinstance(entry.value, Capacity)}
+    return [entry for entry in profile.constraints if entry.id not in checked]
+
+
+def is_only_a_time(option: MatchOption) -> bool:
+    """Return whether an option stands for a time and nothing else."""
+    categories = set(option.candidate.attributes.categories)
+    return categories == {"time"} or (option.kind == "time" and not categories)
+
+
+def has_time(option: MatchOption) -> bool:
+    """Return whether an option takes place at some stated time, even one that could not be parsed."""
+    attributes = option.candidate.attributes
+    typed = option.candidate.start is not None or attributes.recurrence is not None
+    return typed or option.kind == "time" or "time" in attributes.categories

@@ -1,0 +1,83 @@
+"""What a place or an activity must provide for a person to take part."""
+
+from typing import ClassVar, Literal, override
+from zoneinfo import ZoneInfo
+
+from pydantic import Field
+
+from parley.attributes import AccessFeature
+from parley.options import Candidate
+from parley.profile.base import CheckContext, Constraint, Edge, Finding, label_choices, make_key, quote_briefly
+from parley.profile.extracted import ExtractedClaim
+
+ACCESS_LABELS: dict[AccessFeature, str] = {
+    "step_free": "step-free access",
+    "limited_walking": "short walking distances",
+    "hearing": "hearing support",
+    "vision": "support for low vision",
+    "quiet": "a quiet place",
+    "assistance_animal": "access for an assistance animal",
+}
+_FORM_LABELS = {
+    "step_free": "Step-free access",
+    "limited_walking": "Little walking",
+    "hearing": "Hearing support",
+    "vision": "Vision support",
+    "quiet": "A quiet place",
+    "assistance_animal": "Assistance animal",
+}
+
+
+class AccessNeed(Constraint, title="Access need"):
+    """Something that a place or an activity must provide."""
+
+    _disclosure: ClassVar = "access"
+    repeatable: ClassVar = True
+    answer_scope: ClassVar = "option"
+
+    type: Literal["access_need"] = "access_need"
+    need: AccessFeature = Field(title="I need", json_schema_extra=label_choices(_FORM_LABELS))
+
+    @property
+    @override
+    def key(self) -> str:
+        return make_key(self.type, self.need)
+
+    @override
+    def describe(self, timezone: str = "UTC") -> str:
+        return f"Needs {ACCESS_LABELS[self.need]}"
+
+    @override
+    def to_edge(self, timezone: str = "UTC") -> Edge:
+        return Edge("dealbreaker", ACCESS_LABELS[self.need], 1)
+
+    @override
+    def check(self, candidate: Candidate, context: CheckContext) -> Finding | None:
+        if candidate.attributes.access.get(self.need) is False:
+            return "violated"
+        return None
+
+    @override
+    def explain_conflict(self, *, certain: bool) -> str:
+        return f"needs {ACCESS_LABELS[self.need]}"
+
+    @override
+    def ask_about(self, candidate: Candidate, quote: str) -> str:
+        return f"Does {quote_briefly(candidate.label)} work for you, given that you need {ACCESS_LABELS[self.need]}?"
+
+    @override
+    def suggest_change(self) -> str:
+        return f"Provide {ACCESS_LABELS[self.need]}."
+
+
+class Accessibility(ExtractedClaim):
+    """An access need."""
+
+    hard_kinds: ClassVar = {"access": ("access", "Needs")}
+
+    kind: Literal["access"]
+    object: AccessFeature
+
+    def build_value(self, _: ZoneInfo) -> AccessNeed:
+        """Convert this claim to a profile value, given the author's time zone."""
+        return AccessNeed(need=self.object)

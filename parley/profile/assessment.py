@@ -1,0 +1,98 @@
+"""How one option suits one person. Reasons and questions come from templates, never from text that an LLM wrote."""
+
+from datetime import datetime
+
+from pydantic import Field
+
+from parley.attributes import ConstraintCheck, ConstraintStatus
+from parley.options import Candidate
+from parley.profile.base import (
+    MAY_NOT_BE_FREE,
+    NOT_FREE,
+    Finding,
+    ask_about_quote,
+    explain_unnamed_conflict,
+    quote_briefly,
+)
+from parley.profile.entries import ProfileEntry
+from parley.records import Value
+
+MAX_REASON_CHARS = 200
+
+
+class ScoreContribution(Value):
+    """Evidence against (`weight` down to -1) or for (up to 1) an option.
+
+    `reason` follows the person's name.
+    """
+
+    evidence_id: str
+    weight: float = Field(ge=-1, le=1)
+    confidence: float = Field(ge=0, le=1)
+    reason: str
+
+
+class Assessment(Value):
+    """How one option suits the person.
+
+    `displaced_hours` is the time of appointments that it overlaps, if known.
+    """
+
+    checks: tuple[ConstraintCheck, ...] = ()
+    contributions: tuple[ScoreContribution, ...] = ()
+    displaced_hours: float | None = None
+
+
+def is_in_force(entry: ProfileEntry, candidate: Candidate, asked_at: datetime) -> bool:
+    """Return whether an entry holds at an option's time.
+
+    An undated option may be at any time after `asked_at`.
+    """
+    if entry.valid_until is not None and entry.valid_until <= (candidate.start or asked_at):
+        return False
+    return candidate.end is None or entry.valid_from <= entry.stated_at or entry.valid_from < candidate.end
+
+
+def build_check(entry: ProfileEntry, candidate: Candidate, finding: Finding) -> ConstraintCheck:
+    """Word the result of checking a candidate against the hard constraint `entry`.
+
+    It has a question for the person if the finding is "unknown" or "disputed".
+    """
+    if finding == "met":
+        return ConstraintCheck(evidence_id=entry.id, status="met")
+    return ConstraintCheck(
+        evidence_id=entry.id,
+        status="unknown" if finding == "unknown" else "violated",
+        reason=entry.constraint.explain_conflict(certain=finding != "unknown")[:MAX_REASON_CHARS],
+        question="" if finding == "violated" else entry.constraint.ask_about(candidate, entry.quote),
+    )
+
+
+def build_calendar_check(evidence_id: str, candidate: Candidate, finding: Finding) -> ConstraintCheck:
+    """Word the check for the appointment with this ID, which is or may be in the way. Its title is never named."""
+    if finding == "violated":
+        return ConstraintCheck(evidence_id=evidence_id, status="violated", reason=NOT_FREE)
+    obstacle = "appointments on some of the dates" if candidate.series else "days away then"
+    return ConstraintCheck(
+        evidence_id=evidence_id,
+        status="violated" if finding == "disputed" else finding,
+        reason=MAY_NOT_BE_FREE,
+        question=f"Does {quote_briefly(candidate.label)} work for you, although your calendar has {obstacle}?",
+    )
+
+
+def build_passage_check(
+    evidence_id: str, quote: str, candidate: Candidate, status: ConstraintStatus
+) -> ConstraintCheck:
+    """Build the check for a constraint that only a passage states.
+
+    The person has never seen it, so they are asked.
+
+    Args:
+        evidence_id: The ID of the passage, which is a piece of the person's own text.
+        quote: The words that state the constraint, for the question to the person.
+    """
+    if status == "met":
+        return ConstraintCheck(evidence_id=evidence_id, status=status)
+    reason, question = explain_unnamed_conflict(certain=status == "violated"), ask_about_quote(candidate, quote)
+    return ConstraintCheck(evidence_id=evidence_id, status=status, reason=reason, question=question)

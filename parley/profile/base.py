@@ -1,0 +1,174 @@
+"""What every type of profile value can do, and what a constraint adds.
+
+The web page builds its form from a type's JSON schema: titles are the labels, and an example is the placeholder.
+"""
+
+from abc import abstractmethod
+from collections.abc import Mapping, Sequence
+from typing import ClassVar, Literal, NamedTuple, Self, override
+
+from pydantic import JsonValue
+
+from parley.attributes import ConstraintStatus
+from parley.options import Candidate
+from parley.records import Value
+from parley.text.quotation import quote_text
+
+DisclosureCategory = Literal["food", "access", "time", "money", "work", "tastes", "opinions", "notes"]
+"""`notes` is everything else: facts, earlier choices, and passages of the person's files."""
+
+ConstraintTopic = Literal["food", "access", "time", "money", "travel", "other"]
+PrivateMatter = Literal["health", "money", "beliefs", "law", "other"]
+EdgeKind = Literal["like", "dislike", "dealbreaker", "skill", "relation", "availability", "fact"]
+
+type Finding = ConstraintStatus | Literal["disputed"]
+"""The result of a check. `disputed` is a violation about which the person is asked, because it may be mistaken."""
+
+NOT_IN_FORM: dict[str, JsonValue] = {"x-hidden": True}
+NOT_FREE = "is not free then"
+MAY_NOT_BE_FREE = "may not be free then"
+
+_MAX_QUOTED_CHARS = 120
+
+
+class Edge(NamedTuple):
+    """How a value relates its person to one thing, as the graph stores it.
+
+    Attributes:
+        polarity: 1 if the person is for the `object`, -1 if against it, and 0 for a fact.
+        strength: From 0 to 1.
+    """
+
+    kind: EdgeKind
+    object: str
+    polarity: int
+    strength: float = 1.0
+
+    @classmethod
+    def from_score(cls, kind: EdgeKind, target: str, score: float) -> Self:
+        """Build the edge to `target` for a score from -1 to 1."""
+        return cls(kind, target, (score > 0) - (score < 0), float(abs(score)))
+
+
+class CheckContext(NamedTuple):
+    """What a check knows beside the candidates.
+
+    Attributes:
+        group_size: How many people share a price for the group, at least 1.
+        task_hours: The effort of each task that a whole option gives the person, or 0 where it is not stated.
+    """
+
+    group_size: int
+    task_hours: Sequence[float] = ()
+
+
+class BaseValue(Value):
+    """Something that is true of a person. Names of foods and things are in English."""
+
+    _disclosure: ClassVar[DisclosureCategory] = "notes"
+    repeatable: ClassVar[bool] = False
+    """Whether an LLM that writes for a room may see it, once its person lets it be named."""
+
+    @property
+    @abstractmethod
+    def key(self) -> str:
+        """What the value is about. A later entry supersedes an earlier one with the same key."""
+
+    @property
+    def is_hard(self) -> bool:
+        """Whether an option that conflicts with this value is impossible for the person."""
+        return False
+
+    @property
+    def disclosure(self) -> DisclosureCategory:
+        """The category of the person's disclosure settings that applies to it."""
+        return self._disclosure
+
+    @abstractmethod
+    def describe(self, timezone: str = "UTC") -> str:
+        """Describe it in one line without a subject, such as "Allergic to peanut", with times in an IANA zone."""
+
+    def to_edge(self, timezone: str = "UTC") -> Edge:
+        """Return its relation in the graph."""
+        return Edge("fact", self.describe(timezone), 0, 0.5)
+
+    def explain_score(self, weight: float) -> str:
+        """Say, after the person's name, why it raises (`weight` above 0) or lowers the score of an option."""
+        return explain_unnamed_score(weight)
+
+    def suggest_change(self) -> str:
+        """Tell a planner how to change an item that conflicts with it."""
+        return "Replace it, or leave it out."
+
+
+class Constraint(BaseValue):
+    """A value that can rule an option out."""
+
+    answer_scope: ClassVar[Literal["option", "terms", "occasion"]] = "terms"
+    """How far the person's answer about an option carries: to that `option` at any time and price, to the same
+    `terms`, or only to the same `occasion`."""
+
+    @property
+    @override
+    def is_hard(self) -> bool:
+        return True
+
+    @override
+    def to_edge(self, timezone: str = "UTC") -> Edge:
+        return Edge("dealbreaker", self.describe(timezone), 1)
+
+    @override
+    def suggest_change(self) -> str:
+        return f"Change it to fit: {self.describe().rstrip('.')}."
+
+    def check(self, candidate: Candidate, context: CheckContext) -> Finding | None:
+        """Check a candidate by its typed attributes. No LLM can overrule the result.
+
+        Returns:
+            None if they do not decide it. The matcher then judges the candidate's text.
+        """
+        return None
+
+    def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> ConstraintStatus:
+        """Check what the `parts` of one option add up to. Unless the result is "met", the person is asked."""
+        return "met"
+
+    def explain_conflict(self, *, certain: bool) -> str:
+        """Say, after the person's name, why an option is ruled out, or may be if that is not `certain`."""
+        return explain_unnamed_conflict(certain=certain)
+
+    def ask_about(self, candidate: Candidate, quote: str) -> str:
+        """Ask the person whether a candidate works for them. `quote` is how they stated the constraint."""
+        return ask_about_quote(candidate, quote)
+
+
+def make_key(kind: str, *parts: str | None) -> str:
+    """Join a kind and the parts that are set, ignoring case and spacing."""
+    return ":".join([kind, *(" ".join(part.casefold().split()) for part in parts if part)])
+
+
+def label_choices[T: str | float | None](labels: Mapping[T, str]) -> dict[str, JsonValue]:
+    """Return the `json_schema_extra` that makes the form offer these values, in this order."""
+    return {"x-choices": [[value, label] for value, label in labels.items()]}
+
+
+def explain_unnamed_score(weight: float) -> str:
+    """Say that a score goes up (`weight` above 0) or down, without repeating the evidence."""
+    return f"has said something that speaks {'for' if weight > 0 else 'against'} it"
+
+
+def explain_unnamed_conflict(*, certain: bool) -> str:
+    """Say that an option is ruled out, or may be if that is not `certain`, without naming the constraint."""
+    return f"has a constraint that {'rules' if certain else 'may rule'} it out"
+
+
+def ask_about_quote(candidate: Candidate, quote: str) -> str:
+    """Ask whether a candidate works in spite of something that the person wrote."""
+    return f"Does {quote_briefly(candidate.label)} work for you, given {quote_briefly(quote)}?"
+
+
+def quote_briefly(text: str) -> str:
+    """Put the start of an untrusted text in quotation marks."""
+    if len(text) > _MAX_QUOTED_CHARS:
+        text = f"{text[:_MAX_QUOTED_CHARS]}…"
+    return quote_text(text)

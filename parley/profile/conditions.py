@@ -1,0 +1,206 @@
+"""Constraints that are kept in words, and the help with which others can meet them."""
+
+from typing import ClassVar, Literal, override
+from zoneinfo import ZoneInfo
+
+from pydantic import Field
+
+from parley.attributes import Phrase
+from parley.options import Candidate
+from parley.profile.base import (
+    MAY_NOT_BE_FREE,
+    NOT_FREE,
+    BaseValue,
+    Constraint,
+    ConstraintTopic,
+    DisclosureCategory,
+    Edge,
+    ask_about_quote,
+    label_choices,
+    make_key,
+)
+from parley.profile.description import capitalise
+from parley.profile.extracted import ExtractedClaim
+from parley.profile.money import MAY_BE_TOO_EXPENSIVE, TOO_EXPENSIVE
+
+HelpKind = Literal["lift", "lodging", "childcare", "equipment", "other"]
+
+_HELP_LABELS = {
+    "lift": "A lift",
+    "lodging": "A place to stay",
+    "childcare": "Childcare",
+    "equipment": "Equipment",
+    "other": "Other help",
+}
+
+
+class Conditional(Constraint, title="Condition"):
+    """The `subject` ("the lake") is possible only if the `condition` ("somebody drives me") holds.
+
+    `needs` is the kind of help with which another person can meet the condition.
+    """
+
+    repeatable: ClassVar = True
+    answer_scope: ClassVar = "occasion"
+
+    type: Literal["conditional"] = "conditional"
+    subject: Phrase = Field(title="I can do", examples=["trips out of town"])
+    condition: Phrase = Field(title="Only if", examples=["somebody drives me"])
+    needs: HelpKind | None = Field(
+        default=None, title="Others can help with", json_schema_extra=label_choices({None: "Nothing"} | _HELP_LABELS)
+    )
+
+    @property
+    @override
+    def key(self) -> str:
+        return make_key(self.type, self.subject, self.condition)
+
+    @override
+    def describe(self, timezone: str = "UTC") -> str:
+        return f"{capitalise(self.subject)} only if {self.condition}"
+
+    @override
+    def explain_conflict(self, *, certain: bool) -> str:
+        return "can do it only under a condition"
+
+    @override
+    def ask_about(self, candidate: Candidate, quote: str) -> str:
+        return ask_about_quote(candidate, f"{self.subject} only if {self.condition}")
+
+    @override
+    def suggest_change(self) -> str:
+        return f"Meet this condition: {self.condition}."
+
+
+class TextConstraint(Constraint, title="Another hard limit"):
+    """A hard constraint that no other type can express.
+
+    Attributes:
+        text: The constraint in words, such as "No ladders until the knee has healed".
+        topic: Which options it can concern.
+        excludes: Things that it is known to rule out, such as "ladder" or "flying".
+    """
+
+    type: Literal["constraint"] = "constraint"
+    text: Phrase = Field(title="The limit", examples=["I do not fly"])
+    topic: ConstraintTopic = "other"
+    excludes: tuple[Phrase, ...] = Field(default=(), max_length=50, title="What it rules out")
+
+    @property
+    @override
+    def key(self) -> str:
+        return make_key(self.type, *(sorted(self.excludes) or [self.text]))
+
+    @property
+    @override
+    def disclosure(self) -> DisclosureCategory:
+        return "notes" if self.topic in ("travel", "other") else self.topic
+
+    @override
+    def describe(self, timezone: str = "UTC") -> str:
+        return capitalise(self.text)
+
+    @override
+    def to_edge(self, timezone: str = "UTC") -> Edge:
+        return Edge("dealbreaker", ", ".join(self.excludes) or self.describe(), -1)
+
+    @override
+    def explain_conflict(self, *, certain: bool) -> str:
+        if self.topic == "time":
+            return NOT_FREE if certain else MAY_NOT_BE_FREE
+        if self.topic == "money":
+            return TOO_EXPENSIVE if certain else MAY_BE_TOO_EXPENSIVE
+        if self.excludes:
+            return f"rules out {', '.join(self.excludes)}"
+        return super().explain_conflict(certain=certain)
+
+    @override
+    def ask_about(self, candidate: Candidate, quote: str) -> str:
+        return ask_about_quote(candidate, self.text)
+
+    @override
+    def suggest_change(self) -> str:
+        if self.excludes:
+            return f"Replace it with something without {', '.join(self.excludes)}."
+        return super().suggest_change()
+
+
+class Offer(BaseValue, title="Help I can give"):
+    """Help that the person can give to others.
+
+    Attributes:
+        text: What they can do, such as "drive people in my van".
+        kind: The kind of need that it meets.
+        subject: The only option that it is for, if any.
+        capacity: How many people they can help at once.
+        delegated: Their twin may promise it without asking. This counts only in a confirmed entry.
+    """
+
+    _disclosure: ClassVar = "work"
+    repeatable: ClassVar = True
+
+    type: Literal["offer"] = "offer"
+    text: Phrase = Field(title="I can", examples=["give people a lift"])
+    kind: HelpKind = Field(default="other", title="Kind of help", json_schema_extra=label_choices(_HELP_LABELS))
+    subject: Phrase | None = Field(default=None, title="Only for this option")
+    capacity: int | None = Field(default=None, ge=1, le=100, title="For how many people")
+    delegated: bool = Field(default=False, title="My twin may promise this without asking me")
+
+    @property
+    @override
+    def key(self) -> str:
+        return make_key(self.type, self.text if self.kind == "other" else self.kind, self.subject)
+
+    @override
+    def describe(self, timezone: str = "UTC") -> str:
+        return f"Can {self.text} ({self.subject})" if self.subject else f"Can {self.text}"
+
+
+class Condition(ExtractedClaim):
+    """object ("places out of town") is possible only if detail ("somebody drives me").
+
+    needs: the help with which another person could meet it, or null.
+    """
+
+    hard_kinds: ClassVar = {"conditional": ("other", "Condition")}
+
+    kind: Literal["conditional"]
+    object: str
+    detail: str
+    needs: HelpKind | None = None
+
+    def build_value(self, _: ZoneInfo) -> Conditional:
+        """Convert this claim to a profile value, given the author's time zone."""
+        return Conditional(subject=self.object, condition=self.detail, needs=self.needs)
+
+
+class OtherLimit(ExtractedClaim):
+    """Any other hard limit, as a short sentence. excludes: the things that it rules out."""
+
+    hard_kinds: ClassVar = {"constraint": ("other", "Constraint")}
+
+    kind: Literal["constraint"]
+    object: str
+    topic: ConstraintTopic = "other"
+    excludes: tuple[str, ...] = ()
+
+    def build_value(self, _: ZoneInfo) -> TextConstraint:
+        """Convert this claim to a profile value, given the author's time zone."""
+        return TextConstraint(text=self.object, topic=self.topic, excludes=self.excludes)
+
+
+class Help(ExtractedClaim):
+    """Help that they are willing to give others. object follows "can": "drive people in a van".
+
+    only_for: the name of the one place or event that it is limited to. people: how many at once.
+    """
+
+    kind: Literal["offer"]
+    object: str
+    help: HelpKind = "other"
+    only_for: str | None = None
+    people: int | None = None
+
+    def build_value(self, _: ZoneInfo) -> Offer:
+        """Convert this claim to an offer. Text never lets a twin promise it without asking."""
+        return Offer(text=self.object, kind=self.help, subject=self.only_for or None, capacity=self.people or None)

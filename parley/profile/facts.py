@@ -1,0 +1,167 @@
+"""Facts about a person, the people in their life, and the places and things that they know."""
+
+from typing import ClassVar, Literal, Self, override
+from zoneinfo import ZoneInfo
+
+from pydantic import Field, model_validator
+
+from parley.attributes import Amount, Currency, Phrase, Price
+from parley.identity import derive_id
+from parley.profile.base import NOT_IN_FORM, BaseValue, Edge, label_choices, make_key
+from parley.profile.description import capitalise
+from parley.profile.extracted import ExtractedClaim, parse_amount
+from parley.profile.time import Availability, Repeat, parse_interval
+from parley.schedule import Interval, Recurrence
+
+_AVAILABLE_LABELS = {None: "I do not know", False: "No: closed or sold out", True: "Yes"}
+
+
+class Relationship(BaseValue):
+    """Somebody in the person's life, such as the `relation` "twin sister" with the `name` "Wenke"."""
+
+    type: Literal["relationship"] = "relationship"
+    relation: Phrase = Field(title="Relation", examples=["sister"])
+    name: Phrase | None = None
+
+    @property
+    @override
+    def key(self) -> str:
+        return make_key(self.type, self.relation, self.name)
+
+    @override
+    def describe(self, timezone: str = "UTC") -> str:
+        return ": ".join(filter(None, [capitalise(self.relation), self.name]))
+
+    @override
+    def to_edge(self, timezone: str = "UTC") -> Edge:
+        return Edge("relation", self.name or self.relation, 0, 0.6)
+
+
+class PersonalFact(BaseValue, title="Fact about me"):
+    """Anything else that is true of the person.
+
+    A later fact replaces one with the same `attribute` ("home").
+    """
+
+    type: Literal["fact"] = "fact"
+    text: Phrase = Field(title="Fact")
+    attribute: Phrase | None = Field(default=None, json_schema_extra=NOT_IN_FORM)
+
+    @property
+    @override
+    def key(self) -> str:
+        return make_key(self.type, self.attribute or self.text)
+
+    @override
+    def describe(self, timezone: str = "UTC") -> str:
+        return capitalise(self.text)
+
+    @override
+    def to_edge(self, timezone: str = "UTC") -> Edge:
+        return Edge("fact", self.text, 0, 0.5)
+
+
+class Knowledge(BaseValue, title="Something I know about a place or thing"):
+    """Something that the person knows about a place or a thing, and that a group may not.
+
+    Attributes:
+        subject: Its name, such as "Café Lume".
+        text: What is true of it, such as "has live jazz" or "is closed for repairs".
+        available: False if it cannot be chosen (closed, sold out); True if the person knows that it can.
+        intervals: One-off times to which `available` is limited.
+        recurrences: Repeating times to which it is limited.
+        price: What it costs per person.
+    """
+
+    _disclosure: ClassVar = "opinions"
+    repeatable: ClassVar = True
+
+    type: Literal["knowledge"] = "knowledge"
+    subject: Phrase = Field(title="Its name", examples=["Café Lume"])
+    text: str = Field(default="", max_length=300, title="What I know", examples=["is closed for repairs"])
+    available: bool | None = Field(
+        default=None, title="Can it be chosen?", json_schema_extra=label_choices(_AVAILABLE_LABELS)
+    )
+    intervals: tuple[Interval, ...] = Field(default=(), max_length=100, title="Only on these dates")
+    recurrences: tuple[Recurrence, ...] = Field(default=(), max_length=50, title="Only at these times")
+    price: Amount | None = Field(default=None, title="Price per person")
+    currency: Currency | None = None
+
+    @model_validator(mode="after")
+    def _check_not_empty(self) -> Self:
+        if not self.text.strip() and self.available is None and self.price is None:
+            raise ValueError("give at least one of `text`, `available` and `price`")
+        return self
+
+    @property
+    @override
+    def key(self) -> str:
+        if self.available is None:
+            return make_key(self.type, self.subject, self.text if self.price is None else "price")
+        times = self.model_dump_json(include={"intervals", "recurrences"})
+        return make_key(self.type, self.subject, derive_id(self.type, times).hex[:16])
+
+    @override
+    def describe(self, timezone: str = "UTC") -> str:
+        return f"{capitalise(self.subject)}: {self.describe_details(timezone)}"
+
+    def describe_details(self, timezone: str) -> str:
+        """Describe what is known without its subject, such as "has a terrace, 30 EUR per person"."""
+        parts = [self.text or {True: "available", False: "not available", None: ""}[self.available]]
+        if self.intervals or self.recurrences:
+            parts.append(Availability(intervals=self.intervals, recurrences=self.recurrences).describe_times(timezone))
+        if self.price is not None:
+            parts.append(Price(amount=self.price, currency=self.currency, per="person").description)
+        return ", ".join(filter(None, parts))
+
+    @override
+    def explain_score(self, weight: float) -> str:
+        if self.text:
+            return f"says that {self.subject} {self.text}"
+        return super().explain_score(weight)
+
+
+class WorldFact(ExtractedClaim):
+    """object: its shortest name, untranslated ("Lume"). detail: what is true of it ("has live jazz").
+
+    available: false if closed, sold out or cancelled; true if open again; else null. dates, repeats: when, if only at
+    some times; a closure that has begun has `until` instead. price: per person.
+    """
+
+    kind: Literal["knowledge"]
+    object: str
+    detail: str = ""
+    available: bool | None = None
+    dates: tuple[str, ...] = ()
+    repeats: tuple[Repeat, ...] = ()
+    price: float | None = None
+    currency: str | None = None
+
+    def build_value(self, zone: ZoneInfo) -> Knowledge:
+        """Convert this claim to a profile value, given the author's time zone."""
+        return Knowledge(
+            subject=self.object,
+            text=self.detail,
+            available=self.available,
+            intervals=tuple(parse_interval(each, zone) for each in self.dates),
+            recurrences=tuple(each.build_recurrence() for each in self.repeats),
+            price=None if self.price is None else parse_amount(self.price),
+            currency=(self.currency or "").upper() or None,
+        )
+
+
+class Pair(ExtractedClaim):
+    """relation: object is the tie ("twin sister"), detail the name.
+
+    fact: object is a short sentence ("Lives in Porto"), detail what one has only one of ("home", "job") or null.
+    """
+
+    kind: Literal["relation", "fact"]
+    object: str
+    detail: str | None = None
+
+    def build_value(self, _: ZoneInfo) -> Relationship | PersonalFact:
+        """Convert this claim to a profile value, given the author's time zone."""
+        if self.kind == "relation":
+            return Relationship(relation=self.object, name=self.detail or None)
+        return PersonalFact(text=self.object, attribute=self.detail or None)

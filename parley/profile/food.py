@@ -1,0 +1,154 @@
+"""Allergies and diets."""
+
+from typing import ClassVar, Literal, Self, override
+from zoneinfo import ZoneInfo
+
+from pydantic import Field, model_validator
+
+from parley.attributes import DietName, Phrase
+from parley.options import Candidate
+from parley.profile.base import CheckContext, Constraint, Edge, Finding, label_choices, make_key, quote_briefly
+from parley.profile.description import capitalise, join_phrases
+from parley.profile.extracted import ExtractedClaim
+
+_MUTUALLY_EXCLUSIVE_DIETS = ("vegetarian", "vegan", "pescatarian")
+_DIETS_OF_CONVICTION = (*_MUTUALLY_EXCLUSIVE_DIETS, "halal", "kosher", "alcohol_free")
+_DIET_LABELS = {
+    None: "No named diet",
+    "vegetarian": "Vegetarian",
+    "vegan": "Vegan",
+    "pescatarian": "Pescatarian",
+    "halal": "Halal",
+    "kosher": "Kosher",
+    "gluten_free": "Gluten-free",
+    "dairy_free": "Dairy-free",
+    "alcohol_free": "No alcohol",
+}
+
+
+class Allergy(Constraint):
+    """An allergy or medical intolerance to one substance, such as "peanut", "gluten" or "cat"."""
+
+    _disclosure: ClassVar = "food"
+    repeatable: ClassVar = True
+    answer_scope: ClassVar = "option"
+
+    type: Literal["allergy"] = "allergy"
+    allergen: Phrase = Field(title="Allergic to")
+
+    @property
+    @override
+    def key(self) -> str:
+        return make_key(self.type, self.allergen)
+
+    @override
+    def describe(self, timezone: str = "UTC") -> str:
+        return f"Allergic to {self.allergen}"
+
+    @override
+    def to_edge(self, timezone: str = "UTC") -> Edge:
+        return Edge("dealbreaker", self.allergen, -1)
+
+    @override
+    def explain_conflict(self, *, certain: bool) -> str:
+        return f"is allergic to {self.allergen}"
+
+    @override
+    def ask_about(self, candidate: Candidate, quote: str) -> str:
+        return f"Is {quote_briefly(candidate.label)} safe for you, given your allergy to {self.allergen}?"
+
+    @override
+    def suggest_change(self) -> str:
+        return f"Replace it with something free from {self.allergen}."
+
+
+class Diet(Constraint):
+    """A named diet, foods that the person does not eat (`excludes`), or both."""
+
+    _disclosure: ClassVar = "food"
+    repeatable: ClassVar = True
+    answer_scope: ClassVar = "option"
+
+    type: Literal["diet"] = "diet"
+    name: DietName | None = Field(default=None, title="Diet", json_schema_extra=label_choices(_DIET_LABELS))
+    excludes: tuple[Phrase, ...] = Field(default=(), max_length=50, title="Foods I do not eat")
+
+    @model_validator(mode="after")
+    def _check_not_empty(self) -> Self:
+        if self.name is None and not self.excludes:
+            raise ValueError("give the diet's `name` or the foods that it `excludes`")
+        return self
+
+    @property
+    @override
+    def key(self) -> str:
+        name = "animal_products" if self.name in _MUTUALLY_EXCLUSIVE_DIETS else self.name
+        return make_key(self.type, name, *sorted(self.excludes))
+
+    @property
+    def is_conviction(self) -> bool:
+        """Whether the person can sit beside a dish that breaks it, and eat something else."""
+        return self.name in _DIETS_OF_CONVICTION and not self.excludes
+
+    @override
+    def describe(self, timezone: str = "UTC") -> str:
+        parts = list[str]()
+        if self.name:
+            parts.append(self.name.replace("_", "-"))
+        if self.excludes:
+            parts.append(f"no {join_phrases(self.excludes, 'or')}")
+        return capitalise(", ".join(parts))
+
+    @override
+    def to_edge(self, timezone: str = "UTC") -> Edge:
+        if self.name:
+            return Edge("dealbreaker", self.describe().lower(), 1)
+        return Edge("dealbreaker", ", ".join(self.excludes), -1)
+
+    @override
+    def check(self, candidate: Candidate, context: CheckContext) -> Finding | None:
+        if self.name and candidate.attributes.diets.get(self.name) is False:
+            return "violated"
+        return None
+
+    @override
+    def explain_conflict(self, *, certain: bool) -> str:
+        if self.name is None:
+            return f"does not eat {', '.join(self.excludes)}"
+        if self.name == "alcohol_free" and not self.excludes:
+            return "does not drink alcohol"
+        return f"follows a {self._name_diet()}"
+
+    @override
+    def ask_about(self, candidate: Candidate, quote: str) -> str:
+        return f"Does {quote_briefly(candidate.label)} fit your {self._name_diet()}?"
+
+    def _name_diet(self) -> str:
+        name = f"{self.name.replace('_', '-')} diet" if self.name else "diet"
+        return f"{name} without {', '.join(self.excludes)}" if self.excludes else name
+
+
+class Food(ExtractedClaim):
+    """allergy: one allergen or intolerance (coeliac: gluten). not_eaten: one food that they never eat."""
+
+    hard_kinds: ClassVar = {"allergy": ("food", "Allergic to"), "not_eaten": ("food", "Does not eat")}
+
+    kind: Literal["allergy", "not_eaten"]
+    object: str
+
+    def build_value(self, _: ZoneInfo) -> Allergy | Diet:
+        """Convert this claim to a profile value, given the author's time zone."""
+        return Allergy(allergen=self.object) if self.kind == "allergy" else Diet(excludes=(self.object,))
+
+
+class NamedDiet(ExtractedClaim):
+    """A named diet."""
+
+    hard_kinds: ClassVar = {"diet": ("food", "Diet")}
+
+    kind: Literal["diet"]
+    object: DietName
+
+    def build_value(self, _: ZoneInfo) -> Diet:
+        """Convert this claim to a profile value, given the author's time zone."""
+        return Diet(name=self.object)

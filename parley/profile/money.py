@@ -1,0 +1,162 @@
+"""Price limits, and how prices are compared with them."""
+
+from collections.abc import Sequence
+from decimal import Decimal
+from typing import ClassVar, Literal, override
+from zoneinfo import ZoneInfo
+
+from pydantic import Field
+
+from parley.attributes import MAX_AMOUNT, Amount, Category, ConstraintStatus, Currency, Price, PriceUnit
+from parley.options import Candidate
+from parley.pricing import convert_price
+from parley.profile.base import CheckContext, Constraint, Edge, Finding, make_key, quote_briefly
+from parley.profile.extracted import ExtractedClaim, parse_amount
+
+TOO_EXPENSIVE = "finds it too expensive"
+MAY_BE_TOO_EXPENSIVE = "may find it too expensive"
+
+
+class PriceLimit(Constraint, title="Price limit"):
+    """The most that the person will pay. Without a `category` it applies to everything that has a price."""
+
+    _disclosure: ClassVar = "money"
+
+    type: Literal["price_limit"] = "price_limit"
+    amount: Amount = Field(title="At most")
+    currency: Currency | None = None
+    per: PriceUnit = "person"
+    category: Category | None = Field(default=None, title="For")
+
+    @property
+    @override
+    def key(self) -> str:
+        return make_key(self.type, self.per, self.category)
+
+    @override
+    def describe(self, timezone: str = "UTC") -> str:
+        return f"Pays at most {self.describe_amount()}"
+
+    def describe_amount(self) -> str:
+        """Describe the amount and what it is for, such as "120 GBP per night for lodging"."""
+        amount = f"{self.amount:.2f}".removesuffix(".00")
+        purpose = self.category and f"for {self.category}"
+        return " ".join(filter(None, [amount, self.currency, f"per {self.per}", purpose]))
+
+    @override
+    def to_edge(self, timezone: str = "UTC") -> Edge:
+        return Edge("dealbreaker", f"more than {self.describe_amount()}", -1)
+
+    @override
+    def explain_conflict(self, *, certain: bool) -> str:
+        return TOO_EXPENSIVE if certain else MAY_BE_TOO_EXPENSIVE
+
+    @override
+    def ask_about(self, candidate: Candidate, quote: str) -> str:
+        amount = f"{self.amount:f} {self.currency or ''}".strip()
+        return f"Is {quote_briefly(candidate.label)} within your limit of {amount} per {self.per}?"
+
+    @override
+    def suggest_change(self) -> str:
+        return f"Lower its price to {self.describe_amount()}."
+
+    @override
+    def check(self, candidate: Candidate, context: CheckContext) -> Finding | None:
+        finding = self.check_price(candidate, context.group_size)
+        if finding == "met" or self._covers(candidate):
+            return finding
+        return None
+
+    @override
+    def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> ConstraintStatus:
+        """A sum above the limit is unknown, because the person may not pay for every part."""
+        prices = [part.attributes.prices[-1] for part in parts if part.attributes.prices and self._covers(part)]
+        total = _sum_prices(prices, context.group_size)
+        if total is None:
+            return "met"
+        finding = self._compare([total], Candidate(id="total", label="total"), context.group_size)
+        return "unknown" if finding in ("violated", "disputed") else "met"
+
+    def check_price(self, candidate: Candidate, group_size: int) -> Finding | None:
+        """Compare a candidate's price with the limit, whatever their categories. Return None if it has no price.
+
+        A price in the limit's own unit takes precedence. The result is unknown for another currency, for a unit that
+        cannot be converted, for prices on both sides of the limit, and if a disputed price would change it.
+        A price without a unit is taken at face value; if it would fit when shared, the violation is disputed.
+
+        Args:
+            group_size: How many people share a price for the group.
+        """
+        prices, people = _list_prices(candidate), max(1, group_size)
+        if not prices:
+            return None
+        stated = [price for price in prices if not price.disputed]
+        disputed = [price for price in prices if price.disputed]
+        finding = self._compare(stated, candidate, people) if stated else "met"
+        if disputed:
+            readings = {finding, self._compare(disputed, candidate, people)}
+            if len(readings) > 1 and readings != {"violated", "disputed"}:
+                return "unknown"
+        return finding
+
+    def list_compared_amounts(self, candidate: Candidate, group_size: int) -> set[Decimal]:
+        """Return every amount, in the limit's unit, on which `check_price` can depend for the same arguments."""
+        amounts, people = set[Decimal](), max(1, group_size)
+        for price in _list_prices(candidate):
+            amounts.update(convert_price(price, self.per, candidate, people))
+            if self.per == "person" and price.per is None:
+                amounts.add(price.amount / people)
+        return amounts
+
+    def _covers(self, candidate: Candidate) -> bool:
+        return self.category is None or self.category in candidate.attributes.categories
+
+    def _compare(self, prices: Sequence[Price], candidate: Candidate, people: int) -> Finding:
+        comparable = [each for each in prices if len({each.currency, self.currency} - {None}) < 2 or not each.amount]
+        comparable = [each for each in comparable if each.per == self.per] or comparable
+        if not comparable:
+            return "unknown"
+        ranges = [convert_price(each, self.per, candidate, people) for each in comparable]
+        if all(lowest > self.amount for lowest, _ in ranges):
+            fits_if_shared = all(each.per is None and each.amount / people <= self.amount for each in comparable)
+            return "disputed" if fits_if_shared and self.per == "person" else "violated"
+        return "met" if all(highest <= self.amount for _, highest in ranges) else "unknown"
+
+
+class MaxPrice(ExtractedClaim):
+    """The most that they will pay. currency: ISO 4217. category: null if it applies to everything."""
+
+    hard_kinds: ClassVar = {"price": ("money", "Price limit")}
+
+    kind: Literal["price"]
+    amount: float
+    currency: str | None = None
+    per: PriceUnit = "person"
+    category: Category | None = None
+
+    def build_value(self, _: ZoneInfo) -> PriceLimit:
+        """Convert this claim to a profile value, given the author's time zone."""
+        amount, currency = parse_amount(self.amount), (self.currency or "").upper() or None
+        return PriceLimit(amount=amount, currency=currency, per=self.per, category=self.category)
+
+
+def _list_prices(candidate: Candidate) -> tuple[Price, ...]:
+    if candidate.attributes.prices or candidate.price is None:
+        return candidate.attributes.prices
+    return (Price(amount=Decimal(str(candidate.price))),)
+
+
+def _sum_prices(prices: Sequence[Price], people: int) -> Price | None:
+    """Add up one person's share of two or more prices, if they have the same currency and unit."""
+    total, units = Decimal(0), list[PriceUnit | None]()
+    for price in prices:
+        if price.per == "group":
+            total += price.amount / people
+            units.append("person")
+        else:
+            total += price.amount
+            units.append(price.per)
+    currencies = {price.currency for price in prices}
+    if len(prices) < 2 or len(currencies) > 1 or len({unit or "person" for unit in units}) > 1:
+        return None
+    return Price(amount=min(total, MAX_AMOUNT), currency=prices[0].currency, per=units[0], nights=prices[0].nights)

@@ -1,0 +1,171 @@
+"""When a person is free.
+
+One such value can make an exception to another, so `parley.profile.agenda` checks them all at once, with the calendar.
+"""
+
+from datetime import datetime, time, timedelta
+from typing import ClassVar, Literal, Self, override
+from zoneinfo import ZoneInfo
+
+from pydantic import Field, TypeAdapter, model_validator
+
+from parley.identity import derive_id
+from parley.profile.base import MAY_NOT_BE_FREE, NOT_FREE, NOT_IN_FORM, Constraint, Edge, label_choices, make_key
+from parley.profile.description import describe_interval, describe_recurrence, join_phrases
+from parley.profile.extracted import ExtractedClaim, LenientValue, parse_day
+from parley.schedule import Interval, Recurrence, ZoneName
+
+_STATES = {
+    "unavailable": "Unavailable",
+    "only": "Only available",
+    "available": "Available",
+    "preferred": "Prefers",
+    "avoided": "Would rather avoid",
+}
+_FORM_LABELS = {
+    "unavailable": "Never work",
+    "only": "Are the only ones that work",
+    "available": "Are free",
+    "preferred": "Suit me best",
+    "avoided": "Are inconvenient",
+}
+_EDGE_SCORES = {"unavailable": -1.0, "avoided": -0.5, "preferred": 0.5, "available": 0.8, "only": 1.0}
+_ROUTINES = {"sleep": " (asleep)", "work": " (working hours)", None: ""}
+
+
+class Availability(Constraint):
+    """Times, and what they mean for the person.
+
+    Attributes:
+        state: `unavailable` rules these times out and `only` rules out all others. `available` says that they are
+            free; a dated one overrides a recurring `unavailable`. `preferred` and `avoided` only change scores.
+        intervals: One-off times.
+        recurrences: Repeating times, in `timezone`.
+        exceptions: Times to which this value does not apply.
+        timezone: An IANA name. None means the person's own time zone.
+        routine: These are the person's usual hours of sleep or work. They replace earlier ones, and `sleep` replaces
+            the night that is assumed by default.
+    """
+
+    _disclosure: ClassVar = "time"
+
+    type: Literal["availability"] = "availability"
+    state: Literal["unavailable", "only", "available", "preferred", "avoided"] = Field(
+        default="unavailable", title="These times", json_schema_extra=label_choices(_FORM_LABELS)
+    )
+    intervals: tuple[Interval, ...] = Field(default=(), max_length=100, title="Dates")
+    recurrences: tuple[Recurrence, ...] = Field(default=(), max_length=50, title="Repeating times")
+    exceptions: tuple[Interval, ...] = Field(default=(), max_length=100)
+    timezone: ZoneName | None = Field(default=None, json_schema_extra=NOT_IN_FORM)
+    routine: Literal["sleep", "work"] | None = Field(default=None, json_schema_extra=NOT_IN_FORM)
+
+    @model_validator(mode="after")
+    def _check_times(self) -> Self:
+        if not self.intervals and not self.recurrences:
+            raise ValueError("give at least one of `intervals` and `recurrences`")
+        if self.routine == "sleep" and self.state not in ("unavailable", "avoided"):
+            raise ValueError("the `state` of sleeping hours must be `unavailable` or `avoided`")
+        return self
+
+    @property
+    @override
+    def is_hard(self) -> bool:
+        return self.state in ("unavailable", "only")
+
+    @property
+    @override
+    def key(self) -> str:
+        if self.routine:
+            return make_key(self.type, self.routine)
+        times = self.model_dump_json(include={"intervals", "recurrences"})
+        kind = "time_preference" if self.state in ("preferred", "avoided") else self.type
+        return make_key(kind, derive_id(self.type, times).hex[:16])
+
+    @override
+    def describe(self, timezone: str = "UTC") -> str:
+        return f"{_STATES[self.state]} {self.describe_times(timezone)}{_ROUTINES[self.routine]}"
+
+    def describe_times(self, timezone: str) -> str:
+        """Describe the times without their state, such as "every Thursday 19:00-21:00"."""
+        zone = ZoneInfo(self.timezone or timezone)
+        times = [describe_interval(interval, zone) for interval in self.intervals]
+        text = "; ".join([*times, *map(describe_recurrence, self.recurrences)])
+        if self.exceptions:
+            text += f", except {join_phrases([describe_interval(interval, zone) for interval in self.exceptions])}"
+        return text if zone.key == timezone else f"{text} ({zone.key})"
+
+    @override
+    def to_edge(self, timezone: str = "UTC") -> Edge:
+        prefix = "only " if self.state == "only" else ""
+        return Edge.from_score("availability", prefix + self.describe_times(timezone), _EDGE_SCORES[self.state])
+
+    @override
+    def explain_score(self, weight: float) -> str:
+        return "likes that time" if weight > 0 else "would prefer another time"
+
+    @override
+    def explain_conflict(self, *, certain: bool) -> str:
+        return NOT_FREE if certain else MAY_NOT_BE_FREE
+
+
+class Repeat(LenientValue):
+    """A recurring time."""
+
+    rrule: str = Field(description="RFC 5545, days only: FREQ=WEEKLY;BYDAY=MO,TH or FREQ=DAILY")
+    hours: str | None = Field(default=None, description="18:00-24:00; null: all day")
+    first_day: str | None = Field(default=None, description="YYYY-MM-DD that INTERVAL or COUNT starts on, if known")
+
+    def build_recurrence(self) -> Recurrence:
+        """Convert to a `Recurrence`, raising `ValueError` if the rule, hours or date are invalid."""
+        start, end = map(_parse_time, self.hours.split("-")) if self.hours else (None, None)
+        first_day = parse_day(self.first_day) if self.first_day else None
+        return Recurrence(rrule=self.rrule.removeprefix("RRULE:"), first_day=first_day, start_time=start, end_time=end)
+
+
+class Times(ExtractedClaim):
+    """only: all other times are impossible. preferred, avoided: soft.
+
+    Dates are local: 2027-01-14, 2027-01-08/2027-01-20 (inclusive) or 2027-01-14T18:00/2027-01-14T21:00.
+    """
+
+    hard_kinds: ClassVar = {"unavailable": ("time", "Unavailable"), "only": ("time", "Only available")}
+
+    kind: Literal["unavailable", "only", "available", "preferred", "avoided"]
+    dates: tuple[str, ...] = ()
+    repeats: tuple[Repeat, ...] = ()
+    except_dates: tuple[str, ...] = ()
+    zone: str | None = Field(default=None, description="IANA name, if not the author's")
+    asleep: bool = Field(default=False, description="unavailable: these are all their usual hours of sleep")
+
+    def build_value(self, zone: ZoneInfo) -> Availability:
+        """Convert this claim to a profile value, given the author's time zone."""
+        zone = TypeAdapter(ZoneInfo).validate_python(self.zone) if self.zone else zone
+        return Availability(
+            state=self.kind,
+            intervals=tuple(parse_interval(each, zone) for each in self.dates),
+            recurrences=tuple(each.build_recurrence() for each in self.repeats),
+            exceptions=tuple(parse_interval(each, zone) for each in self.except_dates),
+            timezone=self.zone or None,
+            routine="sleep" if self.asleep and self.kind == "unavailable" else None,
+        )
+
+
+def parse_interval(text: str, zone: ZoneInfo) -> Interval:
+    """Parse local dates as `Times` describes them. Raises ValueError."""
+    first, _, last = text.partition("/")
+    end = _parse_moment(last or first, zone, default_time="24:00")
+    return Interval(start=_parse_moment(first, zone, default_time="00:00"), end=end)
+
+
+def _parse_moment(text: str, zone: ZoneInfo, default_time: str) -> datetime:
+    day, _, clock = text.partition("T")
+    clock = clock or default_time
+    parsed = _parse_time(clock) or time()
+    moment = datetime.combine(parse_day(day), parsed, parsed.tzinfo or zone)
+    return moment + timedelta(days=1) if clock.startswith("24") else moment
+
+
+def _parse_time(text: str) -> time | None:
+    """Return None for midnight, at either end of the day."""
+    clock = text.strip().zfill(5)
+    return None if clock.startswith(("00:00", "24:00")) else time.fromisoformat(clock)

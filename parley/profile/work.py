@@ -1,0 +1,103 @@
+"""How much work a person can take on, and what they are good at."""
+
+from collections.abc import Sequence
+from typing import ClassVar, Literal, override
+from zoneinfo import ZoneInfo
+
+from pydantic import Field
+
+from parley.attributes import ConstraintStatus, Phrase
+from parley.options import Candidate
+from parley.profile.base import BaseValue, CheckContext, Constraint, Edge, label_choices, make_key
+from parley.profile.extracted import ExtractedClaim
+
+SkillLevel = Literal["none", "beginner", "competent", "expert"]
+
+_LEVELS = {"none": "No skill at", "beginner": "A beginner at", "competent": "Good at", "expert": "An expert at"}
+_EDGE_SCORES = {"none": -0.7, "beginner": 0.4, "competent": 0.75, "expert": 0.95}
+_PERIODS = {"total": "In total", "day": "Per day", "week": "Per week", "month": "Per month"}
+
+
+class Capacity(Constraint, title="Capacity for work"):
+    """The most work that the person can take on."""
+
+    _disclosure: ClassVar = "work"
+    answer_scope: ClassVar = "occasion"
+
+    type: Literal["capacity"] = "capacity"
+    amount: float = Field(ge=0, le=10_000, title="At most")
+    unit: Literal["hours", "tasks"] = "hours"
+    per: Literal["total", "day", "week", "month"] = Field(
+        default="total", title="Period", json_schema_extra=label_choices(_PERIODS)
+    )
+
+    @property
+    @override
+    def key(self) -> str:
+        return make_key(self.type, self.unit, self.per)
+
+    @override
+    def describe(self, timezone: str = "UTC") -> str:
+        unit = self.unit.removesuffix("s") if self.amount == 1 else self.unit
+        return f"Can take on at most {self.amount:g} {unit} {_PERIODS[self.per].lower()}"
+
+    @override
+    def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> ConstraintStatus:
+        """Tasks beyond a daily limit may be spread over several days. The room's solver keeps the other limits."""
+        load = sum(context.task_hours) if self.unit == "hours" else len(context.task_hours)
+        return "unknown" if self.per == "day" and load > self.amount else "met"
+
+
+class Skill(BaseValue):
+    """How well the person can do something."""
+
+    _disclosure: ClassVar = "work"
+    repeatable: ClassVar = True
+
+    type: Literal["skill"] = "skill"
+    name: Phrase = Field(title="Skill")
+    level: SkillLevel = "competent"
+
+    @property
+    @override
+    def key(self) -> str:
+        return make_key(self.type, self.name)
+
+    @override
+    def describe(self, timezone: str = "UTC") -> str:
+        return f"{_LEVELS[self.level]} {self.name}"
+
+    @override
+    def to_edge(self, timezone: str = "UTC") -> Edge:
+        return Edge.from_score("skill", self.name, _EDGE_SCORES[self.level])
+
+    @override
+    def explain_score(self, weight: float) -> str:
+        return f"{'is good at' if self.level in ('competent', 'expert') else 'is new to'} {self.name}"
+
+
+class Workload(ExtractedClaim):
+    """The most work that they can take on."""
+
+    hard_kinds: ClassVar = {"capacity": ("other", "Capacity")}
+
+    kind: Literal["capacity"]
+    amount: float
+    unit: Literal["hours", "tasks"] = "hours"
+    per: Literal["total", "day", "week", "month"] = "total"
+
+    def build_value(self, _: ZoneInfo) -> Capacity:
+        """Convert this claim to a profile value, given the author's time zone."""
+        return Capacity(amount=self.amount, unit=self.unit, per=self.per)
+
+
+class Ability(ExtractedClaim):
+    """A skill."""
+
+    kind: Literal["skill"]
+    object: str
+    level: SkillLevel = "competent"
+
+    def build_value(self, _: ZoneInfo) -> Skill:
+        """Convert this claim to a profile value, given the author's time zone."""
+        return Skill(name=self.object, level=self.level)
