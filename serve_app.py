@@ -63,6 +63,6 @@ def app(_: dict[str, str]) -> "Application":
 
 
 if __name__ == "__main__":
-    from serving.runtime.supervisor import run
+    from serving.supervision.supervisor import run
 
     run(load_settings(), build)

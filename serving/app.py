@@ -13,13 +13,15 @@ from parley.settings import Settings
 from serving.api import problems
 from serving.api.bodies import DiskBodyMiddleware
 from serving.api.gate import UPLOAD_BUFFER_DIR, build_middleware
+from serving.api.measurement import MetricsMiddleware
+from serving.composition import open_adapters
 from serving.integrations import mcp_endpoint, websocket
 from serving.integrations.a2a import routes as a2a
-from serving.monitoring.requests import MetricsMiddleware, RequestCounter
+from serving.monitoring.requests import RequestCounter
 from serving.replica import Replica
 from serving.routes import oauth, web
 from serving.routes.table import ROUTES
-from serving.workers.hosts import start_hosts
+from serving.twin_host import open_twin_factory
 
 
 def create_app(settings: Settings) -> FastAPI:
@@ -28,10 +30,10 @@ def create_app(settings: Settings) -> FastAPI:
 
     @asynccontextmanager
     async def lifespan(app: FastAPI) -> AsyncGenerator[None]:
-        replica = app.state.replica = await Replica.open(settings)
+        replica = app.state.replica = Replica(await open_adapters(settings), open_twin_factory)
         (settings.folder / UPLOAD_BUFFER_DIR).mkdir(exist_ok=True)
         tempfile.tempdir = str(settings.folder / UPLOAD_BUFFER_DIR)  # For form files: /tmp is often in memory.
-        start_hosts(settings)
+        replica.hosts.start()
         flush_task = asyncio.create_task(requests.flush_periodically(MetricsStore(replica.adapters.postgres)))
         yield
         flush_task.cancel()

@@ -1,11 +1,11 @@
 """Projects, rooms and the inbox for a twin's chat tools, built on the same functions as the HTTP routes."""
 
-import asyncio
 from collections.abc import Mapping, Sequence
 from textwrap import shorten
 
 from actors.chat.tool_schemas import CastVote, OpenRoom, Recommend
 from actors.chat.workspace import OwnBallotReport, PageLink, ToolResult
+from actors.twin_actor import OpenFactory
 from memory.journal.registry import Project
 from negotiation.config import RoomRequest
 from negotiation.history import RoomHistory
@@ -22,6 +22,7 @@ from parley.records import Evidence
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.composition import Adapters
+from serving.projection.recounts import read_stream
 from serving.replica import Replica
 from serving.schemas.notifications import NotificationOut
 from serving.schemas.recommendations import Recommendation, RecommendationIn
@@ -31,8 +32,6 @@ from serving.services.room_setup import configure_room
 from serving.services.room_submissions import build_ballot_paper, load_room_to_vote, submit
 from serving.services.rooms import load_own_room
 from serving.views.room_view import RoomView
-from serving.workers.hosts import start_room
-from serving.workers.recounts import read_stream
 
 _MAX_ROOMS, _MAX_LABELS, _MAX_PARTICIPANTS, _MAX_NOTIFICATIONS = 20, 16, 24, 50
 
@@ -40,9 +39,9 @@ _MAX_ROOMS, _MAX_LABELS, _MAX_PARTICIPANTS, _MAX_NOTIFICATIONS = 20, 16, 24, 50
 class ChatWorkspace:
     """Implements `Workspace`."""
 
-    def __init__(self, adapters: Adapters) -> None:
+    def __init__(self, adapters: Adapters, open_twins: OpenFactory) -> None:
         self._journal, self._registry = adapters.journal, adapters.registry
-        self._replica = Replica(adapters.settings, adapters, listens=False)
+        self._replica = Replica(adapters, open_twins, listens=False)
 
     async def list_targets(self, person: str) -> Sequence[Mapping[str, object]]:
         """Describe the person's projects and their latest 20 rooms."""
@@ -129,7 +128,7 @@ class ChatWorkspace:
                 )
                 config = (await configure_room(room, request, self._replica)).model_copy(update={"opened_by": person})
                 await self._journal.append([build_opening(config)], new_transaction())
-            await asyncio.to_thread(start_room, self._replica.settings, room)
+            await self._replica.hosts.start_room(room)
 
     async def _parse_vote(self, person: str, action: CastVote) -> Submission:
         paper = build_ballot_paper(await load_room_to_vote(person, action.room, self._replica))

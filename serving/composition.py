@@ -6,22 +6,13 @@ Ingestion is wired in `ingestion_composition`, so that twin and room hosts start
 import asyncio
 from dataclasses import dataclass
 from functools import cached_property, partial
-from importlib import import_module
 from typing import TYPE_CHECKING
 
-from actors.chat.job import build_answerer
-from actors.chat.workspace import Workspace
-from actors.dependencies import Principal, TwinDependencies
-from actors.directory import Directory, get_twin_hosts, list_host_names
-from actors.matching.job import build_matcher
-from actors.moves.job import build_policy
-from actors.stores_host import Stores
+from actors.directory import Directory, get_twin_hosts
 from actors.tracing import start_tracing
-from actors.twin import Twin
+from actors.twin_actor import OpenFactory
 from graph import embedded_falkordb
-from ingestion.extraction.job import build_extractor
 from memory.encoders.caching import CachingEmbedder
-from memory.feedback import FeedbackStore
 from memory.files.bucket import S3Store
 from memory.files.folder import FolderStore
 from memory.files.originals import ObjectStore, OriginalStore, iter_originals
@@ -32,14 +23,11 @@ from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
 from memory.journal.registry import Registry
-from memory.journal.snapshots import PostgresSnapshots
 from memory.model_abilities import ModelAbilities
 from memory.model_ledger import ModelLedger
 from memory.postgres import Postgres
 from memory.streams import RedisStreams
 from negotiation.voting.registry import load_server_rules
-from parley.errors import Fenced
-from parley.liveness import AsyncLazy
 from parley.llm.gate import GatedModel
 from parley.llm.metered import CachedModel
 from parley.log import configure
@@ -188,82 +176,6 @@ async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, Gra
     return recall, graph, embedder
 
 
-class HostedTwinFactory:
-    """Loads and releases the twins of the host actor named `host`. Implements `TwinFactory`."""
-
-    def __init__(self, host: str, adapters: Adapters) -> None:
-        self.host, self.adapters = host, adapters
-        self.shared, self._llm_settings = _build_twin_dependencies(adapters), adapters.llm.settings
-
-    async def refresh(self) -> bool:
-        """Follow a change of the LLM, and return whether there was one."""
-        llm = self.adapters.llm
-        await llm.refresh()
-        if llm.settings is self._llm_settings:
-            return False
-        self.shared, self._llm_settings = _build_twin_dependencies(self.adapters), llm.settings
-        return True
-
-    async def wake(self, person: str) -> Twin:
-        """Load a person's twin and acquire its lease.
-
-        Raises:
-            RequestError: The person does not exist (404).
-            Fenced: The twin is assigned to another host.
-        """
-        known = await self.adapters.registry.get_person(person)
-        if await self.adapters.leases.assign_host(person, list_host_names(self.adapters.settings)) != self.host:
-            raise Fenced(f"{person}'s twin lives in another host")
-        return await Twin(Principal(known.uid, known.name, known.aliases, known.timezone), self.shared).wake(self.host)
-
-    async def release(self, twin: Twin) -> None:
-        """Release the twin's lease, so that another host can load it."""
-        await self.adapters.leases.release(twin.fence)
-
-
-async def open_twin_factory(settings: Settings, host: str) -> HostedTwinFactory:
-    """Connect to the stores and build the twin factory, inside the host actor named `host`.
-
-    Raises:
-        SyncError: Postgres is unavailable.
-        ServerFailed: An embedded server did not start.
-    """
-    return HostedTwinFactory(host, await open_adapters(settings))
-
-
-def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
-    settings = adapters.settings
-    stores = Stores(settings, build_stores)
-    return TwinDependencies(
-        journal=adapters.journal,
-        leases=adapters.leases,
-        snapshots=PostgresSnapshots(adapters.postgres),
-        recall=stores.recall,
-        graph=stores.graph,
-        embedder=stores.embedder,
-        people=adapters.registry,
-        clock=adapters.clock,
-        publish=adapters.streams.publish,
-        extractor=build_extractor(adapters.model),
-        matcher=build_matcher(adapters.model, stores.embedder),
-        is_importing=adapters.documents.has_unfinished_import,
-        shared_votes=FeedbackStore(adapters.postgres).list_shared_votes,
-        model=adapters.model,
-        move_policy=build_policy(adapters.model),
-        answerer=build_answerer(adapters.model, stores.embedder, settings.model.evidence_tokens),
-        open_workspace=AsyncLazy(partial(_open_workspace, adapters)),
-        match_timeout_s=settings.room.answer_s * 2 / 3,
-    )
-
-
-async def _open_workspace(adapters: Adapters) -> Workspace:
-    """Import the API's code on first use and in a thread, so that a twin host starts fast and keeps answering."""
-    await asyncio.to_thread(import_module, "serving.chat_workspace")
-    from serving.chat_workspace import ChatWorkspace
-
-    return ChatWorkspace(adapters)
-
-
-def build_directory(adapters: Adapters) -> Directory:
-    """Build the directory that routes calls to each person's twin."""
-    return Directory(get_twin_hosts(adapters.settings, open_twin_factory), adapters.leases.assign_host)
+def build_directory(adapters: Adapters, open_twins: OpenFactory) -> Directory:
+    """Build the directory that routes calls to each person's twin. It starts their hosts with `open_twins`."""
+    return Directory(get_twin_hosts(adapters.settings, open_twins), adapters.leases.assign_host)

@@ -14,7 +14,7 @@ from parley.options import Option
 from parley.proposals import Proposal
 from parley.verdicts import Verdict
 from serving.composition import Adapters
-from serving.workers.recounts import read_stream
+from serving.projection.recounts import read_stream
 
 _MAX_EARLIER_ROOMS = 20
 _MAX_PASSAGES = 8

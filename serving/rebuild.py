@@ -8,11 +8,12 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, T
 
 from parley.identity import person_group, project_group
 from parley.settings import Settings
-from serving.composition import Adapters, build_stores, open_adapters
+from serving.composition import Adapters, build_directory, build_stores, open_adapters
+from serving.projection.projector import Projector
 from serving.runtime import lifecycle
 from serving.runtime.record import find_server
+from serving.twin_host import open_twin_factory
 from serving.workers.hosts import build_projector_dependencies
-from serving.workers.projector import Projector
 
 
 async def drop_projections(adapters: Adapters) -> int:
@@ -64,7 +65,8 @@ async def fill_projections(settings: Settings) -> int:
     try:
         await adapters.leases.rewind("twin/")
         rows = await adapters.outbox.refill()
-        projector = Projector(replace(build_projector_dependencies(adapters), recounts=None))
+        twins = build_directory(adapters, open_twin_factory)
+        projector = Projector(replace(build_projector_dependencies(adapters, twins), recounts=None))
         progress_task = asyncio.create_task(_wait_for_outbox(adapters, rows))
         while await projector.step():  # Failed events stay in the outbox for the server to retry.
             pass

@@ -4,8 +4,9 @@ import asyncio
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
-from actors.directory import Directory, TwinHandle
+from actors.directory import TwinHandle
 from actors.stores_host import Stores
+from actors.twin_actor import OpenFactory
 from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
 from memory.accounts.links import LinkStore
 from memory.accounts.sessions import SessionStore
@@ -16,15 +17,12 @@ from negotiation.parsing.job import build_parser
 from parley.errors import RequestError
 from parley.journal import Draft
 from parley.liveness import CachedCall
-from parley.settings import Settings
-from serving.api.sse import StreamSlots
-from serving.auth.rate_limits import RateLimiter
+from serving.auth.rate_limits import RateLimiter, StreamSlots
 from serving.auth.tokens import LOCAL_ISSUER
-from serving.composition import Adapters, build_directory, build_stores, open_adapters
-from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.composition import Adapters, build_directory, build_stores
 from serving.notifier import JournalNotifier
 from serving.project_context import ProjectContextService
-from serving.workers.hosts import erase
+from serving.workers.hosts import Hosts
 
 _PROBE_UID = "healthz?"  # Not a valid ID, so it matches nobody.
 
@@ -35,9 +33,10 @@ class Replica:
     The notifier takes a Postgres connection, unless `listens` is false.
     """
 
-    def __init__(self, settings: Settings, adapters: Adapters, *, listens: bool = True) -> None:
+    def __init__(self, adapters: Adapters, open_twins: OpenFactory, *, listens: bool = True) -> None:
+        settings = adapters.settings
         self.settings, self.adapters = settings, adapters
-        self.directory: Directory = build_directory(adapters)
+        self.hosts, self.directory = Hosts(settings, open_twins), build_directory(adapters, open_twins)
         self.feedback = FeedbackStore(adapters.postgres)
         self.sessions, self.links = SessionStore(adapters.postgres), LinkStore(adapters.postgres, adapters.clock)
         self.stores = Stores(settings, build_stores)
@@ -50,11 +49,6 @@ class Replica:
             asyncio.create_task(self.notifier.dispatch(adapters.journal.listen())) if listens else None
         )
         self._executor = ThreadPoolExecutor(1, "chat-drafts")  # More threads would compete for the GIL.
-
-    @classmethod
-    async def open(cls, settings: Settings) -> "Replica":
-        """Connect to the stores and return a replica that is ready to serve."""
-        return cls(settings, await open_adapters(settings))
 
     @property
     def parser(self) -> QuestionParser:
@@ -78,10 +72,6 @@ class Replica:
     async def build_chat_drafts(self, turn: ChatTurnInput) -> list[Draft]:
         """Build a chat turn's journal events in a thread, so that other streams keep flowing."""
         return await asyncio.get_running_loop().run_in_executor(self._executor, build_chat_drafts, turn)
-
-    async def erase(self, target: ErasureTarget) -> ErasureReceipt:
-        """Erase the target from every store and return the receipt."""
-        return await erase(self.settings, target)
 
     async def close(self) -> None:
         """Stop background work and close the connections."""

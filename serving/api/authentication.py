@@ -1,7 +1,12 @@
-"""Identifies the caller before any of the request body is read."""
+"""Identifies the caller before any of the request body is read.
+
+A signature is checked without a store, so Serve's proxy can do it. `Access` then checks that a session has not ended.
+"""
 
 from ipaddress import ip_address
 
+from starlette.middleware import Middleware
+from starlette.middleware.sessions import SessionMiddleware
 from starlette.requests import HTTPConnection
 from starlette.routing import compile_path
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
@@ -9,14 +14,16 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from parley.errors import RequestError
 from parley.settings import Settings
 from serving.api.problems import build_error_response
-from serving.auth.sessions import read_session
-from serving.auth.tokens import ANONYMOUS, OWNER, Caller, TokenVerifier, build_auth_error
+from serving.auth.sessions import derive_signing_key
+from serving.auth.tokens import ANONYMOUS, LOCAL_ISSUER, OWNER, Caller, TokenVerifier, build_auth_error
 
 CALLER_KEY = "parley.caller"
 """The ASGI scope key of the `Caller`."""
 
 RESOURCE_METADATA_PATH = "/.well-known/oauth-protected-resource"
 _BEARER = "bearer"
+_IDLE_DAYS = 180
+_CSRF_HEADER = "X-Requested-With"
 _JWT_PREFIX = "eyJ"
 
 _PUBLIC_ROUTES = (
@@ -121,3 +128,25 @@ def _is_local(connection: HTTPConnection) -> bool:
         return connection.client is None or ip_address(connection.client.host.removeprefix("::ffff:")).is_loopback
     except ValueError:
         return "x-forwarded-for" not in connection.headers
+
+
+def build_session_middleware(settings: Settings) -> list[Middleware]:
+    """Return the middleware that reads and writes the cookie, or an empty list without built-in sign-in."""
+    if settings.auth.issuer != LOCAL_ISSUER:
+        return []
+    name, key = "__Host-parley" if settings.uses_tls else "parley", derive_signing_key(settings, "cookie")
+    return [Middleware(SessionMiddleware, key, name, max_age=_IDLE_DAYS * 86_400, https_only=settings.uses_tls)]
+
+
+def read_session(connection: HTTPConnection) -> Caller | None:
+    """Return the caller that the cookie names, if any. WebSockets need a token.
+
+    Raises:
+        RequestError: A request that may change something lacks the CSRF header (403). Another origin cannot send
+            both a custom header and the cookie, because CORS never allows credentials here.
+    """
+    if connection.scope["type"] != "http" or not (session := connection.scope.get("session")):
+        return None
+    if connection.scope["method"] not in ("GET", "HEAD") and _CSRF_HEADER not in connection.headers:
+        raise RequestError("The request may come from another site.", 403, f"Send the header {_CSRF_HEADER}.")
+    return Caller(session["person"], session["person"], session=session["id"])

@@ -15,11 +15,10 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from parley.errors import RequestError
 from parley.settings import ServeSettings, Settings, load_settings
-from serving.api.authentication import AuthenticationMiddleware
+from serving.api.authentication import AuthenticationMiddleware, build_session_middleware
 from serving.api.bodies import BodyBuffer, DiskBuffer, MemoryBuffer
 from serving.api.headers import SecurityHeadersMiddleware, build_cors_middleware
 from serving.api.problems import build_error_response, build_unavailable_response
-from serving.auth.sessions import build_session_middleware
 
 _MB = 1024 * 1024
 _MAX_BODY_MB = 2  # Fits the largest room request with every character escaped.

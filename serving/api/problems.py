@@ -4,32 +4,23 @@ import logging
 from collections.abc import Iterator, Mapping
 from html import escape
 from http import HTTPStatus
-from typing import Any, Self, override
+from typing import Any, override
 
 from fastapi import FastAPI, Request
 from fastapi.exceptions import RequestValidationError
 from fastapi.responses import HTMLResponse, JSONResponse
-from pydantic import BaseModel, Field, ValidationError
 from starlette.exceptions import HTTPException
 from starlette.routing import Match
 from starlette.status import WS_1008_POLICY_VIOLATION
 from starlette.types import ASGIApp, Receive, Scope, Send
 from starlette.websockets import WebSocketClose
 
-from parley.errors import ErrorCode, RequestError, TwinError
+from parley.errors import RequestError, TwinError
+from serving.schemas.problems import Problem, convert_validation_error
 
 PROBLEM_JSON = "application/problem+json"
 
 log = logging.getLogger(__name__)
-
-STATUS_BY_CODE: dict[ErrorCode, int] = {
-    ErrorCode.INGESTION_ERROR: 422,
-    ErrorCode.NER_ERROR: 502,
-    ErrorCode.RETRIEVAL_ERROR: 503,
-    ErrorCode.LLM_ERROR: 502,
-    ErrorCode.VOTE_ERROR: 409,
-    ErrorCode.SYNC_ERROR: 503,
-}
 
 
 ERROR_CODE_KEY = "parley.error"
@@ -40,70 +31,6 @@ _ERROR_PAGE = (
     '<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>Parley</title>'
     "<h1>Parley is not shared at this address</h1><p>{}</p><p>{}</p></html>"
 )
-_FIELD_SENTENCES = {
-    "missing": "Fill in this field.",
-    "string_too_short": "This is too short.",
-    "string_too_long": "Use at most {max_length} characters.",
-    "string_pattern_mismatch": "This is not in the expected format.",
-    "too_short": "Choose at least {min_length}.",
-    "too_long": "Choose at most {max_length}.",
-}
-
-
-class FieldError(BaseModel):
-    """A sentence to show beside an input. `field` is a path such as `body.members.4`."""
-
-    field: str
-    message: str
-
-
-class _InvalidFieldsError(RequestError):
-    errors: tuple[FieldError, ...] = ()
-
-
-class Problem(BaseModel):
-    """An error, as specified by RFC 9457.
-
-    `code` is REQUEST_ERROR, or a more specific code, for an invalid request; UNAVAILABLE if no replica could answer;
-    INTERNAL for a bug; otherwise it names the subsystem that failed. `what_to_do` suggests a remedy.
-    """
-
-    type: str = "about:blank"
-    title: str
-    status: int
-    detail: str
-    code: str
-    what_to_do: str = ""
-    errors: tuple[FieldError, ...] = Field(default=(), exclude_if=lambda errors: not errors)
-
-    @classmethod
-    def from_error(cls, error: RequestError | TwinError) -> Self:
-        """Convert an exception, for an HTTP response, a stream, a WebSocket or an MCP tool result."""
-        if isinstance(error, RequestError):
-            status, advice = error.status, error.what_to_do
-        else:
-            status = STATUS_BY_CODE[error.code]
-            advice = "Try again in a moment." if error.retryable else "See the server's log for the cause."
-        code = getattr(error, "code", "REQUEST_ERROR")
-        return cls(
-            title=HTTPStatus(status).phrase,
-            status=status,
-            detail=str(error),
-            code=code,
-            what_to_do=advice,
-            errors=getattr(error, "errors", ()),
-        )
-
-    @property
-    def summary(self) -> str:
-        """The same error as one line, for an agent."""
-        return f"{self.status} {self.code}: {self.detail} {self.what_to_do}"
-
-    @property
-    def openai_error(self) -> dict[str, str | None]:
-        """This problem in the format of OpenAI's API."""
-        kind = "server_error" if self.status >= 500 else "invalid_request_error"
-        return {"message": f"{self.detail} {self.what_to_do}".strip(), "type": kind, "param": None, "code": self.code}
 
 
 class _ProblemResponse(JSONResponse):
@@ -121,22 +48,6 @@ class _ProblemResponse(JSONResponse):
             self.body = self.render(self._problem.model_dump() | {"error": self._problem.openai_error})
             self.headers["content-length"] = str(len(self.body))
         await super().__call__(scope, receive, send)
-
-
-def convert_validation_error(
-    error: ValidationError | RequestValidationError, advice: str = "Correct these fields. See /docs for the schemas."
-) -> RequestError:
-    """Build a 422 error that names the invalid fields without echoing their values."""
-    lines = [f"{'.'.join(map(str, item['loc'])) or 'body'}: {item['msg']}" for item in error.errors()]
-    invalid = _InvalidFieldsError("; ".join(lines), 422, advice)
-    invalid.errors = tuple(map(_describe_field, error.errors()))
-    return invalid
-
-
-def _describe_field(item: Mapping[str, Any]) -> FieldError:
-    template = _FIELD_SENTENCES.get(item["type"])
-    text = template.format_map(item.get("ctx", {})) if template else item["msg"].removeprefix("Value error, ")
-    return FieldError(field=".".join(map(str, item["loc"])), message=f"{text[:1].upper()}{text[1:].rstrip('.')}.")
 
 
 def build_unavailable_response() -> JSONResponse:

@@ -1,32 +1,15 @@
-"""Server-sent events with heartbeats, and a limit on open streams."""
+"""Server-sent events with heartbeats."""
 
 import asyncio
 import json
 from collections.abc import AsyncGenerator
 from contextlib import AbstractContextManager, aclosing, nullcontext
-from dataclasses import dataclass
 
 from fastapi.responses import StreamingResponse
 from fastapi.sse import format_sse_event
 from starlette.types import Receive, Scope, Send
 
-from parley.errors import RequestError
-
-
-@dataclass(frozen=True)
-class StreamEvent:
-    """One server-sent event. `data` is sent as JSON unless it is a string."""
-
-    kind: str | None
-    data: object
-    id: str | None = None
-
-    @property
-    def wire_format(self) -> bytes:
-        """The event encoded as `text/event-stream`."""
-        data = self.data if isinstance(self.data, str) else json.dumps(self.data, ensure_ascii=False)
-        return format_sse_event(data_str=data, event=self.kind, id=self.id)
-
+from serving.schemas.base import StreamEvent
 
 HEARTBEAT_S = 15.0
 
@@ -43,26 +26,12 @@ async def _encode_with_heartbeats(events: AsyncGenerator[StreamEvent]) -> AsyncG
                     continue
                 if (event := next_event.result()) is None:
                     return
-                yield event.wire_format
+                data = event.data if isinstance(event.data, str) else json.dumps(event.data, ensure_ascii=False)
+                yield format_sse_event(data_str=data, event=event.kind, id=event.id)
                 next_event = asyncio.ensure_future(anext(events, None))
         finally:
             next_event.cancel()
             await asyncio.wait({next_event})
-
-
-class StreamSlots:
-    """A context manager that limits open streams. When full it raises a 503 instead of waiting."""
-
-    def __init__(self, capacity: int) -> None:
-        self._free = capacity
-
-    def __enter__(self) -> None:
-        if not self._free:
-            raise RequestError("Too many streams are open.", 503, "Poll GET /rooms/{id}, or try again later.")
-        self._free -= 1
-
-    def __exit__(self, *_: object) -> None:
-        self._free += 1
 
 
 class EventStream(StreamingResponse):

@@ -91,3 +91,18 @@ class RateLimiter:
         while True:
             await asyncio.sleep(SLOT_TTL_S / 3)
             await self._shared.acquire_slot(name, holder, self._max_streams)
+
+
+class StreamSlots:
+    """A context manager that limits open streams. When full it raises a 503 instead of waiting."""
+
+    def __init__(self, capacity: int) -> None:
+        self._free = capacity
+
+    def __enter__(self) -> None:
+        if not self._free:
+            raise RequestError("Too many streams are open.", 503, "Poll GET /rooms/{id}, or try again later.")
+        self._free -= 1
+
+    def __exit__(self, *_: object) -> None:
+        self._free += 1

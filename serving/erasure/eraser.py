@@ -30,7 +30,7 @@ from serving.composition import Adapters, resolve_conninfo
 from serving.erasure.journal import JournalErasure
 from serving.erasure.logs import erase_from_logs
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget, PendingErasure
-from serving.workers.projector import Projector
+from serving.projection.projector import Projector
 
 log = logging.getLogger(__name__)
 

@@ -11,8 +11,8 @@ from starlette.requests import Request
 from starlette.types import Receive, Scope, Send
 
 from parley.errors import RequestError, TwinError
-from serving.api.problems import Problem
 from serving.integrations.operations import INSTRUCTIONS, OPERATIONS, OperationCall, get_operation
+from serving.schemas.problems import Problem
 
 log = logging.getLogger(__name__)
 

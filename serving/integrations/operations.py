@@ -21,13 +21,13 @@ from negotiation.understanding import Understanding
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId
 from parley.verdicts import Verdict
-from serving.api.problems import convert_validation_error
 from serving.auth.access import Access
 from serving.replica import Replica
 from serving.schemas.base import Schema
 from serving.schemas.chat import ChatIn, ChatOut
 from serving.schemas.people import ContextIn, ContextOut, ProjectIn, ProjectOut
 from serving.schemas.plans import Brief, BriefIn, PlanIn
+from serving.schemas.problems import convert_validation_error
 from serving.schemas.rooms import (
     ActionIn,
     ActionOut,

@@ -13,12 +13,11 @@ from pydantic import TypeAdapter, ValidationError
 from parley.errors import RequestError, TwinError
 from parley.identity import SessionId
 from serving.api.dependencies import AccessDep, ReplicaDep, hold_stream
-from serving.api.problems import Problem, convert_validation_error
-from serving.api.sse import StreamEvent
 from serving.auth.access import Access
 from serving.replica import Replica
-from serving.schemas.base import Uid
+from serving.schemas.base import StreamEvent, Uid
 from serving.schemas.chat import ChatIn
+from serving.schemas.problems import Problem, convert_validation_error
 from serving.services.chat import check_twin, stream_message
 
 router = APIRouter()

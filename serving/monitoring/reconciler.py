@@ -3,6 +3,7 @@
 import logging
 from typing import Any
 
+from actors.directory import Directory
 from actors.reconciliation import ProjectionAuditor, ProjectionDifference
 from actors.stores_host import Stores
 from actors.twin import Twin
@@ -12,14 +13,14 @@ from memory.monitoring.metrics import MetricsStore, ProjectionCounts, Reconcilia
 from parley.errors import RequestError, TwinError
 from parley.identity import derive_id, twin_address
 from parley.text.quotation import sanitise_name
-from serving.composition import Adapters, build_directory, build_stores
+from serving.composition import Adapters, build_stores
 
 log = logging.getLogger(__name__)
 
 _LOCK_TTL_S = 900.0
 
 
-async def reconcile(adapters: Adapters, _: dict[str, Any]) -> JobOutcome:
+async def reconcile(adapters: Adapters, twins: Directory) -> JobOutcome:
     """Check everybody's projections, loading only the twins that need a repair.
 
     One person's failure does not block the others. If any difference remains, the outcome requests a retry.
@@ -28,7 +29,7 @@ async def reconcile(adapters: Adapters, _: dict[str, Any]) -> JobOutcome:
     comparison, inconsistent = ProjectionAuditor(adapters.journal, stores.recall, stores.graph, adapters.clock), 0
     for person in await adapters.registry.list_people():
         try:
-            report = await _reconcile_person(person, comparison, adapters)
+            report = await _reconcile_person(person, comparison, adapters, twins)
         except (TwinError, RequestError) as error:
             if isinstance(error, TwinError) and error.retryable:
                 raise  # A store is unavailable, which affects everybody.
@@ -44,24 +45,26 @@ async def reconcile(adapters: Adapters, _: dict[str, Any]) -> JobOutcome:
     )
 
 
-async def _reconcile_person(person: Person, comparison: ProjectionAuditor, adapters: Adapters) -> ReconciliationReport:
+async def _reconcile_person(
+    person: Person, comparison: ProjectionAuditor, adapters: Adapters, twins: Directory
+) -> ReconciliationReport:
     position = await adapters.leases.get_position(twin_address(person.uid))
     mem0, graph = await comparison.compare(person.uid, sanitise_name(person.name, person.uid), position)
-    consistent = not (mem0 or graph) or await _repair(person.uid, adapters)
+    consistent = not (mem0 or graph) or await _repair(person.uid, adapters, twins)
     at = adapters.clock.now()
     return ReconciliationReport(
         person=person.uid, at=at, mem0=_count_differences(mem0), graph=_count_differences(graph), consistent=consistent
     )
 
 
-async def _repair(person: str, adapters: Adapters) -> bool:
+async def _repair(person: str, adapters: Adapters, twins: Directory) -> bool:
     """Repair and return whether it worked. The twin's lease is the fence, so the Redis lock is optional."""
     log.warning("projections differ from the journal; repairing", extra={"twin": person})
     lock = f"reconcile:{derive_id('person', person).hex}"
     if (token := await adapters.streams.acquire(lock, _LOCK_TTL_S)) is None and await adapters.streams.is_alive():
         return False
     try:
-        twin = build_directory(adapters).twin(person)
+        twin = twins.twin(person)
         consistent = await twin.call(Twin.repair_projections)
         await twin.sleep()  # Its keyword index was built from the stale projection.
         return consistent

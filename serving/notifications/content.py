@@ -21,9 +21,9 @@ from parley.ports import Journal
 from parley.profile.description import describe_interval
 from parley.records import Value
 from parley.schedule import Interval
+from serving.projection.recounts import read_stream
 from serving.views.calendar_events import FeedEvent, RoomCalendar
 from serving.views.room_view import RoomView
-from serving.workers.recounts import read_stream
 
 _WORD = re.compile(r"[\w:]+")
 

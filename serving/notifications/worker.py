@@ -18,9 +18,9 @@ from serving.notifications.content import ContentBuilder, NotificationContent
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.messages import attach_invitation, compose_notification
 from serving.notifications.rules import derive_notifications
+from serving.projection.recounts import read_stream
 from serving.runtime.record import find_base_url
 from serving.views.calendar_events import FeedEvent
-from serving.workers.recounts import read_stream
 
 log = logging.getLogger(__name__)
 

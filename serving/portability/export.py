@@ -19,8 +19,8 @@ from parley.journal import Episode
 from serving.composition import Adapters
 from serving.portability import markdown
 from serving.portability.manifest import JOURNAL, MANIFEST, ExportedFile, ExportedUpload, Manifest
+from serving.projection.recounts import read_stream
 from serving.views.room_view import RoomView
-from serving.workers.recounts import read_stream
 
 
 async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle], uid: str, file: IO[bytes]) -> None:

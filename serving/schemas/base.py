@@ -1,6 +1,7 @@
 """The base class and field types of the API's schemas."""
 
 import re
+from dataclasses import dataclass
 from typing import Annotated, Any
 
 from pydantic import AwareDatetime, BaseModel, BeforeValidator, ConfigDict, Field
@@ -38,3 +39,12 @@ ShortText = Annotated[FreeText, Field(min_length=1, max_length=2_000)]
 
 
 Uid = Annotated[str, Field(pattern=UID_PATTERN, description="Up to 64 of a-z, 0-9, _ and -.", examples=["ana"])]
+
+
+@dataclass(frozen=True)
+class StreamEvent:
+    """One event of a streamed response. `data` is sent as JSON unless it is a string."""
+
+    kind: str | None
+    data: object
+    id: str | None = None

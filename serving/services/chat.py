@@ -15,13 +15,12 @@ from parley.errors import RequestError, TwinError
 from parley.extraction import Author
 from parley.identity import derive_id, is_planner_id, make_chat_key, make_planner_id, new_transaction, twin_address
 from parley.log import bind_scope
-from serving.api.problems import Problem
-from serving.api.sse import StreamEvent
 from serving.auth.access import Access
 from serving.auth.rules import can_ask_twin, if_present, in_project
 from serving.replica import Replica
-from serving.schemas.base import Uid
+from serving.schemas.base import StreamEvent, Uid
 from serving.schemas.chat import ChatIn, ChatOut
+from serving.schemas.problems import Problem
 from serving.services.operation import operation
 from serving.services.projects import require_member
 

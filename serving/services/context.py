@@ -13,12 +13,12 @@ from parley.journal import Draft, EpisodeKind
 from serving.auth.access import Access
 from serving.auth.rules import in_project, is_member
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.projection.recounts import MAX_RECENT_ROOMS, build_context_recounts
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.people import ContextIn, ContextOut
 from serving.services.listings import Limit, Offset
 from serving.services.operation import operation
-from serving.workers.recounts import MAX_RECENT_ROOMS, build_context_recounts
 
 
 @operation(in_project("id"))
@@ -69,7 +69,7 @@ async def list_context(
 @operation(is_member("id"), limit="erasures")
 async def erase_all_context(replica: Replica, access: Access, id: Uid) -> ErasureReceipt:
     """Erase all of a project's entries, including their quotes in rooms, recommendations and answers."""
-    receipt = await replica.erase(ErasureTarget(what="context", of=id))
+    receipt = await replica.hosts.erase(ErasureTarget(what="context", of=id))
     await _store_and_recount(id, replica)
     return receipt
 
@@ -77,7 +77,7 @@ async def erase_all_context(replica: Replica, access: Access, id: Uid) -> Erasur
 @operation(is_member("id"), limit="erasures")
 async def erase_context(replica: Replica, access: Access, id: Uid, note: Uid) -> ErasureReceipt:
     """Erase one entry with the earlier versions that it superseded, and recount the project's open rooms."""
-    receipt = await replica.erase(ErasureTarget(what="context", of=id, name=note))
+    receipt = await replica.hosts.erase(ErasureTarget(what="context", of=id, name=note))
     await _store_and_recount(id, replica)
     return receipt
 

@@ -19,6 +19,7 @@ from parley.profile.entries import Profile
 from parley.proposals import Proposal, format_option
 from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self
+from serving.projection.recounts import has_ended, read_stream
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.disclosure import DisclosureIn, LoggedDisclosure, Notice, OwnReason, OwnStance
@@ -26,7 +27,6 @@ from serving.services.operation import operation
 from serving.services.projects import require_member
 from serving.services.rooms import load_own_room
 from serving.views.profile_view import load_evidence
-from serving.workers.recounts import has_ended, read_stream
 
 _MAX_CHECKED_ROOMS = 10
 
@@ -65,7 +65,9 @@ async def list_own_reasons(replica: Replica, access: Access, uid: Uid, id: Uid) 
         return []
     position = view.get_round(record).disclose(record.read(SealedPosition, "position:")[uid])
     stances = {(each.issue, stance.option): stance for each in position.stances for stance in each.stances}
-    evidence = await load_evidence(replica, twin_address(uid), sorted(collect_evidence(stances.values())))
+    evidence = await load_evidence(
+        replica.adapters.journal, twin_address(uid), sorted(collect_evidence(stances.values()))
+    )
     descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     reasons = [OwnReason(description=descriptions.get(each.id, ""), evidence=each) for each in evidence]
     return [

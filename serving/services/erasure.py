@@ -20,13 +20,13 @@ MemoryId = Annotated[str, Field(max_length=64, description="The ID of a memory, 
 @operation(is_self("uid"), limit="erasures")
 async def erase_person(replica: Replica, access: Access, uid: Uid) -> ErasureReceipt:
     """Erase a person permanently. Rooms keep their verdicts, with the person under a pseudonym."""
-    return await replica.erase(ErasureTarget(what="person", of=uid))
+    return await replica.hosts.erase(ErasureTarget(what="person", of=uid))
 
 
 @operation(owns_upload("id"), limit="erasures")
 async def erase_upload(replica: Replica, access: Access, id: Uid) -> ErasureReceipt:
     """Erase an upload's files, all data extracted from them, and answers and reasons based on it."""
-    return await replica.erase(ErasureTarget(what="upload", name=id))
+    return await replica.hosts.erase(ErasureTarget(what="upload", name=id))
 
 
 @operation(is_self("uid"))
@@ -51,4 +51,4 @@ async def list_memories(
 @operation(is_self("uid"), limit="erasures")
 async def erase_memory(replica: Replica, access: Access, uid: Uid, id: MemoryId) -> ErasureReceipt:
     """Erase a memory's sentences wherever the person wrote them. Files keep only their other text."""
-    return await replica.erase(ErasureTarget(what="memory", of=uid, name=id))
+    return await replica.hosts.erase(ErasureTarget(what="memory", of=uid, name=id))

@@ -30,7 +30,6 @@ from serving.schemas.ingestion import (
     SourceCounts,
 )
 from serving.services.operation import operation
-from serving.workers.hosts import wake_projector
 from serving.workers.nightly_jobs import RECONCILE, SUMMARISE, TRIM
 
 PersonFilter = Annotated[str | None, Field(pattern=UID_PATTERN, description="Restrict to this person.")]
@@ -94,7 +93,7 @@ async def redrive(replica: Replica, access: Access, id: str) -> RedriveOut:
     """Queue a dead-lettered job again."""
     if not await replica.adapters.documents.redrive(id):
         raise RequestError(f"There is no dead letter {id!r}.", 404, "GET /dead-letters lists them.")
-    await wake_projector(replica.settings)
+    await replica.hosts.wake_projector()
     return RedriveOut(redriven=1)
 
 
@@ -104,7 +103,7 @@ async def redrive_all(replica: Replica, access: Access, person: PersonFilter = N
     count = 0
     for letter in await replica.adapters.documents.list_dead_letters(person, limit=None):
         count += await replica.adapters.documents.redrive(letter.id)
-    await wake_projector(replica.settings)
+    await replica.hosts.wake_projector()
     return RedriveOut(redriven=count)
 
 
@@ -158,7 +157,7 @@ async def disconnect(
         await replica.adapters.registry.get_person(uid)
         await end_coverage(replica.adapters.journal, connection, replica.adapters.clock.now())
     if erase:
-        return await replica.erase(ErasureTarget(what="source", of=uid, name=f"{kind}/{name}"))
+        return await replica.hosts.erase(ErasureTarget(what="source", of=uid, name=f"{kind}/{name}"))
     if not await replica.adapters.connections.delete(connection):
         raise _build_not_found(connection)
     return None

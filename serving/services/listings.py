@@ -12,6 +12,7 @@ from parley.identity import SessionId
 from parley.journal import Episode
 from serving.auth.access import Access
 from serving.auth.rules import LOCAL_OWNER, in_project, is_self
+from serving.projection.recounts import read_stream
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.chat import TurnOut
@@ -21,7 +22,6 @@ from serving.schemas.rooms import RoomSummary
 from serving.services.operation import operation
 from serving.services.uploads import get_upload
 from serving.views.room_view import RoomView
-from serving.workers.recounts import read_stream
 
 _EXCERPT_CONTEXT_BYTES = 1_500  # bytes on each side of a quote
 _MAX_QUOTE_BYTES = 100_000

@@ -4,10 +4,10 @@ from memory.monitoring.metrics import MetricsStore, ReconciliationReport
 from serving.auth.access import Access
 from serving.auth.rules import OPERATOR
 from serving.monitoring.faithfulness import load_faithfulness, render_twin_metrics
-from serving.monitoring.metrics import render_server_metrics
 from serving.monitoring.requests import RequestCounter
 from serving.replica import Replica
 from serving.schemas.monitoring import EvaluationIn
+from serving.services.metrics import render_server_metrics
 from serving.services.operation import operation
 
 

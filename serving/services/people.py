@@ -4,9 +4,9 @@ from pydantic import ValidationError
 
 from memory.journal.registry import Person
 from parley.identity import new_transaction
-from serving.api.problems import convert_validation_error
 from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self
+from serving.projection.recounts import RecountScheduler
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.people import (
@@ -15,8 +15,8 @@ from serving.schemas.people import (
     PersonIn,
     PersonOut,
 )
+from serving.schemas.problems import convert_validation_error
 from serving.services.operation import operation
-from serving.workers.recounts import RecountScheduler
 
 
 @operation(is_self("uid"))

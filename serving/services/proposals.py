@@ -20,12 +20,12 @@ from parley.records import Fact
 from parley.rooms.config import RoomConfig
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, in_proposal
+from serving.projection.recounts import read_stream
 from serving.replica import Replica
 from serving.schemas.base import Timestamp, Uid
 from serving.schemas.rooms import MoveOut, OpenProposal, ProposalStatus, VersionOut, VoteOut
 from serving.services.operation import operation
 from serving.views.room_view import RoomView, identify_reader
-from serving.workers.recounts import read_stream
 
 
 @operation(SIGNED_IN)

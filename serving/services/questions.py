@@ -15,6 +15,7 @@ from parley.profile.decisions import Decision, RatedOption
 from parley.proposals import Proposal
 from serving.auth.access import Access
 from serving.auth.rules import is_self
+from serving.projection.recounts import read_stream
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.profiles import TwinAnswerIn, TwinAnswerOut, TwinQuestion, TwinQuestions
@@ -22,7 +23,6 @@ from serving.services.choices import build_decision_drafts, next_event_time
 from serving.services.operation import operation
 from serving.views.profile_view import list_entries
 from serving.views.room_view import RoomView
-from serving.workers.recounts import read_stream
 
 _SCORES = {"yes": 5.0, "pass": 2.5, "no": 0.0}
 _EMPTY_ANSWERS = ("no", "none", "nothing", "pass")

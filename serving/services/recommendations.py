@@ -190,7 +190,7 @@ async def _present_advice(advice: Advice, uid: str, replica: Replica) -> Recomme
     return Recommendation(
         option=advice.label,
         evidence=await load_evidence(
-            replica, twin_address(uid), dict.fromkeys(stance.evidence + stance.unknown_constraints)
+            replica.adapters.journal, twin_address(uid), dict.fromkeys(stance.evidence + stance.unknown_constraints)
         ),
         unknowns=[*(check.question for check in advice.checks if check.question), *stance.unknowns, *doubts],
         status="violated" if is_violated else "unknown" if doubts else stance.status,

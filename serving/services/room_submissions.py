@@ -22,9 +22,9 @@ from parley.journal import Draft
 from parley.outcomes import PendingReason, Question, QuestionPart
 from parley.ports import Clock
 from parley.proposals import Proposal
-from serving.api.withdrawal import withdraw_proposals
 from serving.auth.access import Access
 from serving.auth.rules import LOCAL_OWNER, in_room, is_self
+from serving.projection.recounts import build_submission_draft
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.rooms import RoomAnswerIn, SubmissionOut, UnderstandingIn, VoteIn, VotesIn
@@ -39,8 +39,7 @@ from serving.services.projects import require_member
 from serving.services.rooms import build_issue_requests, load_own_room, load_room_events, require_manager
 from serving.views.profile_view import load_evidence
 from serving.views.room_view import RoomView
-from serving.workers.hosts import start_room
-from serving.workers.recounts import build_submission_draft
+from serving.views.withdrawal import withdraw_proposals
 
 MAX_SUBMISSIONS = 50
 """The limit per kind, person and room."""
@@ -86,7 +85,7 @@ async def import_votes(replica: Replica, access: Access, id: Uid, body: VotesIn)
     _require_changeable(history, Submission(kind="vote"))
     if drafts := await asyncio.to_thread(_build_imported_votes, body, history, replica.adapters.clock):
         await replica.adapters.journal.append(drafts, new_transaction())
-        await asyncio.to_thread(start_room, replica.settings, id)
+        await replica.hosts.start_room(id)
     return [SubmissionOut(id=str(draft.id)) for draft in drafts]
 
 
@@ -257,7 +256,7 @@ def _find_answer(person: str, body: RoomAnswerIn, history: RoomHistory) -> str |
 async def _name_constraints(question: Question, replica: Replica) -> Question:
     """Add the person's own words. They are looked up each time, so that the room never holds them."""
     ids = {id for part in question.parts for id in part.evidence}.difference(get_args(PendingReason))
-    evidence = await load_evidence(replica, twin_address(question.person), sorted(ids))
+    evidence = await load_evidence(replica.adapters.journal, twin_address(question.person), sorted(ids))
     quotes = dict.fromkeys(f"“{shorten(each.quote, 200, placeholder='…')}”" for each in evidence)
     return (
         question.model_copy(update={"text": f"{question.text} Please check it against {' and '.join(quotes)}"})
@@ -319,5 +318,5 @@ async def submit(
     if earlier and submission.kind == "vote":
         learned += await build_withdrawal_drafts(replica, earlier[-1][1], submission, proposal, paper.options)
     await replica.adapters.journal.append([draft, *learned], new_transaction())
-    await asyncio.to_thread(start_room, replica.settings, history.get_config().proposal.room)
+    await replica.hosts.start_room(history.get_config().proposal.room)
     return SubmissionOut(id=str(draft.id))

@@ -22,19 +22,17 @@ from parley.log import bind_scope
 from parley.records import Evidence
 from parley.rooms.config import RoomConfig
 from parley.verdicts import Certificate
-from serving.api.sse import StreamEvent
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, if_present, in_project, in_room, is_self, shares_project
 from serving.auth.tokens import OWNER
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.projection.recounts import read_stream
 from serving.replica import Replica
-from serving.schemas.base import Timestamp, Uid
+from serving.schemas.base import StreamEvent, Timestamp, Uid
 from serving.schemas.rooms import IssueIn, OwnCertificate, OwnVeto, RoomIn, RoomOut, RoomState
 from serving.services.operation import operation
 from serving.services.room_setup import configure_room, require_group
 from serving.views.room_view import RoomView, identify_caller, identify_reader
-from serving.workers.hosts import start_room
-from serving.workers.recounts import read_stream
 
 _MAX_EVENT_DELAY_S = 10.0
 
@@ -90,7 +88,7 @@ async def create_room(
             opener = {"opened_by": caller.person} if caller.person else {"opener": identify_caller(caller)}
             config = (await configure(room)).model_copy(update=opener)
             stored = await replica.adapters.journal.append([build_opening(config)], transaction)
-        await asyncio.to_thread(start_room, replica.settings, room)
+        await replica.hosts.start_room(room)
     return read_config(stored[0].payload)
 
 
@@ -152,7 +150,7 @@ async def delete_room(replica: Replica, access: Access, id: Uid) -> ErasureRecei
     """Erase a room with its ballots, debate and verdicts. Only its opener and planners may do so."""
     if opening := await replica.adapters.journal.find(room_address(id), "charter"):
         require_manager(read_config(opening.payload), access)
-    return await replica.erase(ErasureTarget(what="room", name=id))
+    return await replica.hosts.erase(ErasureTarget(what="room", name=id))
 
 
 def require_manager(config: RoomConfig, access: Access) -> None:

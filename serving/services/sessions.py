@@ -14,7 +14,6 @@ from memory.journal.registry import Person
 from memory.notifications.addresses import AddressStore
 from parley.errors import RequestError
 from parley.identity import derive_id
-from serving.api.problems import convert_validation_error
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, PUBLIC, is_self
 from serving.auth.sessions import LINK_MINUTES, SignInToken, issue_sign_in_link, new_session_id, read_sign_in_token
@@ -31,6 +30,7 @@ from serving.schemas.invitations import (
     SignInIn,
     draw_qr_code,
 )
+from serving.schemas.problems import convert_validation_error
 from serving.services.invitations import find_link_base, load_invited_room
 from serving.services.operation import operation
 

@@ -17,7 +17,6 @@ from serving.replica import Replica
 from serving.schemas.ingestion import FileStatus, UploadOut, UploadStatus
 from serving.services.operation import operation
 from serving.services.projects import require_member
-from serving.workers.hosts import wake_projector
 from serving.workers.received_files import describe_rejection, read_parts, store_part
 
 MAX_FILES = 200
@@ -46,7 +45,7 @@ async def upload(
     stored = [await store_part(documents, part) async for part in received.parts()]
     new = NewUpload(person, project, stored, new_transaction(), received.skipped)
     upload_id = await documents.create_upload(new)
-    await wake_projector(replica.settings)
+    await replica.hosts.wake_projector()
     return UploadOut(upload_id=upload_id)
 
 

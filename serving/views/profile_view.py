@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from actors.chat.retrieval import as_stored
 from actors.profile.memories import build_memories, cite_memory
+from memory.journal.events import PostgresJournal
 from parley.identity import parse_owner
 from parley.journal import Episode, EpisodeKind
 from parley.profile import entries as typed
@@ -16,7 +17,6 @@ from parley.profile.claims import identify_claim
 from parley.profile.decisions import Decision
 from parley.profile.entries import Profile, Statement
 from parley.records import Evidence
-from serving.replica import Replica
 from serving.schemas.profiles import EntryChoice, ProfileEntryOut
 
 _UNCONFIRMED_PENALTY = 0.14  # Of an entry that was extracted once and never confirmed.
@@ -121,11 +121,11 @@ def present_entry(
     )
 
 
-async def load_evidence(replica: Replica, stream: str, ids: Iterable[str]) -> list[Evidence]:
+async def load_evidence(journal: PostgresJournal, stream: str, ids: Iterable[str]) -> list[Evidence]:
     """Load the evidence for event or passage IDs, in order, skipping those not in `stream`."""
     found, uid = list[Evidence](), parse_owner(stream)
     for id in ids:
-        episode = await replica.adapters.journal.find_by_id(id.split(":", 1)[0])
+        episode = await journal.find_by_id(id.split(":", 1)[0])
         if episode is not None and episode.stream == stream:
             passages = map(cite_memory, (as_stored(uid, memory) for memory in build_memories(uid, [episode])))
             passage = next((each for each in passages if each.id == id and each.source != "preference"), None)

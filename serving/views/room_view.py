@@ -22,9 +22,9 @@ from parley.journal import Episode, EpisodeKind
 from parley.proposals import format_option
 from parley.rooms.config import RoomConfig
 from parley.verdicts import Verdict
-from serving.api.withdrawal import withdraw_proposals
 from serving.auth.tokens import Caller
 from serving.schemas.rooms import RoomState, RoundSummary
+from serving.views.withdrawal import withdraw_proposals
 
 log = logging.getLogger(__name__)
 

@@ -6,6 +6,7 @@ import os
 import time
 from collections.abc import AsyncGenerator, Iterable
 from contextlib import asynccontextmanager, suppress
+from dataclasses import dataclass
 from functools import partial
 from itertools import islice
 from zlib import crc32
@@ -16,7 +17,7 @@ from actors.runtime import Actor, get_actor
 from actors.stores_host import Stores
 from actors.tracing import span
 from actors.twin import Twin
-from actors.twin_actor import TwinActor
+from actors.twin_actor import OpenFactory, TwinActor
 from actors.voting.evaluation import may_rule_out
 from memory.journal.registry import Person
 from negotiation.config import parse_config, read_config
@@ -36,12 +37,12 @@ from parley.profile.entries import Statement
 from parley.proposals import MAX_SMALL_ROOM, Proposal
 from parley.rooms.config import RoomConfig
 from parley.settings import Settings
-from serving.composition import Adapters, build_directory, build_stores, open_adapters, open_twin_factory
+from serving.composition import Adapters, build_directory, build_stores, open_adapters
 from serving.erasure.eraser import Eraser
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.project_context import ProjectContextService
-from serving.workers.projector import Projector, ProjectorDependencies
-from serving.workers.recounts import RecountScheduler
+from serving.projection.projector import Projector, ProjectorDependencies
+from serving.projection.recounts import RecountScheduler
 
 log = logging.getLogger(__name__)
 
@@ -59,8 +60,8 @@ class ProjectorHost:
     It reacts to the journal's NOTIFY and also polls every second. A second instance waits for the locks.
     """
 
-    def __init__(self, settings: Settings) -> None:
-        self._settings = settings
+    def __init__(self, hosts: "Hosts") -> None:
+        self._hosts, self._settings = hosts, hosts.settings
         self._has_work = asyncio.Event()
         self._running: asyncio.Task[None] | None = None
         self._eraser = AsyncLazy(self._build_eraser)
@@ -82,10 +83,9 @@ class ProjectorHost:
 
     async def _build_eraser(self) -> Eraser:
         adapters, stores = await self._connect(), Stores(self._settings, build_stores)
-        projector = Projector(build_projector_dependencies(adapters))
-        return Eraser(
-            adapters, stores.recall, stores.graph, projector, build_directory(adapters).sleep, stores.embedder.clear
-        )
+        twins = build_directory(adapters, self._hosts.open_twins)
+        projector = Projector(build_projector_dependencies(adapters, twins))
+        return Eraser(adapters, stores.recall, stores.graph, projector, twins.sleep, stores.embedder.clear)
 
     async def _run(self) -> None:
         # These import all parsers, which the API replicas and the room hosts do not need.
@@ -96,7 +96,8 @@ class ProjectorHost:
         adapters, projector = eraser.adapters, eraser.projector
         erasing = asyncio.create_task(eraser.run())
         listening = asyncio.create_task(self._listen(adapters))
-        scheduling = asyncio.create_task(Scheduler(adapters, partial(dispatch_task, self._settings)).run())
+        dispatch = partial(dispatch_task, self._settings, self._hosts.open_twins)
+        scheduling = asyncio.create_task(Scheduler(adapters, dispatch).run())
         try:
             while True:
                 try:
@@ -141,12 +142,12 @@ class ProjectorHost:
     async def _wake_rooms(self, adapters: Adapters) -> None:
         for address in await adapters.leases.list_abandoned("room/", _ABANDONED_S):
             log.info("resuming an abandoned room", extra={"room": address})
-            await asyncio.to_thread(start_room, self._settings, parse_owner(address))
+            await self._hosts.start_room(parse_owner(address))
 
 
-def build_projector_dependencies(adapters: Adapters) -> ProjectorDependencies:
+def build_projector_dependencies(adapters: Adapters, twins: Directory) -> ProjectorDependencies:
     """Build the projector's stores and its access to the twins."""
-    twins, stores = build_directory(adapters), Stores(adapters.settings, build_stores)
+    stores = Stores(adapters.settings, build_stores)
     return ProjectorDependencies(
         outbox=adapters.outbox,
         journal=adapters.journal,
@@ -162,13 +163,13 @@ def build_projector_dependencies(adapters: Adapters) -> ProjectorDependencies:
 class HostedRoomFactory:
     """Builds the rooms of a room host. All rooms in a process share its connections."""
 
-    def __init__(self, settings: Settings) -> None:
-        self._settings = settings
+    def __init__(self, hosts: "Hosts") -> None:
+        self._hosts = hosts
         self._connect = AsyncLazy(self._open)
 
     async def _open(self) -> tuple[Adapters, Directory]:
-        adapters = await open_adapters(self._settings)
-        return adapters, build_directory(adapters)
+        adapters = await open_adapters(self._hosts.settings)
+        return adapters, build_directory(adapters, self._hosts.open_twins)
 
     @asynccontextmanager
     async def __call__(self, room: str) -> AsyncGenerator[Room]:
@@ -243,44 +244,53 @@ _ALWAYS_RESTART = {"max_restarts": -1, "max_task_retries": -1}
 """Ray restarts a killed actor and repeats the calls that were lost."""
 
 
-def _get_room_host(settings: Settings, number: int) -> Actor[RoomHost]:
-    turn = number % settings.ray.room_hosts
-    return get_actor(settings, f"rooms/{turn}", RoomHost, HostedRoomFactory(settings), turn=turn, **_ALWAYS_RESTART)
+@dataclass(frozen=True)
+class Hosts:
+    """The server's actors, which any process starts on first use.
 
-
-def _get_projector_host(settings: Settings) -> Actor[ProjectorHost]:
-    return get_actor(settings, PROJECTOR, ProjectorHost, settings, **_ALWAYS_RESTART)
-
-
-def start_room(settings: Settings, room: str) -> None:
-    """Start or resume a room on its host. Has no effect if it is running or decided. May block."""
-    _get_room_host(settings, crc32(room.encode())).send(RoomHost.run_room, room)
-
-
-def start_hosts(settings: Settings) -> None:
-    """Start any actor hosts that are not running. Blocks, but does not wait until they are ready."""
-    Stores(settings, build_stores).warm_up()
-    for host in get_twin_hosts(settings, open_twin_factory).values():
-        host.send(TwinActor.prepare)
-    _get_projector_host(settings).send(ProjectorHost.run)
-    for number in range(settings.ray.room_hosts):
-        _get_room_host(settings, number).send(RoomHost.count_rooms)
-
-
-async def erase(settings: Settings, target: ErasureTarget) -> ErasureReceipt:
-    """Run an erasure in the projector's host, where it continues even if the caller is cancelled.
-
-    Raises:
-        RequestError: The target never existed (404).
-        SyncError: The erasure is incomplete. Retry, as for `RetrievalError`.
+    Attributes:
+        open_twins: What a twin host calls to build its twins.
     """
-    try:
-        return await _get_projector_host(settings).call(ProjectorHost.erase, target)
-    except ActorUnavailable as error:
-        raise SyncError(f"The erasure is not finished: {error}", retryable=True) from error
 
+    settings: Settings
+    open_twins: OpenFactory
 
-async def wake_projector(settings: Settings) -> None:
-    """Notify the projector's host of new work. Best effort, since it also polls."""
-    with suppress(ActorUnavailable):
-        await _get_projector_host(settings).call(ProjectorHost.notify)
+    def start(self) -> None:
+        """Start any actor hosts that are not running. Blocks, but does not wait until they are ready."""
+        Stores(self.settings, build_stores).warm_up()
+        for host in get_twin_hosts(self.settings, self.open_twins).values():
+            host.send(TwinActor.prepare)
+        self._get_projector_host().send(ProjectorHost.run)
+        for number in range(self.settings.ray.room_hosts):
+            self._get_room_host(number).send(RoomHost.count_rooms)
+
+    async def start_room(self, room: str) -> None:
+        """Start or resume a room on its host. Has no effect if it is running or decided."""
+        host = self._get_room_host(crc32(room.encode()))
+        await asyncio.to_thread(host.send, RoomHost.run_room, room)
+
+    async def erase(self, target: ErasureTarget) -> ErasureReceipt:
+        """Run an erasure in the projector's host, where it continues even if the caller is cancelled.
+
+        Raises:
+            RequestError: The target never existed (404).
+            SyncError: The erasure is incomplete. Retry, as for `RetrievalError`.
+        """
+        try:
+            return await self._get_projector_host().call(ProjectorHost.erase, target)
+        except ActorUnavailable as error:
+            raise SyncError(f"The erasure is not finished: {error}", retryable=True) from error
+
+    async def wake_projector(self) -> None:
+        """Notify the projector's host of new work. Best effort, since it also polls."""
+        with suppress(ActorUnavailable):
+            await self._get_projector_host().call(ProjectorHost.notify)
+
+    def _get_room_host(self, number: int) -> Actor[RoomHost]:
+        turn = number % self.settings.ray.room_hosts
+        return get_actor(
+            self.settings, f"rooms/{turn}", RoomHost, HostedRoomFactory(self), turn=turn, **_ALWAYS_RESTART
+        )
+
+    def _get_projector_host(self) -> Actor[ProjectorHost]:
+        return get_actor(self.settings, PROJECTOR, ProjectorHost, self, **_ALWAYS_RESTART)

@@ -12,6 +12,7 @@ from typing import Any, ClassVar
 
 from actors.ray_calls import ActorUnavailable
 from actors.stores_host import Stores
+from actors.twin_actor import OpenFactory
 from ingestion.events.mentions import MentionTagger
 from ingestion.extraction.job import EXTRACT
 from ingestion.live_calendars import LiveCalendars
@@ -30,13 +31,13 @@ from parley.identity import new_transaction, room_address
 from parley.log import bind_scope
 from parley.settings import Settings
 from serving.backlog.job import work_on_backlog
-from serving.composition import Adapters, build_stores, open_adapters
+from serving.composition import Adapters, build_directory, build_stores, open_adapters
 from serving.ingestion_composition import build_ingestion_stores, extractor, load_connectors
 from serving.monitoring.reconciler import reconcile
+from serving.projection.recounts import read_stream
 from serving.rereading.job import reread_next
 from serving.views.calendar_events import build_calendar_events, render_icalendar
 from serving.workers.nightly_jobs import RECONCILE, SUMMARISE, TRIM, SessionSummariser
-from serving.workers.recounts import read_stream
 
 log = logging.getLogger(__name__)
 
@@ -45,11 +46,11 @@ _LOW_PRIORITY_THREAD = ThreadPoolExecutor(1, "job", os.nice, (10 if sys.platform
 """Gives chats priority over jobs. Only a thread is niced, because Ray may reuse the worker for an actor."""
 
 
-def run_task(settings: Settings, task: str, args: dict[str, Any]) -> JobOutcome:
+def run_task(settings: Settings, open_twins: OpenFactory, task: str, args: dict[str, Any]) -> JobOutcome:
     """Run a queue task in this process, blocking. If the process is killed, the queue retries it."""
 
     def run() -> JobOutcome:
-        return _WorkerContext.get(settings).run(task, args)
+        return _WorkerContext.get(settings).run(open_twins, task, args)
 
     return _LOW_PRIORITY_THREAD.submit(run).result() if settings.on_ray else run()
 
@@ -109,12 +110,14 @@ class _WorkerContext:
             cls._instances[key] = cls(settings)
         return cls._instances[key]
 
-    def run(self, task: str, args: dict[str, Any]) -> JobOutcome:
-        return self._loop.run_until_complete(self._run(task, args))
+    def run(self, open_twins: OpenFactory, task: str, args: dict[str, Any]) -> JobOutcome:
+        return self._loop.run_until_complete(self._run(open_twins, task, args))
 
-    async def _run(self, task: str, args: dict[str, Any]) -> JobOutcome:
+    async def _run(self, open_twins: OpenFactory, task: str, args: dict[str, Any]) -> JobOutcome:
         adapters = await self._connect()
         await adapters.llm.refresh()
+        if task == RECONCILE:  # The only task that calls twins.
+            return await reconcile(adapters, build_directory(adapters, open_twins))
         return await TASKS[task](adapters, args)
 
     def preview(self, person: Person, name: str, data: bytes) -> tuple[str, FileContents] | RejectedInputError:
@@ -196,16 +199,15 @@ TASKS: dict[str, Callable[[Adapters, dict[str, Any]], Awaitable[JobOutcome]]] = 
     REREAD_TASK: _reread,
     POLL_TASK: _poll,
     TRIM: _trim,
-    RECONCILE: reconcile,
     SUMMARISE: _summarise,
 }
 
 
-async def dispatch_task(settings: Settings, task: str, args: dict[str, Any]) -> JobOutcome:
+async def dispatch_task(settings: Settings, open_twins: OpenFactory, task: str, args: dict[str, Any]) -> JobOutcome:
     """Run a queue task in a worker. Any failure, including a lost worker, is returned as a retry."""
     is_io_bound = task == POLL_TASK
     try:
-        return await _run_in_worker(run_task, settings, task, args, cpus=0 if is_io_bound else 1)
+        return await _run_in_worker(run_task, settings, open_twins, task, args, cpus=0 if is_io_bound else 1)
     except TwinError as error:
         return JobOutcome(again=True, reason=f"{error.code}: {error}")
     except ActorUnavailable as error:

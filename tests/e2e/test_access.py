@@ -84,8 +84,9 @@ def test_an_operator_sees_dead_letters_without_anybodys_text(signed_in: SignedIn
     path = f"/dead-letters?person={ANA}"
     [own], [seen] = (who.http.get(path).json() for who in (signed_in(ANA), signed_in("ops", operator=True)))
     assert own["name"] == "my-divorce.pdf" and seen["code"] == own["code"] and "divorce" not in str(seen)
-    for url in (path, "/dead-letters", f"{path}&person={EVE}"):
+    for url in (path, "/dead-letters", f"/dead-letters?person={EVE}&person={ANA}"):
         assert_problem(signed_in(EVE).http.get(url), 403)
+    assert own["id"] not in signed_in(EVE).http.get(f"{path}&person={EVE}").text
 
 
 FOR_EVERY_TOKEN = {"anybody", "any signed-in caller, for their own data"}

@@ -23,8 +23,8 @@ from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
 from parley.verdicts import Verdict
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from serving.projection.recounts import build_submission_draft
 from serving.views.room_view import RoomView
-from serving.workers.recounts import build_submission_draft
 
 OPENED_AT = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
 

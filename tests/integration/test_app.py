@@ -15,8 +15,10 @@ from parley.settings import REPOSITORY, Settings
 from serve_app import app as app_for_serve_run
 from serving.api.dependencies import get_replica
 from serving.api.gate import GateMiddleware
-from serving.api.sse import EventStream, StreamEvent, StreamSlots
+from serving.api.sse import EventStream
 from serving.app import create_app
+from serving.auth.rate_limits import StreamSlots
+from serving.schemas.base import StreamEvent
 from tests.openapi import list_operations
 
 

@@ -42,7 +42,7 @@ async def test_slow_stream_blocks_no_other_and_starts_only_once(
 async def test_long_backlog_does_not_hide_other_streams(
     tmp_path: Path, fresh_database: str, falkordb_socket: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("serving.workers.projector._BATCH_ROWS", 2)
+    monkeypatch.setattr("serving.projection.projector._BATCH_ROWS", 2)
     async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
         for uid in ("first", "second"):
             harness.twins[await harness.person(uid)] = observer = Observer()

@@ -27,7 +27,7 @@ from parley.ports import Embedder, FactGraph, Recall
 from parley.settings import Settings, StoreSettings
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.ingestion_composition import build_ingestion_stores
-from serving.workers.projector import Projector, ProjectorDependencies
+from serving.projection.projector import Projector, ProjectorDependencies
 
 NOW = "2026-06-01T09:00:00+00:00"
 

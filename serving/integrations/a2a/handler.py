@@ -14,12 +14,12 @@ from a2a.utils import errors
 from fastapi import Request, Response
 
 from parley.errors import RequestError, TwinError
-from serving.api.problems import Problem
 from serving.auth.access import Access
 from serving.integrations.a2a.messages import handle_message
 from serving.integrations.a2a.tasks import OPEN_STATES, list_tasks, load_task
 from serving.integrations.operations import OperationCall
 from serving.replica import Replica
+from serving.schemas.problems import Problem
 from serving.services.room_submissions import cancel_room
 from serving.services.rooms import wait_for_room
 

@@ -12,11 +12,11 @@ from memory.journal.receipts import ReceiptStore
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derive_id
 from serving.integrations.operations import OperationCall, build_room_report
+from serving.projection.recounts import read_stream
 from serving.schemas.rooms import RoomState
 from serving.services.projects import list_accessible_projects
 from serving.services.rooms import get_room
 from serving.views.room_view import RoomView
-from serving.workers.recounts import read_stream
 
 OPEN_STATES = (TaskState.TASK_STATE_WORKING, TaskState.TASK_STATE_INPUT_REQUIRED)
 

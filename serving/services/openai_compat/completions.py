@@ -10,12 +10,12 @@ from pydantic import ValidationError
 from parley.errors import RequestError
 from parley.identity import GUEST_SUFFIX, SELF_SUFFIX, derive_id, twin_address
 from parley.journal import EpisodeKind
-from serving.api.problems import convert_validation_error
-from serving.api.sse import StreamEvent
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, can_ask_model
 from serving.replica import Replica
+from serving.schemas.base import StreamEvent
 from serving.schemas.chat import ChatIn, ChatOut
+from serving.schemas.problems import convert_validation_error
 from serving.services.chat import fetch_answer, sign_message, store_message, stream_answer
 from serving.services.openai_compat.client_tasks import answer_client_task, strip_client_context
 from serving.services.openai_compat.edits import digest_history, digest_user_messages, find_replaced_events

@@ -5,9 +5,9 @@ from contextlib import aclosing
 from dataclasses import dataclass
 from typing import Any, cast
 
-from serving.api.problems import Problem
-from serving.api.sse import StreamEvent
+from serving.schemas.base import StreamEvent
 from serving.schemas.chat import AnswerDetails, ChatOut
+from serving.schemas.problems import Problem
 from serving.services.openai_compat.schemas import Completion, CompletionChoice, CompletionMessage, CompletionUsage
 
 

@@ -10,7 +10,7 @@ import pytest
 from memory.files.folder import FolderStore
 from memory.files.originals import OriginalStore
 from parley.errors import SyncError
-from serving.api.problems import STATUS_BY_CODE
+from serving.schemas.problems import STATUS_BY_CODE
 
 
 def _put_with_size_limit(folder: Path, results: "multiprocessing.Queue[tuple[str, bool, int]]") -> None:

@@ -15,9 +15,9 @@ from negotiation.room import Room
 from parley.disclosure import DisclosureChange
 from parley.identity import room_address
 from parley.verdicts import Verdict
+from serving.projection.recounts import build_submission_draft
 from serving.schemas.rooms import RoomState
 from serving.views.room_view import RoomView
-from serving.workers.recounts import build_submission_draft
 from tests.unit.actors.world import PROJECT, TwinWorld
 
 

@@ -9,7 +9,7 @@ from parley.journal import Draft, EpisodeKind
 from parley.profile.entries import Profile
 from parley.proposals import Proposal
 from scenarios.simulation.room import build_episode
-from serving.workers.recounts import RecountScheduler
+from serving.projection.recounts import RecountScheduler
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 from tests.fakes.twin_handle import make_handle
 from tests.profiles import make_profile

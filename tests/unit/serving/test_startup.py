@@ -15,9 +15,9 @@ from ray.exceptions import ActorDiedError
 from parley.processes import ProcessId, ServerFailed
 from parley.settings import Settings
 from serving.runtime import driver, lifecycle
-from serving.runtime.backends import PortReservation
 from serving.runtime.progress import MAX_START_S, STALLED_AFTER_S, measure_memory
 from serving.runtime.record import ServerInfo
+from serving.supervision.backends import PortReservation
 
 MB = 1024 * 1024
 
@@ -101,7 +101,7 @@ def test_a_proxy_that_always_dies_is_an_error(monkeypatch: pytest.MonkeyPatch) -
 
 
 def test_port_is_refused_while_another_server_is_starting_on_it() -> None:
-    code = "import sys; from serving.runtime.backends import PortReservation\n"
+    code = "import sys; from serving.supervision.backends import PortReservation\n"
     code += "r = PortReservation('127.0.0.1', 0); print(r.share()); sys.stdin.read()"
     with subprocess.Popen([sys.executable, "-uc", code], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as other:
         port = int(other.stdout.readline())

@@ -22,7 +22,7 @@ from parley.questions.subset import SubsetIssue
 from parley.schedule import Recurrence
 from parley.verdicts import Verdict
 from scenarios.simulation.room import build_episode, build_profile_draft
-from serving.workers.recounts import RecountScheduler
+from serving.projection.recounts import RecountScheduler
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config
 from tests.fakes.twin_handle import make_handle
 from tests.profiles import NOW, make_entry, make_profile

@@ -18,10 +18,10 @@ from parley.processes import ServerFailed
 from parley.settings import Settings
 from serving.downloads import download_dependencies
 from serving.runtime import record
-from serving.runtime.backends import ApiBackend, PortReservation, create_backend
 from serving.runtime.driver import BuildApplication
 from serving.runtime.embedded_servers import list_embedded_servers, postgres_folder, postgres_source
 from serving.runtime.packages import check_packages
+from serving.supervision.backends import ApiBackend, PortReservation, create_backend
 
 _SUPERVISE_EVERY_S = 0.2
 

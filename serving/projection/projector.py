@@ -23,7 +23,7 @@ from parley.identity import parse_owner, project_address, project_group, twin_ad
 from parley.journal import Episode, EpisodeKind
 from parley.ports import FactGraph, Observer
 from parley.text.quotation import sanitise_name
-from serving.workers.recounts import RecountScheduler, read_stream
+from serving.projection.recounts import RecountScheduler, read_stream
 
 log = logging.getLogger(__name__)
 

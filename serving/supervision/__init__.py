@@ -1,0 +1,1 @@
+"""Runs the application and its embedded servers, and restarts them when they fail."""

@@ -1,0 +1,105 @@
+"""Builds the twins of a host actor.
+
+A twin's chat tools call the services, and the services call twins. So this module lies above the services, and the
+layers below are handed `open_twin_factory` instead of importing it.
+"""
+
+import asyncio
+from functools import partial
+from importlib import import_module
+
+from actors.chat.job import build_answerer
+from actors.chat.workspace import Workspace
+from actors.dependencies import Principal, TwinDependencies
+from actors.directory import list_host_names
+from actors.matching.job import build_matcher
+from actors.moves.job import build_policy
+from actors.stores_host import Stores
+from actors.twin import Twin
+from ingestion.extraction.job import build_extractor
+from memory.feedback import FeedbackStore
+from memory.journal.snapshots import PostgresSnapshots
+from parley.errors import Fenced
+from parley.liveness import AsyncLazy
+from parley.settings import Settings
+from serving.composition import (
+    Adapters,
+    build_stores,
+    open_adapters,
+)
+
+
+class HostedTwinFactory:
+    """Loads and releases the twins of the host actor named `host`. Implements `TwinFactory`."""
+
+    def __init__(self, host: str, adapters: Adapters) -> None:
+        self.host, self.adapters = host, adapters
+        self.shared, self._llm_settings = _build_twin_dependencies(adapters), adapters.llm.settings
+
+    async def refresh(self) -> bool:
+        """Follow a change of the LLM, and return whether there was one."""
+        llm = self.adapters.llm
+        await llm.refresh()
+        if llm.settings is self._llm_settings:
+            return False
+        self.shared, self._llm_settings = _build_twin_dependencies(self.adapters), llm.settings
+        return True
+
+    async def wake(self, person: str) -> Twin:
+        """Load a person's twin and acquire its lease.
+
+        Raises:
+            RequestError: The person does not exist (404).
+            Fenced: The twin is assigned to another host.
+        """
+        known = await self.adapters.registry.get_person(person)
+        if await self.adapters.leases.assign_host(person, list_host_names(self.adapters.settings)) != self.host:
+            raise Fenced(f"{person}'s twin lives in another host")
+        return await Twin(Principal(known.uid, known.name, known.aliases, known.timezone), self.shared).wake(self.host)
+
+    async def release(self, twin: Twin) -> None:
+        """Release the twin's lease, so that another host can load it."""
+        await self.adapters.leases.release(twin.fence)
+
+
+async def open_twin_factory(settings: Settings, host: str) -> HostedTwinFactory:
+    """Connect to the stores and build the twin factory, inside the host actor named `host`.
+
+    Raises:
+        SyncError: Postgres is unavailable.
+        ServerFailed: An embedded server did not start.
+    """
+    return HostedTwinFactory(host, await open_adapters(settings))
+
+
+def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
+    settings = adapters.settings
+    stores = Stores(settings, build_stores)
+    return TwinDependencies(
+        journal=adapters.journal,
+        leases=adapters.leases,
+        snapshots=PostgresSnapshots(adapters.postgres),
+        recall=stores.recall,
+        graph=stores.graph,
+        embedder=stores.embedder,
+        people=adapters.registry,
+        clock=adapters.clock,
+        publish=adapters.streams.publish,
+        extractor=build_extractor(adapters.model),
+        matcher=build_matcher(adapters.model, stores.embedder),
+        is_importing=adapters.documents.has_unfinished_import,
+        shared_votes=FeedbackStore(adapters.postgres).list_shared_votes,
+        model=adapters.model,
+        move_policy=build_policy(adapters.model),
+        answerer=build_answerer(adapters.model, stores.embedder, settings.model.evidence_tokens),
+        open_workspace=AsyncLazy(partial(_open_workspace, adapters)),
+        match_timeout_s=settings.room.answer_s * 2 / 3,
+    )
+
+
+async def _open_workspace(adapters: Adapters) -> Workspace:
+    """Import the services on first use and in a thread, so that a twin host starts fast and keeps answering."""
+    await asyncio.to_thread(import_module, "serving.chat_workspace")
+    from serving.chat_workspace import ChatWorkspace
+
+    return ChatWorkspace(adapters, open_twin_factory)
