@@ -15,7 +15,7 @@ from random import Random
 from typing import Any
 
 from evals.bench import Bench, compute_ratio
-from negotiation.config import IssueRequest, OptionRequest, RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
 from negotiation.options.opinions import Opinions
 from negotiation.options.schedule import build_cost_table, schedule_greedily
@@ -25,6 +25,7 @@ from parley.clock import FixedClock
 from parley.debate import Speech, Turn
 from parley.options import Candidate, Choice, Option
 from parley.proposals import Proposal
+from parley.questions.request import IssueRequest, OptionRequest
 from parley.rooms.config import RoomConfig
 from scenarios.reporting import Figures, Progress
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases

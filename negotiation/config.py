@@ -11,7 +11,7 @@ from pydantic import Field, ValidationError
 
 from negotiation.parsing.budget import apply_budget
 from negotiation.parsing.given import check_issues
-from negotiation.parsing.interface import IssueRequest, OptionRequest, ParsedQuestion, ParseRequest, QuestionParser
+from negotiation.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.offline.parser import parse_question
 from negotiation.voting.registry import get_rule
 from parley.attributes import RoomRules
@@ -19,13 +19,13 @@ from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derive_id
 from parley.proposals import MAX_SMALL_ROOM, DisclosureTier, Proposal
 from parley.questions import Issue
+from parley.questions.request import IssueRequest
 from parley.questions.yes_no import recognise_yes_no
 from parley.records import Value
 from parley.rooms.config import CONCURRENT_TWINS, DEBATE_TOKENS, MAX_PARTICIPANTS, WEEK_S, RoomConfig, RoomTerms
 from parley.text.words import find_duplicate
 from parley.verdicts import Rule
 
-__all__ = ["IssueRequest", "OptionRequest"]  # parts of a request
 _ISSUE_KIND_BY_MODE = {"schedule": "day", "assign": "assignment"}
 MAX_QUESTION_LENGTH = 2000
 MAX_NAME_LENGTH = 60
@@ -126,13 +126,14 @@ def build_room_config(
 def _make_proposal(
     request: RoomRequest, environment: RoomEnvironment, parse_request: ParseRequest, parsed: ParsedQuestion
 ) -> Proposal:
+    question = " ".join(parse_request.question.split())
     has_tasks = any(issue.subject_kind == "task" for issue in parsed.issues)
     return Proposal(
         id=derive_id("proposal", environment.room).hex,
         room=environment.room,
         project=request.project,
-        question=" ".join(parse_request.question.split()),
-        issues=tuple(recognise_yes_no(issue, request.question) for issue in parsed.issues),
+        question=question,
+        issues=tuple(recognise_yes_no(issue, question) for issue in parsed.issues),
         participants=tuple(parse_request.participants),
         asked_at=environment.asked_at,
         timezone=parsed.timezone,
@@ -185,7 +186,7 @@ async def parse_correction(
         )
     parsed = await parser.parse(parse_request)
     _check_issues(parsed.issues, parse_request, config)
-    return parsed
+    return parsed.replace(issues=[recognise_yes_no(issue, config.proposal.question) for issue in parsed.issues])
 
 
 def _apply_mode(issues: Sequence[IssueRequest], terms: RoomTerms) -> tuple[IssueRequest, ...]:

@@ -51,6 +51,15 @@ Title = Annotated[str, StringConstraints(strip_whitespace=True, min_length=1), A
 """A display name. It is inserted into sentences, so it must be one printable line."""
 
 
+def fit_title(text: str, max_length: int) -> str:
+    """Cut any text down to a valid `Title`. If nothing visible is left, return "?"."""
+    line = "".join(filter(_is_printable, " ".join(text.split())))
+    try:
+        return _validate_title(line[:max_length])
+    except ValueError:
+        return "?"
+
+
 def sanitize_title(title: str, default: str) -> str:
     """Convert a stored, unvalidated title to a valid `Title`, or `default` if nothing visible remains."""
     try:

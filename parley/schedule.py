@@ -1,15 +1,16 @@
 """Typed times: intervals and recurrence rules (RFC 5545), and their expansion."""
 
+import re
 from calendar import monthrange
 from collections.abc import Iterable
 from contextlib import suppress
 from datetime import UTC, date, datetime, time, timedelta
 from functools import lru_cache
 from itertools import takewhile
-from typing import Annotated, Self
+from typing import Annotated, Any, Self
 from zoneinfo import ZoneInfo
 
-from pydantic import AfterValidator, AwareDatetime, Field, field_validator, model_validator
+from pydantic import AfterValidator, AwareDatetime, BeforeValidator, Field, field_validator, model_validator
 
 from parley.records import Value
 
@@ -285,3 +286,14 @@ def load_zone(name: str) -> ZoneInfo:
         return ZoneInfo(name)
     except (KeyError, ValueError, OSError):
         return ZoneInfo("UTC")
+
+
+def _reject_numeric_time(time: Any) -> Any:
+    """Reject plain numbers: Pydantic reads Unix time where the sender usually meant a date."""
+    if isinstance(time, int | float) or (isinstance(time, str) and re.fullmatch(r"\s*[-+]?[\d.]+\s*", time)):
+        raise ValueError("use ISO 8601, such as 2026-06-01T18:00:00+02:00")
+    return time
+
+
+Timestamp = Annotated[AwareDatetime, BeforeValidator(_reject_numeric_time)]
+"""A time with its offset, in ISO 8601."""

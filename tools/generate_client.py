@@ -177,16 +177,14 @@ class ClientGenerator:
 
 
 def _render_module(title: str, body: str) -> str:
-    shared = sorted(set(re.findall(r"\b(parley\.(?:questions\.)?\w+)\.[A-Z]", body)))
+    shared = sorted(set(re.findall(r"\b(parley\.\w+)\.[A-Z]", body)))
     return _HEAD.format(title=title) + "".join(f"import {each}\n" for each in shared) + body
 
 
 def _find_domain_type(schema: Schema) -> type | None:
     """Return the model in the `parley` package that has this schema's name and fields, if any."""
     for name, module in sorted(sys.modules.items()):  # noqa: TID251  read only
-        found = (
-            vars(module).get(schema.get("title", "")) if re.fullmatch(r"parley\.(?:questions\.)?\w+", name) else None
-        )
+        found = vars(module).get(schema.get("title", "")) if re.fullmatch(r"parley\.\w+", name) else None
         if not (isinstance(found, type) and found.__module__ == name and issubclass(found, BaseModel)):
             continue
         if {*found.model_fields, *found.model_computed_fields} == set(schema.get("properties", ())):

@@ -12,7 +12,7 @@ import httpx
 
 from evals.prose import ProseGenerator
 from parley.client import Client, ClientError, Problem
-from parley.client.models import ChatOut, IssueIn
+from parley.client.models import ChatOut, IssueRequest
 from scenarios.consent import opt_in
 
 PEOPLE = ("ada", "bo", "cy", "di")
@@ -126,7 +126,7 @@ class ChaosWorkload:
         """Open a room for three people, cast one person's own vote in it, and return its id."""
         key, participants = f"r{next(self._numbers)}", self._rng.sample(PEOPLE, 3)
         dishes = [*dict.fromkeys([self._rng.choice(self._dishes), *self._prose.pick_dishes(3)])]
-        issues = [IssueIn.model_validate({"name": "Dinner", "options": [{"label": each} for each in dishes]})]
+        issues = [IssueRequest.model_validate({"name": "Dinner", "options": [{"label": each} for each in dishes]})]
         opened = retry_request(
             lambda: self._api.open_room(
                 project=PROJECT,

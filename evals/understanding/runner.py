@@ -28,7 +28,7 @@ from evals.understanding.judging import (
     judge_answer,
 )
 from evals.understanding.world import Person, Question, Room, Secret, World, read_world
-from parley.client.models import ChatOut, IssueIn
+from parley.client.models import ChatOut, IssueRequest
 from scenarios.consent import opt_in
 from scenarios.reporting import Figures, Progress
 from scenarios.temporary_server import TemporaryServer, temporary_server
@@ -207,7 +207,7 @@ class _WorldRun:
     def _decide(self, room: Room, issues: list[dict[str, Any]]) -> tuple[str | None, bool]:
         """Return the winner, and whether there is one and it is not provisional."""
         asked: dict[str, Any] = {"project": "world", "question": room.question, "participants": list(room.participants)}
-        opened = self._server.api.open_room(**asked, issues=[IssueIn(**each) for each in issues] or None, seed=1)
+        opened = self._server.api.open_room(**asked, issues=[IssueRequest(**each) for each in issues] or None, seed=1)
         state = self._server.api.wait_for_verdict(opened.room_id)
         self._server.api.record_action(opened.room_id, status="cancelled")  # frees the time for the next room
         return state.winner, state.winner is not None and state.verdict is not None and not state.verdict.provisional

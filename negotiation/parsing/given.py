@@ -5,12 +5,13 @@ from datetime import datetime, timedelta
 
 from pydantic import TypeAdapter
 
-from negotiation.parsing.interface import IssueRequest, OptionRequest, ParseRequest
+from negotiation.parsing.interface import ParseRequest
 from parley.attributes import OptionAttributes
 from parley.errors import RequestError
 from parley.options import Candidate
 from parley.questions import Issue, IssueKind
 from parley.questions.base import ListIssue
+from parley.questions.request import IssueRequest, OptionRequest
 from parley.schedule import Recurrence, start_series
 from parley.text.words import find_duplicate
 
@@ -28,7 +29,7 @@ def get_given_kind(given: IssueRequest, request: ParseRequest) -> IssueKind | No
     """
     if given.kind or given.seats:
         return given.kind or "subset"
-    if given.options and all(_get_id(option) in request.participants for option in given.options):
+    if given.options and all(option.candidate_id in request.participants for option in given.options):
         return "assignment"
     return "day" if given.options and all(option.start for option in given.options) else None
 
@@ -40,7 +41,7 @@ def is_yes_no(labels: Iterable[str]) -> bool:
 
 def may_be_proposal(request: ParseRequest) -> bool:
     """Whether the question is for a group, and gives no options other than to accept and to reject."""
-    labels = [{option.name.casefold() for option in issue.options} for issue in request.issues]
+    labels = [{option.label.casefold() for option in issue.options} for issue in request.issues]
     return bool(request.participants) and labels in ([], [{"yes", "no"}], [{"accept", "reject"}])
 
 
@@ -56,7 +57,7 @@ def merge_issue(given: IssueRequest, parsed: Issue, request: ParseRequest) -> Is
         if candidates:
             candidates = [merge_candidate(*pair) for pair in zip(candidates, parsed.candidates, strict=True)]
     fields = dict(parsed) | given.model_dump(exclude={"options"}, exclude_defaults=True)
-    fields |= {"name": " ".join(given.name.split()), "kind": kind, "candidates": candidates or parsed.candidates}
+    fields |= {"kind": kind, "candidates": candidates or parsed.candidates}
     return _ISSUE.validate_python(fields, extra="ignore")
 
 
@@ -74,22 +75,15 @@ def merge_candidate(given: Candidate, parsed: Candidate) -> Candidate:
         access=found.access | own.access,
     )
     facts = (*given.facts, *(fact for fact in parsed.facts if fact not in given.description))
-    fields = {"start": timed.start, "end": timed.end, "facts": facts, "attributes": attributes}
-    return given.model_copy(update=fields | {"ceiling": given.ceiling or parsed.ceiling})
+    ceiling = given.ceiling or parsed.ceiling
+    return given.replace(start=timed.start, end=timed.end, facts=facts, attributes=attributes, ceiling=ceiling)
 
 
 def check_given(issues: Sequence[IssueRequest]) -> None:
-    """Raise RequestError (400) for a name, an ID or a time that cannot be used."""
+    """Raise RequestError (400) for an option whose time cannot be used."""
     for issue in issues:
-        if not 0 < len(" ".join(issue.name.split())) <= 200:
-            raise RequestError("an issue has no name that can be used", what_to_do="name it in 1 to 200 characters")
         for option in issue.options:
-            if not 0 < len(_get_id(option)) <= 128 or not 0 < len(option.name) <= 300:
-                raise RequestError(
-                    f"an option of {issue.name!r} cannot be named",
-                    what_to_do="give it an id (up to 128 characters) and a label (up to 300)",
-                )
-            check_time(option.name, option.start, option.end)
+            check_time(option.label, option.start, option.end)
 
 
 def check_time(label: str, start: datetime | None, end: datetime | None) -> None:
@@ -98,8 +92,6 @@ def check_time(label: str, start: datetime | None, end: datetime | None) -> None
     Args:
         label: The name of what takes place, for the error message.
     """
-    if any(each and each.tzinfo is None for each in (start, end)):
-        raise RequestError(f"the times of {label!r} have no time zone", what_to_do="write 2026-06-13T15:00:00+02:00")
     if start is None or end is None:
         if start or end:
             raise RequestError(f"{label!r} has only one of start and end", what_to_do="give both or neither")
@@ -129,10 +121,6 @@ def check_issues(issues: Sequence[Issue], participants: Collection[str]) -> None
         issue.check(participants)
 
 
-def _get_id(option: OptionRequest) -> str:
-    return option.id or option.name.casefold()[:128]
-
-
 def date_recurrence(recurrence: Recurrence, request: ParseRequest) -> Recurrence:
     """Start a repeating meeting on its first occurrence. "At 10:00" and "at weekends" stay without dates.
 
@@ -148,7 +136,14 @@ def date_recurrence(recurrence: Recurrence, request: ParseRequest) -> Recurrence
 
 
 def _to_candidate(option: OptionRequest, request: ParseRequest) -> Candidate:
-    if recurrence := option.attributes.recurrence:
-        attributes = option.attributes.model_copy(update={"recurrence": date_recurrence(recurrence, request)})
-        option = option.model_copy(update={"attributes": attributes})
-    return Candidate(id=_get_id(option), label=option.name, **option.model_dump(exclude={"id", "label"}))
+    attributes = option.attributes
+    if attributes.recurrence:
+        attributes = attributes.replace(recurrence=date_recurrence(attributes.recurrence, request))
+    return Candidate(
+        id=option.candidate_id,
+        label=option.label,
+        start=option.start,
+        end=option.end,
+        facts=option.facts,
+        attributes=attributes,
+    )

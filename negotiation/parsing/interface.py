@@ -8,39 +8,12 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from negotiation.parsing.context_draft import DraftRule
-from parley.attributes import OptionAttributes, Price, RoomRules
+from parley.attributes import Price, RoomRules
 from parley.context import ContextSource
 from parley.fallback import Fallback
-from parley.questions import Issue, IssueKind
+from parley.questions import Issue
+from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Value
-
-
-class OptionRequest(Value):
-    """An option as the planner gave it. `id` and `label` default to each other."""
-
-    id: str = ""
-    label: str = ""
-    start: datetime | None = None
-    end: datetime | None = None
-    facts: tuple[str, ...] = ()
-    attributes: OptionAttributes = OptionAttributes()
-
-    @property
-    def name(self) -> str:
-        """The label on one line."""
-        return " ".join((self.label or self.id).split())
-
-
-class IssueRequest(Value):
-    """An issue as the planner gave it. Without options, the twins propose some."""
-
-    name: str
-    options: tuple[OptionRequest, ...] = ()
-    kind: IssueKind | None = None
-    attendees: tuple[str, ...] = ()
-    seats: int | None = None
-    personal: bool = False
-    hours: float | None = None
 
 
 class ParseRequest(Value):
@@ -147,6 +120,6 @@ class QuestionParser(Protocol):
             now: The time from which relative dates count.
             timezone: The IANA zone of times that name none.
         """
-        options = tuple(OptionRequest(id=str(index), label=label[:300]) for index, label in enumerate(labels))
+        options = tuple(OptionRequest.from_text(str(index), label) for index, label in enumerate(labels))
         issue = IssueRequest(name="choice", options=options)
         return await self.parse(ParseRequest(question=question, issues=(issue,), asked_at=now, timezone=timezone))

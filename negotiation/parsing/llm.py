@@ -20,15 +20,7 @@ from negotiation.parsing.given import (
     may_be_proposal,
     merge_issue,
 )
-from negotiation.parsing.interface import (
-    Budget,
-    Intent,
-    IssueRequest,
-    OptionRequest,
-    ParsedQuestion,
-    ParseRequest,
-    QuestionParser,
-)
+from negotiation.parsing.interface import Budget, Intent, ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.issues import (
     TimeWindow,
     When,
@@ -47,6 +39,7 @@ from parley.options import Candidate
 from parley.ports import ChatMessage, ChatModel
 from parley.proposals import MAX_SMALL_ROOM
 from parley.questions import Issue
+from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Value
 from parley.schedule import DEFAULT_MINUTES, WEEKDAY_CODES, Interval, Recurrence, span_days, span_hours, to_time
 from parley.text.words import fold_text, split_words
@@ -337,14 +330,14 @@ def _write_input(request: ParseRequest) -> str:
 
 
 def _write_option(option: OptionRequest) -> dict[str, object]:
-    return {"label": option.name} | option.model_dump(mode="json", exclude={"id", "label"}, exclude_defaults=True)
+    return option.model_dump(mode="json", exclude={"id"}, exclude_defaults=True)
 
 
 def _get_type(given: IssueRequest, request: ParseRequest) -> str | None:
     kind = get_given_kind(given, request)
     if kind == "assignment":
         return "task"
-    if kind == "yes_no" or is_yes_no(option.name for option in given.options):
+    if kind == "yes_no" or is_yes_no(option.label for option in given.options):
         return "yes_no"
     if kind == "day" and not given.options:
         return "open_time"
@@ -390,7 +383,7 @@ class _Converter:
     def _convert_given(self, draft: DraftIssue, given: IssueRequest) -> Issue:
         if (wanted := _get_type(given, self._request)) not in (None, draft.type):
             raise ValueError(f"the type of {given.name!r} is {wanted!r}")
-        labels = [split_words(option.name) for option in given.options]
+        labels = [split_words(option.label) for option in given.options]
         if labels and draft.type == "choice" and [split_words(option.label) for option in draft.options] != labels:
             raise ValueError(f"return every option of {given.name!r}, in order, with its label unchanged")
         return merge_issue(given, self._convert_issue(draft, given.options), self._request)
@@ -409,7 +402,7 @@ class _Converter:
 
     def _convert_choice(self, draft: DraftChoice, given: tuple[OptionRequest, ...]) -> Issue:
         """A given option is described by the question and its own text, never by another option's text."""
-        texts = ["\n".join((option.name, *option.facts)) for option in given] or [""] * len(draft.options)
+        texts = ["\n".join((option.label, *option.facts)) for option in given] or [""] * len(draft.options)
         shared = _convert_time(draft.time, self._request)
         candidates = [
             self._convert_option(option, f"{self._source}\n{text}", shared)
@@ -454,7 +447,7 @@ class _Converter:
 
     def _is_option_text(self, text: str) -> bool:
         """Twins see all of a given option's text, so none of it is unused."""
-        texts = (" ".join((each.name, *each.facts)) for issue in self._request.issues for each in issue.options)
+        texts = (" ".join((each.label, *each.facts)) for issue in self._request.issues for each in issue.options)
         return not _is_quoted(text, self._source) and any(_is_quoted(text, each) for each in texts)
 
 

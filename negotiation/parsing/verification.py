@@ -5,16 +5,16 @@ reading stands. A written amount may be no price at all ("Million Dollar Baby"),
 """
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
-from itertools import repeat
 
-from negotiation.parsing.interface import OptionRequest, ParsedQuestion, ParseRequest
+from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.offline.times import find_written_date, list_meanings
 from parley.attributes import Price
 from parley.options import Candidate
 from parley.questions import Issue
 from parley.questions.base import SubjectIssue
+from parley.questions.request import OptionRequest
 from parley.schedule import Interval
 from parley.text.numerals import digitise_counts, digitise_numbers
 from parley.text.prices import parse_prices
@@ -23,44 +23,61 @@ from parley.text.words import split_words
 
 
 def restore_written_values(parsed: ParsedQuestion, request: ParseRequest) -> ParsedQuestion:
-    """Correct the candidates and subjects, and count each correction in `rejected`.
-
-    Given values are left alone.
-    """
-    request = request.model_copy(update={"timezone": parsed.timezone})
-    rejected = Counter(parsed.rejected)
-
-    def restore(candidate: Candidate, given: OptionRequest) -> Candidate:
-        if not given.attributes.prices:
-            source = f"{request.question} {candidate.description}"
-            prices = [_verify_nights(price, source) for price in candidate.attributes.prices]
-            if (amounts := parse_prices(candidate.description)) and not _keeps_price(prices, amounts):
-                rejected["price_differs_from_text"] += 1
-                highest = sorted(amounts, key=lambda price: price.amount)[-4:]
-                prices = [*prices[:4], *(price.model_copy(update={"disputed": True}) for price in highest)]
-            attributes = candidate.attributes.model_copy(update={"prices": tuple(prices)})
-            candidate = candidate.model_copy(update={"attributes": attributes})
-        written = None if given.start or given.attributes.recurrence else find_written_date(candidate, request)
-        if written and not _keeps_date(candidate, written):
-            rejected["date_differs_from_text"] += 1
-            attributes = candidate.attributes.model_copy(update={"recurrence": None})
-            candidate = candidate.model_copy(update={**written.model_dump(), "attributes": attributes})
-        elif written and _drops_zone(candidate, written, request):
-            rejected["zone_differs_from_text"] += 1
-            times = candidate.model_dump(include={"start", "end"})
-            candidate = candidate.model_copy(
-                update={key: at.replace(tzinfo=written.start.tzinfo) for key, at in times.items()}
-            )
-        return candidate
-
+    """Correct the subjects of all issues, and count each correction in `rejected`. Given values are left alone."""
+    verifier = Verifier(request.replace(timezone=parsed.timezone), parsed.rejected)
     issues: list[Issue] = []
     for index, issue in enumerate(parsed.issues):
+        given = request.issues[index].options if request.issues else ()
         if isinstance(issue, SubjectIssue):
-            issues.append(issue.model_copy(update={"subject": restore(issue.subject, OptionRequest())}))
+            issues.append(issue.replace(subject=verifier.restore(issue.subject)))
+        elif given:
+            issues.append(issue.with_candidates(map(verifier.restore, issue.candidates, given)))
         else:
-            given = (request.issues[index].options if request.issues else ()) or repeat(OptionRequest())
-            issues.append(issue.model_copy(update={"candidates": tuple(map(restore, issue.candidates, given))}))
-    return parsed.model_copy(update={"issues": tuple(issues), "rejected": dict(rejected)})
+            issues.append(issue.revise(verifier.restore))
+    return parsed.replace(issues=issues, rejected=verifier.rejected)
+
+
+class Verifier:
+    """Compares an LLM's candidates with their text.
+
+    Attributes:
+        rejected: The number of corrections by reason, added to those that it was created with.
+    """
+
+    def __init__(self, request: ParseRequest, rejected: Mapping[str, int]) -> None:
+        self._request = request
+        self.rejected = Counter(rejected)
+
+    def restore(self, candidate: Candidate, given: OptionRequest | None = None) -> Candidate:
+        """Return the candidate with its written price and date, except where the planner has `given` typed ones."""
+        if given is None or not given.attributes.prices:
+            candidate = candidate.with_attributes(prices=self._restore_prices(candidate))
+        if given is None or not (given.start or given.attributes.recurrence):
+            candidate = self._restore_date(candidate)
+        return candidate
+
+    def _restore_prices(self, candidate: Candidate) -> list[Price]:
+        source = f"{self._request.question} {candidate.description}"
+        prices = [_verify_nights(price, source) for price in candidate.attributes.prices]
+        written = parse_prices(candidate.description)
+        if not written or _keeps_price(prices, written):
+            return prices
+        self.rejected["price_differs_from_text"] += 1
+        highest = sorted(written, key=lambda price: price.amount)[-4:]
+        return prices[:4] + [price.replace(disputed=True) for price in highest]
+
+    def _restore_date(self, candidate: Candidate) -> Candidate:
+        written = find_written_date(candidate, self._request)
+        if written is None:
+            return candidate
+        if not _keeps_date(candidate, written):
+            self.rejected["date_differs_from_text"] += 1
+            return candidate.replace(start=written.start, end=written.end).with_attributes(recurrence=None)
+        if candidate.start and candidate.end and _drops_zone(candidate, written, self._request):
+            self.rejected["zone_differs_from_text"] += 1
+            zone = written.start.tzinfo
+            return candidate.replace(start=candidate.start.replace(tzinfo=zone), end=candidate.end.replace(tzinfo=zone))
+        return candidate
 
 
 def _verify_nights(price: Price, source: str) -> Price:

@@ -2,9 +2,9 @@
 
 from pydantic import AwareDatetime, Field
 
-from negotiation.parsing.interface import OptionRequest
 from parley.attributes import Price
 from parley.options import Candidate
+from parley.questions.request import OptionRequest
 from parley.records import Value
 
 

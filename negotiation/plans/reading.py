@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from decimal import Decimal
 
 from negotiation.parsing.given import check_time
-from negotiation.parsing.interface import IssueRequest, ParsedQuestion, ParseRequest
+from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.issues import derive_subject_id
 from negotiation.parsing.job import build_parser
 from negotiation.parsing.verification import restore_written_values
@@ -23,6 +23,7 @@ from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.choice import ChoiceIssue
 from parley.questions.plan import MAX_PLAN_ITEMS, PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Plan, PlanIssue
+from parley.questions.request import IssueRequest
 from parley.schedule import Interval
 
 

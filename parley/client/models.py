@@ -16,12 +16,6 @@ import parley.disclosure
 import parley.fallback
 import parley.options
 import parley.outcomes
-import parley.questions.assignment
-import parley.questions.choice
-import parley.questions.plan
-import parley.questions.subset
-import parley.questions.time
-import parley.questions.yes_no
 import parley.records
 import parley.schedule
 import parley.verdicts
@@ -60,6 +54,20 @@ class Allergy(Model):
 
     type: Literal["allergy"] = "allergy"
     allergen: str
+
+
+class AssignmentIssue(Model):
+    """A task, which is its `subject`. Its candidates have the IDs and names of those who may do it.
+
+    Attributes:     hours: The effort of the task, if known.
+    """
+
+    name: str
+    candidates: list[parley.options.Candidate] = Field(default_factory=list)
+    attendees: list[str] = Field(default_factory=list)
+    subject: parley.options.Candidate
+    kind: Literal["assignment"] = "assignment"
+    hours: float | None = None
 
 
 class AuthSettingsOut(Model):
@@ -179,18 +187,6 @@ class CallerOut(Model):
     invitations: list[Invitation]
 
 
-class CandidateIn(Model):
-    """One possible answer to an issue."""
-
-    id: str | None = None
-    label: str
-    start: datetime | None = None
-    end: datetime | None = None
-    facts: list[str] = Field(default_factory=list)
-    attributes: parley.attributes.OptionAttributes | None = None
-    """Takes precedence over the label and the facts."""
-
-
 class CandidateSupport(Model):
     """How the groups voted on one candidate. `support` is in the order of the map's `groups`."""
 
@@ -245,6 +241,17 @@ class ChatSessionPreview(Model):
     session_id: str
     opening: str
     at: datetime
+
+
+class ChoiceIssue(Model):
+    """One of several candidates, such as the restaurant."""
+
+    name: str
+    candidates: list[parley.options.Candidate] = Field(default_factory=list)
+    attendees: list[str] = Field(default_factory=list)
+    budget: float | None = None
+    occasion: parley.schedule.Interval | parley.schedule.Recurrence | None = None
+    kind: Literal["choice"] = "choice"
 
 
 class ChoiceOut(Model):
@@ -696,14 +703,14 @@ class InvitationOut(Model):
     ballot: list[BallotSection] = Field(default_factory=list)
 
 
-class IssueIn(Model):
-    """One thing to decide, such as the day or the venue."""
+class IssueRequest(Model):
+    """One thing to decide, such as the day or the venue. Fields that its kind does not have are ignored."""
 
     name: str
     kind: Literal["choice", "subset", "day", "assignment", "yes_no"] | None = None
     """If omitted, inferred from the name and the options."""
-    options: list[CandidateIn] | None = None
-    """If omitted, the twins propose some."""
+    options: list[OptionRequest] = Field(default_factory=list)
+    """If there are none, the twins propose some."""
     attendees: list[str] = Field(default_factory=list)
     hours: float | None = None
     """For a task: how long it takes."""
@@ -980,6 +987,19 @@ class OptionAnswerOut(Model):
     """The ID of the resulting profile entry."""
 
 
+class OptionRequest(Model):
+    """One possible answer to an issue."""
+
+    id: str | None = None
+    """Defaults to the label in lower case."""
+    label: str
+    start: datetime | None = None
+    end: datetime | None = None
+    facts: list[str] = Field(default_factory=list)
+    attributes: parley.attributes.OptionAttributes | None = None
+    """Takes precedence over the label and the facts."""
+
+
 class OptionTotal(Model):
     """All ballots on one option.
 
@@ -1072,6 +1092,32 @@ class PersonalFact(Model):
     type: Literal["fact"] = "fact"
     text: str
     attribute: str | None = None
+
+
+class Plan(Model):
+    """A whole proposal, which twins judge item by item.
+
+    Attributes:     text: What the planner wrote.     items: What people would do, eat or use, then the plan's
+    dates and total price.     unread: The parts of the text that no twin can check.     revises: The room of
+    the previous version.
+    """
+
+    text: str = ""
+    items: list[parley.options.Candidate] = Field(default_factory=list)
+    unread: list[str] = Field(default_factory=list)
+    revises: str | None = None
+    version: int = 1
+
+
+class PlanIssue(Model):
+    """Whether to accept a plan, which its `subject` sums up. It is the only issue of its room."""
+
+    name: str
+    candidates: list[parley.options.Candidate] = Field(default_factory=list)
+    attendees: list[str] = Field(default_factory=list)
+    subject: parley.options.Candidate
+    kind: Literal["plan"] = "plan"
+    plan: Plan
 
 
 class PlanReview(Model):
@@ -1459,14 +1505,7 @@ class RoomState(Model):
     """The participants who need not attend."""
     voted: list[str] = Field(default_factory=list)
     """Who has voted in person."""
-    issues: list[
-        parley.questions.choice.ChoiceIssue
-        | parley.questions.subset.SubsetIssue
-        | parley.questions.time.TimeIssue
-        | parley.questions.assignment.AssignmentIssue
-        | parley.questions.yes_no.YesNoIssue
-        | parley.questions.plan.PlanIssue
-    ]
+    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
     charter: dict[str, Any]
     charter_hash: str
     options: list[parley.options.Option]
@@ -1615,6 +1654,23 @@ class SubmissionOut(Model):
     """Its event ID. It has been counted once the room's phase is `done` again."""
 
 
+class SubsetIssue(Model):
+    """Some of several candidates, such as a menu or the fields of a profile.
+
+    Attributes:     seats: How many candidates are selected.     personal: Each person may skip items of the
+    selected subset.
+    """
+
+    name: str
+    candidates: list[parley.options.Candidate] = Field(default_factory=list)
+    attendees: list[str] = Field(default_factory=list)
+    budget: float | None = None
+    occasion: parley.schedule.Interval | parley.schedule.Recurrence | None = None
+    kind: Literal["subset"] = "subset"
+    seats: int | None = None
+    personal: bool = False
+
+
 class TextConstraint(Model):
     """A hard constraint that no other type can express.
 
@@ -1627,6 +1683,23 @@ class TextConstraint(Model):
     text: str
     topic: Literal["food", "access", "time", "money", "travel", "other"] = "other"
     excludes: list[str] = Field(default_factory=list)
+
+
+class TimeIssue(Model):
+    """One of several times. If none is listed, twins propose every whole day on which they may be free.
+
+    Attributes:     not_before: The start of the window for proposed times.     not_after: The end of that
+    window, exclusive.
+    """
+
+    name: str
+    candidates: list[parley.options.Candidate] = Field(default_factory=list)
+    attendees: list[str] = Field(default_factory=list)
+    budget: float | None = None
+    occasion: parley.schedule.Interval | parley.schedule.Recurrence | None = None
+    kind: Literal["day"] = "day"
+    not_before: datetime | None = None
+    not_after: datetime | None = None
 
 
 class ToolIn(Model):
@@ -1712,14 +1785,7 @@ class Understanding(Model):
     read_by: Literal["planner", "rules", "model"]
     text: str
     """One line per issue, then the rules that apply to all of them."""
-    issues: list[
-        parley.questions.choice.ChoiceIssue
-        | parley.questions.subset.SubsetIssue
-        | parley.questions.time.TimeIssue
-        | parley.questions.assignment.AssignmentIssue
-        | parley.questions.yes_no.YesNoIssue
-        | parley.questions.plan.PlanIssue
-    ]
+    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
     rules: parley.attributes.RoomRules | None = None
     unused: list[str] = Field(default_factory=list)
     """Parts of the question that the room does not apply; the verdict is provisional until the planner confirms or
@@ -1801,3 +1867,13 @@ class WebhookOut(Model):
     id: str
     secret: str
     """The signing secret, for any Standard Webhooks library."""
+
+
+class YesNoIssue(Model):
+    """Whether to do one thing, which is its `subject`."""
+
+    name: str
+    candidates: list[parley.options.Candidate] = Field(default_factory=list)
+    attendees: list[str] = Field(default_factory=list)
+    subject: parley.options.Candidate
+    kind: Literal["yes_no"] = "yes_no"

@@ -477,7 +477,7 @@ class Operations:
         veto_share: float | None = NOT_GIVEN,
         may_split: bool = NOT_GIVEN,
         expected: int | None = NOT_GIVEN,
-        issues: Sequence[models.IssueIn] | None = NOT_GIVEN,
+        issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
         rule: str | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
         disclosure: Literal["reasons", "scores", "totals"] = NOT_GIVEN,
@@ -511,7 +511,7 @@ class Operations:
         veto_share: float | None = NOT_GIVEN,
         may_split: bool = NOT_GIVEN,
         expected: int | None = NOT_GIVEN,
-        issues: Sequence[models.IssueIn] | None = NOT_GIVEN,
+        issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
         rule: str | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
         disclosure: Literal["reasons", "scores", "totals"] = NOT_GIVEN,
@@ -550,7 +550,9 @@ class Operations:
         """Stream a room's visible events as server-sent events, from `Last-Event-ID` to its verdict."""
 
     @operation("PUT", "/rooms/{id}/understanding")
-    def correct_understanding(self, id: str, *, issues: Sequence[models.IssueIn] = NOT_GIVEN) -> models.Understanding:
+    def correct_understanding(
+        self, id: str, *, issues: Sequence[models.IssueRequest] = NOT_GIVEN
+    ) -> models.Understanding:
         """Confirm or correct a room's issues. Only its opener and the project's planners may do so."""
 
     @operation("PUT", "/rooms/{id}/votes/{uid}")
@@ -650,7 +652,7 @@ class Operations:
         title: str,
         idempotency_key: str | None = NOT_GIVEN,
         text: str = NOT_GIVEN,
-        items: Sequence[models.CandidateIn] = NOT_GIVEN,
+        items: Sequence[models.OptionRequest] = NOT_GIVEN,
         start: datetime | None = NOT_GIVEN,
         end: datetime | None = NOT_GIVEN,
         price: parley.attributes.Price | None = NOT_GIVEN,

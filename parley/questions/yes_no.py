@@ -3,6 +3,7 @@
 from collections.abc import Collection
 from typing import Literal, override
 
+from parley.errors import RequestError
 from parley.options import Candidate
 from parley.questions.base import OWN_ROW, BaseIssue, SubjectIssue
 
@@ -15,6 +16,12 @@ class Motion(SubjectIssue):
     @override
     def declines(self, candidate: Candidate) -> bool:
         return "no" in (candidate.id.casefold(), candidate.label.casefold())
+
+    @override
+    def check(self, participants: Collection[str]) -> None:
+        super().check(participants)
+        if not {"yes", "no"} <= {candidate.label.casefold() for candidate in self.candidates}:
+            raise RequestError(f"{self.name!r} cannot be answered with yes or no", what_to_do="leave its options out")
 
     @override
     def find_outcome(self, candidate: Candidate) -> Candidate:

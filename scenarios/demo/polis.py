@@ -70,12 +70,12 @@ def replay_export(client: Client, export: PolisExport, *, open_ballots: bool) ->
     client.put_project(project, title=export.topic, members=[*people])
     for uid in people if open_ballots else ():
         client.change_disclosure(uid, project, open_ballot=True)
-    options = [models.CandidateIn(id=id, label=text) for id, text in export.statements.items()]
+    options = [models.OptionRequest(id=id, label=text) for id, text in export.statements.items()]
     room = client.open_room(
         project=project,
         question=export.topic,
         participants=[*people],
-        issues=[models.IssueIn(name="statement", kind="choice", options=options)],
+        issues=[models.IssueRequest(name="statement", kind="choice", options=options)],
         rules=RoomRules(options_closed=True),
         confirm=True,  # holds the count until the votes are in
         idempotency_key=project,

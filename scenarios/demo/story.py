@@ -12,7 +12,7 @@ from pydantic import AwareDatetime, Field, ValidationError, model_validator
 from parley.client.models import EntryIn
 from parley.identity import PersonId, ProjectId
 from parley.outcomes import Outcome
-from parley.questions import IssueKind
+from parley.questions.request import IssueRequest
 from parley.records import Value
 from parley.verdicts import Rule
 
@@ -49,29 +49,12 @@ class StoryProject(Value):
     context: tuple[str, ...] = ()
 
 
-class PlannedOption(Value):
-    """A candidate for an issue, optionally with a time span."""
-
-    id: str
-    label: str
-    start: AwareDatetime | None = None
-    end: AwareDatetime | None = None
-
-
-class PlannedIssue(Value):
-    """An issue to decide. If it has no options, the twins propose some."""
-
-    name: str
-    kind: IssueKind | None = None
-    options: tuple[PlannedOption, ...] = ()
-
-
 class RoomPlan(Value):
     """The room request. If it has no issues, they are parsed from the question."""
 
     question: str
     participants: tuple[PersonId, ...] = Field(min_length=1)
-    issues: tuple[PlannedIssue, ...] = ()
+    issues: tuple[IssueRequest, ...] = ()
     rule: Rule | None = None
     seed: int | None = None
     deadline_s: float | None = None

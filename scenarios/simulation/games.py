@@ -7,7 +7,7 @@ from functools import cached_property, lru_cache, reduce
 import numpy as np
 from numpy.typing import NDArray
 
-from negotiation.config import IssueRequest
+from parley.questions.request import IssueRequest
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.room import build_choice_issue
 

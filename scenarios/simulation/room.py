@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any, Protocol
 
-from negotiation.config import IssueRequest, OptionRequest, RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.debate import DebateRunner, take_turns
 from negotiation.history import RoomHistory, parse_payload
 from negotiation.journal import RoomJournal
@@ -24,6 +24,7 @@ from parley.ports import Participant
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
 from parley.proposals import Proposal
+from parley.questions.request import IssueRequest, OptionRequest
 from parley.rooms.config import WEEK_S, RoomConfig
 from parley.verdicts import Verdict
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases

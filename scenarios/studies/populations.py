@@ -13,13 +13,13 @@ from pydantic import ConfigDict, Field
 from pydantic.dataclasses import dataclass
 
 from ingestion.parsers.base import RejectedInputError
-from negotiation.config import IssueRequest
 from parley.identity import twin_address
 from parley.journal import Draft, EpisodeKind
 from parley.ports import ChatModel
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile, Statement
 from parley.profile.tastes import Preference
+from parley.questions.request import IssueRequest
 from scenarios.polis_data import read_conversations
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import Game, build_issues, generate_game

@@ -10,7 +10,6 @@ from zoneinfo import ZoneInfo
 
 from actors.matching.offline.matcher import OfflineMatcher
 from memory.encoders.embedding import LocalEmbedder
-from negotiation.config import IssueRequest, OptionRequest
 from parley.attributes import Category
 from parley.disclosure import DisclosureSettings
 from parley.journal import Draft
@@ -22,6 +21,7 @@ from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
+from parley.questions.request import IssueRequest, OptionRequest
 from parley.rooms.config import Mode
 from parley.schedule import Interval, span_days
 from scenarios.simulation.profile_twin import ProfileTwin

@@ -103,8 +103,8 @@ def decide(
     from parley.client import Problem, models
 
     project_id = project or _derive_project_id(participants)
-    candidates = [models.CandidateIn(label=label) for label in option or ()]
-    issues = [models.IssueIn(name="choice", options=candidates)] if candidates else None
+    candidates = [models.OptionRequest(label=label) for label in option or ()]
+    issues = [models.IssueRequest(name="choice", options=candidates)] if candidates else None
     with open_client(url) as client:
         open_room = partial(
             client.open_room, project=project_id, question=question, participants=participants, issues=issues, rule=rule

@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 from typing import Annotated, Any
 
-from pydantic import AwareDatetime, BaseModel, BeforeValidator, ConfigDict, Field
+from pydantic import BaseModel, BeforeValidator, ConfigDict, Field
 
 from parley.identity import UID_PATTERN
 
@@ -22,17 +22,6 @@ def _replace_unstorable(text: Any) -> Any:
 
 FreeText = Annotated[str, BeforeValidator(_replace_unstorable)]
 """Text written by a user, made safe to store."""
-
-
-def _reject_numeric_time(time: Any) -> Any:
-    """Reject plain numbers: Pydantic reads Unix time where the sender usually meant a date."""
-    if isinstance(time, int | float) or (isinstance(time, str) and re.fullmatch(r"\s*[-+]?[\d.]+\s*", time)):
-        raise ValueError("use ISO 8601, such as 2026-06-01T18:00:00+02:00")
-    return time
-
-
-Timestamp = Annotated[AwareDatetime, BeforeValidator(_reject_numeric_time)]
-"""A time with its offset, in ISO 8601."""
 
 
 ShortText = Annotated[FreeText, Field(min_length=1, max_length=2_000)]

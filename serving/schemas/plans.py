@@ -9,8 +9,9 @@ from memory.journal.project_context import ProjectNote
 from parley.attributes import Price
 from parley.identity import MAX_MEMBERS, PersonId, ProjectId, RoomId, Title
 from parley.questions.plan import MAX_PLAN_ITEMS
-from serving.schemas.base import FreeText, Schema, Timestamp
-from serving.schemas.rooms import CandidateIn
+from parley.questions.request import OptionRequest
+from parley.schedule import Timestamp
+from serving.schemas.base import FreeText, Schema
 
 
 class BriefIn(Schema):
@@ -38,7 +39,7 @@ class PlanIn(Schema):
     project: ProjectId
     title: Title = Field(min_length=3, max_length=190, description="Only a name: twins do not check it.")
     text: FreeText = Field("", max_length=20_000, description="Without an LLM, only lists are read.")
-    items: list[CandidateIn] = Field(
+    items: list[OptionRequest] = Field(
         [], max_length=MAX_PLAN_ITEMS, description="Journeys, stays, meals or activities that are not in `text`."
     )
     start: Timestamp | None = None

@@ -15,7 +15,8 @@ from parley.profile.ratings import Manner, VoiceRequest
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
-from serving.schemas.base import Schema, ShortText, Timestamp
+from parley.schedule import Timestamp
+from serving.schemas.base import Schema, ShortText
 
 _YEARS = range(1900, 2200)
 EXAMPLE_VALUES: list[dict[str, Any]] = [

@@ -11,7 +11,7 @@ from negotiation.people.ballot_form import BallotAnswer
 from negotiation.publication import OptionTotal
 from negotiation.review import PlanReview
 from negotiation.understanding import Understanding
-from parley.attributes import OptionAttributes, RoomRules
+from parley.attributes import RoomRules
 from parley.ballots import Move, ProposalVersion, SealedBallot
 from parley.cost import Cost
 from parley.fallback import Fallback
@@ -19,38 +19,12 @@ from parley.identity import PersonId, ProjectId, RoomId, Title
 from parley.options import Option
 from parley.outcomes import Outcome, Turnout
 from parley.proposals import DisclosureTier
-from parley.questions import Issue, IssueKind
+from parley.questions import Issue
+from parley.questions.request import IssueRequest
 from parley.records import Evidence
 from parley.rooms.config import MAX_PARTICIPANTS, RoomTerms
 from parley.verdicts import Certificate, Rule, Verdict
-from serving.schemas.base import FreeText, Schema, Timestamp
-
-
-class CandidateIn(Schema):
-    """One possible answer to an issue."""
-
-    id: str | None = Field(None, max_length=128)
-    label: Title = Field(max_length=300)
-    start: Timestamp | None = None
-    end: Timestamp | None = None
-    facts: list[Annotated[Title, Field(max_length=300)]] = Field([], max_length=12, examples=[["outdoors", "from €55"]])
-    attributes: OptionAttributes | None = Field(
-        None, description="Takes precedence over the label and the facts.", exclude_if=lambda value: value is None
-    )
-
-
-class IssueIn(Schema):
-    """One thing to decide, such as the day or the venue."""
-
-    name: Title = Field(max_length=200)
-    kind: IssueKind | None = Field(None, description="If omitted, inferred from the name and the options.")
-    options: list[CandidateIn] | None = Field(None, max_length=64, description="If omitted, the twins propose some.")
-    attendees: list[PersonId] = Field(default_factory=list)
-    hours: float | None = Field(None, gt=0, le=10_000, description="For a task: how long it takes.")
-    seats: int | None = Field(None, ge=1, le=64, description="For a subset: how many items to select.")
-    personal: bool = Field(
-        False, description="For a subset: each person may skip an item, so contested items become optional."
-    )
+from serving.schemas.base import FreeText, Schema
 
 
 class RoomIn(RoomTerms):
@@ -70,7 +44,7 @@ class RoomIn(RoomTerms):
     project: ProjectId
     question: FreeText = Field(min_length=3, max_length=2_000)
     participants: list[PersonId] = Field(min_length=1, max_length=MAX_PARTICIPANTS)
-    issues: list[IssueIn] | None = Field(None, max_length=8)
+    issues: list[IssueRequest] | None = Field(None, max_length=8)
     rule: Rule | None = Field(
         None,
         max_length=100,
@@ -295,7 +269,7 @@ class UnderstandingIn(Schema):
             "examples": [{"issues": [{"name": "film", "options": [{"label": "Up"}, {"label": "Heat"}]}]}]
         }
     )
-    issues: list[IssueIn] = Field([], max_length=8, description="The complete corrected list. Omit it to confirm.")
+    issues: list[IssueRequest] = Field([], max_length=8, description="The complete corrected list. Omit it to confirm.")
 
 
 class SubmissionOut(Schema):

@@ -19,12 +19,13 @@ from parley.identity import make_chat_key, new_transaction, twin_address
 from parley.journal import Draft, EpisodeKind
 from parley.profile.entries import Statement
 from parley.profile.ratings import Rating
+from parley.schedule import Timestamp
 from parley.style import compute_style_metrics, describe_style
 from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.monitoring.faithfulness import load_faithfulness
 from serving.replica import Replica
-from serving.schemas.base import Timestamp, Uid
+from serving.schemas.base import Uid
 from serving.schemas.profiles import (
     MAX_SELFTEST_FACTS,
     CorrectionIn,
@@ -40,11 +41,7 @@ from serving.schemas.profiles import (
     SelftestIn,
 )
 from serving.services.operation import operation
-from serving.views.profile_view import (
-    find_routines,
-    list_entries,
-    present_entry,
-)
+from serving.views.profile_view import find_routines, list_entries, present_entry
 
 
 @operation(is_self("uid"))

@@ -18,11 +18,12 @@ from parley.options import Option
 from parley.proposals import format_option
 from parley.records import Fact
 from parley.rooms.config import RoomConfig
+from parley.schedule import Timestamp
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, in_proposal
 from serving.projection.recounts import read_stream
 from serving.replica import Replica
-from serving.schemas.base import Timestamp, Uid
+from serving.schemas.base import Uid
 from serving.schemas.rooms import MoveOut, OpenProposal, ProposalStatus, VersionOut, VoteOut
 from serving.services.operation import operation
 from serving.views.room_view import RoomView, identify_reader

@@ -36,7 +36,7 @@ from serving.services.choices import (
 )
 from serving.services.operation import operation
 from serving.services.projects import require_member
-from serving.services.rooms import build_issue_requests, load_own_room, load_room_events, require_manager
+from serving.services.rooms import load_own_room, load_room_events, require_manager
 from serving.views.profile_view import load_evidence
 from serving.views.room_view import RoomView
 from serving.views.withdrawal import withdraw_proposals
@@ -57,7 +57,7 @@ async def correct_understanding(replica: Replica, access: Access, id: Uid, body:
         members = (await replica.adapters.registry.get_project(config.proposal.project)).members
         for person in sorted({*config.proposal.participants} - {*members}):  # Former members get no new question.
             await require_member(replica, person, config.proposal.project)
-        parsed = await parse_correction(config, build_issue_requests(body.issues), replica.parser)
+        parsed = await parse_correction(config, body.issues, replica.parser)
         issues, fallbacks = parsed.issues, (parsed.fallback,) if parsed.fallback else ()
         config = config.model_copy(update={"fallbacks": fallbacks, "rejected": parsed.rejected})
     await submit(Submission(kind="understanding", issues=issues), history, replica)

@@ -2,13 +2,13 @@
 
 import asyncio
 import uuid
-from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
+from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import aclosing, suppress
 from typing import Annotated
 
 from pydantic import BaseModel, Field
 
-from negotiation.config import IssueRequest, RoomRequest, read_config
+from negotiation.config import RoomRequest, read_config
 from negotiation.history import RoomHistory
 from negotiation.journal import build_opening
 from negotiation.publication import Reader
@@ -21,6 +21,7 @@ from parley.journal import Draft, Episode, EpisodeKind
 from parley.log import bind_scope
 from parley.records import Evidence
 from parley.rooms.config import RoomConfig
+from parley.schedule import Timestamp
 from parley.verdicts import Certificate
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, if_present, in_project, in_room, is_self, shares_project
@@ -28,8 +29,8 @@ from serving.auth.tokens import OWNER
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.projection.recounts import read_stream
 from serving.replica import Replica
-from serving.schemas.base import StreamEvent, Timestamp, Uid
-from serving.schemas.rooms import IssueIn, OwnCertificate, OwnVeto, RoomIn, RoomOut, RoomState
+from serving.schemas.base import StreamEvent, Uid
+from serving.schemas.rooms import OwnCertificate, OwnVeto, RoomIn, RoomOut, RoomState
 from serving.services.operation import operation
 from serving.services.room_setup import configure_room, require_group
 from serving.views.room_view import RoomView, identify_caller, identify_reader
@@ -100,15 +101,10 @@ def build_room_request(body: RoomIn, access: Access | None = None) -> RoomReques
             only they can open it, to wait for the `expected` others.
     """
     request = RoomRequest(
-        **body.model_dump(exclude={"issues", "rules"}), rules=body.rules, issues=build_issue_requests(body.issues or ())
+        **body.model_dump(exclude={"issues", "rules"}), rules=body.rules, issues=tuple(body.issues or ())
     )
     awaits_others = body.expected and access and access.may_speak_as(body.participants[0])
     return request if awaits_others else require_group(request)
-
-
-def build_issue_requests(issues: Sequence[IssueIn]) -> tuple[IssueRequest, ...]:
-    """Convert issues from the API to the negotiation layer's type."""
-    return tuple(IssueRequest.model_validate(issue.model_dump(exclude_none=True)) for issue in issues)
 
 
 @operation(in_room("id"))

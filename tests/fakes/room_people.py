@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 
-from negotiation.config import IssueRequest, OptionRequest, RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.context.round_context import ProjectRecords
 from negotiation.history import RoomHistory
 from negotiation.journal import RoomJournal, build_opening
@@ -20,6 +20,7 @@ from parley.errors import VoteError
 from parley.journal import Episode
 from parley.options import Candidate, Choice, Option, make_option
 from parley.proposals import Proposal
+from parley.questions.request import IssueRequest, OptionRequest
 from parley.rooms.config import RoomConfig
 from parley.verdicts import Verdict
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases

@@ -11,7 +11,7 @@ import httpx
 import pytest
 
 from parley.client import AsyncClient, Client, ClientError, Problem, Timeouts
-from parley.client.models import CandidateIn, IssueIn
+from parley.client.models import IssueRequest, OptionRequest
 
 UPLOAD = {"upload_id": "u1", "person": "ana", "files": [], "added_next_year": 1}
 
@@ -51,7 +51,7 @@ async def test_unset_arguments_are_omitted_and_errors_give_advice(server: Script
     server.answers = [
         httpx.Response(404, json={"code": "REQUEST_ERROR", "detail": "No bbq.", "what_to_do": "Make it."})
     ]
-    day = IssueIn(name="day", options=[CandidateIn(label="Monday", start=datetime(2026, 6, 1, tzinfo=UTC))])
+    day = IssueRequest(name="day", options=[OptionRequest(label="Monday", start=datetime(2026, 6, 1, tzinfo=UTC))])
     with pytest.raises(Problem) as raised:
         await resolve(server.api.open_room(project="bbq", question="When?", participants=("ana",), issues=[day]))
     assert str(raised.value) == "POST /rooms failed with 404 REQUEST_ERROR: No bbq. Make it."

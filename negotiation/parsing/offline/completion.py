@@ -3,14 +3,16 @@
 from collections.abc import Sequence
 
 from negotiation.parsing.given import merge_candidate
-from negotiation.parsing.interface import IssueRequest, OptionRequest, ParseRequest
+from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.issues import make_candidate
 from negotiation.parsing.offline.parser import parse_question
 from parley.attributes import OptionAttributes
+from parley.identity import fit_title
 from parley.options import Candidate
 from parley.proposals import Proposal
 from parley.questions import Issue, IssueKind
 from parley.questions.base import ListIssue
+from parley.questions.request import IssueRequest, OptionRequest
 from parley.questions.yes_no import recognise_yes_no
 
 
@@ -34,8 +36,8 @@ def complete_proposal(proposal: Proposal, typed: Sequence[Issue]) -> Proposal:
 
 def _complete_candidates(issue: ListIssue, kind: IssueKind, new: set[str], proposal: Proposal) -> list[Candidate]:
     """Parse the whole list, because "the 4th" takes its month from a neighbour."""
-    options = (OptionRequest(id=x.id, label=x.label.strip() or "?", facts=x.facts) for x in issue.candidates)
-    given = IssueRequest(name=issue.name.strip() or "?", kind=kind, options=tuple(options))
+    options = (OptionRequest.from_text(each.id, each.label, each.facts) for each in issue.candidates)
+    given = IssueRequest(name=fit_title(issue.name, 200), kind=kind, options=tuple(options))
     request = ParseRequest(question="", issues=(given,), asked_at=proposal.asked_at, timezone=proposal.timezone)
     (parsed,) = parse_question(request).issues
     return [

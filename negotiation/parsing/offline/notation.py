@@ -5,7 +5,8 @@ from calendar import month_name
 
 from babel import Locale, UnknownLocaleError
 
-from negotiation.parsing.interface import OptionRequest, ParseRequest
+from negotiation.parsing.interface import ParseRequest
+from parley.questions.request import MAX_LABEL_LENGTH, OptionRequest
 from parley.text.locale import MONTH
 from parley.text.temporal.hours import CLOCK
 from parley.text.zone_names import find_territory
@@ -25,7 +26,7 @@ def normalise_notation(request: ParseRequest) -> tuple[ParseRequest, list[str]]:
     "6/3/2028" is read like the request's other dates, or else as in the country of its time zone.
     """
     options = (each for issue in request.issues for each in issue.options if not each.start)
-    dates = list(_SLASHED.finditer("\n".join([request.question, *(each.name for each in options)])))
+    dates = list(_SLASHED.finditer("\n".join([request.question, *(each.label for each in options)])))
     orders = {int(each[2]) > 12 for each in dates if max(int(each[1]), int(each[2])) > 12}
     month_first = orders.pop() if len(orders) == 1 else _writes_month_first(request.timezone) if dates else None
 
@@ -36,7 +37,8 @@ def normalise_notation(request: ParseRequest) -> tuple[ParseRequest, list[str]]:
         return _SLASHED.sub(lambda match: _spell_date(match, month_first=bool(month_first)), text)
 
     def rewrite_option(option: OptionRequest) -> OptionRequest:
-        return option.model_copy(update={"label": rewrite(option.name)})
+        label = rewrite(option.label)
+        return option.replace(label=label) if len(label) <= MAX_LABEL_LENGTH else option
 
     issues = tuple(x.model_copy(update={"options": tuple(map(rewrite_option, x.options))}) for x in request.issues)
     ambiguous = [x[0] for x in dates if month_first is None and 12 >= int(x[1]) != int(x[2]) <= 12]

@@ -6,7 +6,7 @@ from typing import override
 
 from negotiation.parsing.budget import mark_as_budget
 from negotiation.parsing.given import check_given, get_given_kind, is_yes_no, may_be_proposal, merge_issue
-from negotiation.parsing.interface import Intent, IssueRequest, ParsedQuestion, ParseRequest, QuestionParser
+from negotiation.parsing.interface import Intent, ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.issues import (
     make_candidate,
     make_choice,
@@ -44,6 +44,7 @@ from parley.attributes import OptionAttributes
 from parley.errors import RequestError
 from parley.options import Candidate
 from parley.questions import Issue, IssueKind
+from parley.questions.request import IssueRequest
 from parley.text.detect import detect_language
 from parley.text.durations import parse_minutes
 from parley.text.foods import find_foods
@@ -157,13 +158,13 @@ def _make_given_topic(given: IssueRequest, listed: Sequence[ListItem], request: 
             item.label, item.facts or tuple(x for x in facts if not (parse_prices(x) and parse_prices(item.label)))
         )
 
-    name = " ".join(given.name.split())
+    name = given.name
     kind, implied = _KINDS.get(get_given_kind(given, request)), name_topic(name).kind
     if kind == "task":
         return IssueOutline(name, "tasks", items=[add_facts(ListItem(name))])
-    if given.kind == "yes_no" or is_yes_no(option.name for option in given.options):
+    if given.kind == "yes_no" or is_yes_no(option.label for option in given.options):
         return IssueOutline(name, "yes_no")
-    items = [add_facts(ListItem(option.name, option.facts)) for option in given.options]
+    items = [add_facts(ListItem(option.label, option.facts)) for option in given.options]
     kind = implied if implied == "budget" else kind or ("one" if items and implied == "some" else implied)
     return IssueOutline(name, kind, items=items)
 

@@ -26,7 +26,7 @@ _QUANTITY = (
 
 def find_unread_zones(request: ParseRequest) -> Iterator[str]:
     """Yield the names of zones that are unknown or ambiguous."""
-    given = (" ".join((x.name, *x.facts)) for issue in request.issues for x in issue.options if not x.start)
+    given = (" ".join((x.label, *x.facts)) for issue in request.issues for x in issue.options if not x.start)
     for text in (request.question, *given):
         yield from (each.text for each in find_zones(text) if len(list_meanings(each, request.timezone)) != 1)
         for place in _PLACE_AFTER_CLOCK.finditer(text):  # "9am in Tokyo" may or may not be Tokyo's time

@@ -14,7 +14,7 @@ const KINDS = [
   ["assignment", "Who does it"],
 ];
 
-/** @param {Api.CandidateIn} candidate */
+/** @param {Api.OptionRequest} candidate */
 const formatOption = ({ label, facts }) => (facts?.length ? `${label} (${facts.join(", ")})` : label);
 
 /** @param {Api.Candidate} candidate */
@@ -39,13 +39,13 @@ export const toIssueRequest = ({ name, kind, candidates, attendees, hours, seats
 
 /**
  * An editor for issues in the schema of `POST /rooms`. Fields without a control, such as times, are kept.
- * @param {Api.IssueIn[]} given
+ * @param {Api.IssueRequest[]} given
  */
 export function createIssueEditor(given) {
   const element = h(".stack");
-  /** @type {WeakMap<Element, () => Api.IssueIn>} */
+  /** @type {WeakMap<Element, () => Api.IssueRequest>} */
   const readers = new WeakMap();
-  /** @param {Partial<Api.IssueIn>} issue */
+  /** @param {Partial<Api.IssueRequest>} issue */
   const append = (issue) => {
     const known = issue.options ?? [];
     const name = input("", { required: true, maxlength: 200, value: issue.name, placeholder: "place" });
@@ -65,8 +65,8 @@ export function createIssueEditor(given) {
       return {
         ...issue,
         name: name.value,
-        kind: /** @type {Api.IssueIn["kind"]} */ (kind.value || null),
-        options: options.length ? options : null,
+        kind: /** @type {Api.IssueRequest["kind"]} */ (kind.value || null),
+        options,
       };
     });
     element.append(block);

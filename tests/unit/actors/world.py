@@ -17,7 +17,7 @@ from ingestion.extraction.job import build_extractor
 from ingestion.parsers.registry import parse_file
 from memory.encoders.caching import CachingEmbedder
 from memory.retrieval.mem0_recall import build_metadata, derive_memory_id
-from negotiation.config import IssueRequest, OptionRequest, RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from parley.clock import FixedClock
@@ -25,6 +25,7 @@ from parley.extraction import Author
 from parley.identity import project_address, project_group, twin_address
 from parley.journal import Draft, Episode, EpisodeKind
 from parley.ports import ChatModel, NewMemory
+from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Entity, Fact, Memory
 from parley.text.quotation import sanitise_name
 from scenarios.simulation.files import build_file_drafts

@@ -3,6 +3,7 @@
 from datetime import UTC, datetime, timedelta
 
 import pytest
+from pydantic import ValidationError
 
 from negotiation.config import read_config
 from negotiation.journal import build_opening
@@ -11,6 +12,7 @@ from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.submissions import Submission
 from negotiation.understanding import describe_understanding
 from parley.errors import RequestError
+from parley.questions.request import IssueRequest, OptionRequest
 from tests.fakes.room_people import OPENED_AT, RoomHarness, make_candidates, make_config
 
 PEOPLE = ("ana", "ben", "cara", "dan")
@@ -75,7 +77,7 @@ def test_missing_issues_are_parsed_from_question() -> None:
 
 
 def test_participant_options_imply_assignment() -> None:
-    config = make_config(PEOPLE, {"issues": [{"name": "cooking", "options": [{"id": "ana"}, {"id": "dan"}]}]})
+    config = make_config(PEOPLE, {"issues": [{"name": "cooking", "options": [{"label": "Ana"}, {"label": "Dan"}]}]})
     assert config.proposal.issues[0].kind == "assignment"
 
 
@@ -105,13 +107,15 @@ def test_unknown_participant_is_404() -> None:
 
 def test_rejects_too_many_issues_or_options() -> None:
     assert "9 issues" in str(expect_error(issues=[{"name": f"i{n}"} for n in range(9)]))
-    options = [{"id": f"o{n}"} for n in range(65)]
-    assert "65 options" in str(expect_error(issues=[{"name": "film", "options": options}]))
+    with pytest.raises(ValidationError, match="at most 64"):
+        IssueRequest(name="film", options=[OptionRequest(label=f"o{n}") for n in range(65)])
 
 
 def test_rejects_duplicate_names() -> None:
     assert "two issues" in str(expect_error(issues=[{"name": "film"}, {"name": "film"}]))
-    assert "the id 'a'" in str(expect_error(issues=[{"name": "film", "options": [{"id": "a"}, {"id": "a"}]}]))
+    assert "the id 'a'" in str(
+        expect_error(issues=[{"name": "film", "options": [{"id": "a", "label": "a"}, {"id": "a", "label": "a"}]}])
+    )
 
 
 @pytest.mark.parametrize(
@@ -119,19 +123,22 @@ def test_rejects_duplicate_names() -> None:
     [
         ({"start": "2026-06-13T10:00:00+00:00", "end": "2026-06-13T09:00:00+00:00"}, "ends before it starts"),
         ({"start": "2026-06-13T10:00:00+00:00"}, "only one of start and end"),
-        ({"start": "2026-06-13T10:00:00", "end": "2026-06-13T11:00:00"}, "no time zone"),
         ({"start": "2027-01-01T00:00:00+00:00", "end": "2028-01-03T00:00:00+00:00"}, "longer than a year"),
         ({"start": "2027-01-01T00:00:00+00:00", "end": "9000-01-01T00:00:00+00:00"}, "outside the supported years"),
         ({"start": "0001-01-01T00:00:00+00:00", "end": "0001-01-02T00:00:00+00:00"}, "outside the supported years"),
     ],
 )
 def test_rejects_invalid_times(option: dict[str, object], message: str) -> None:
-    assert message in str(expect_error(issues=[{"name": "slot", "options": [{"id": "x", **option}]}]))
+    assert message in str(expect_error(issues=[{"name": "slot", "options": [{"label": "x", **option}]}]))
 
 
 def test_rejects_non_participant_in_issue() -> None:
     assert "zoe attends" in str(expect_error(issues=[{**TWO[0], "attendees": ["zoe"]}]))
-    task = {"name": "cooking", "kind": "assignment", "options": [{"id": "ana"}, {"id": "zoe"}]}
+    task = {
+        "name": "cooking",
+        "kind": "assignment",
+        "options": [{"id": "ana", "label": "ana"}, {"id": "zoe", "label": "zoe"}],
+    }
     assert "zoe cannot be given" in str(expect_error(issues=[task]))
 
 

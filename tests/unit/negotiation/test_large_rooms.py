@@ -20,9 +20,9 @@ from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, decide
 
 PEOPLE = [f"p{number:02}" for number in range(30)]
 POLL = {"issues": [issue("film", "a", "b", "c").model_dump()], "mode": "poll"}
-MENU = POLL | {"issues": [{"name": "menu", "kind": "subset", "options": [{"id": id} for id in "abc"]}]}
+MENU = POLL | {"issues": [{"name": "menu", "kind": "subset", "options": [{"id": id, "label": id} for id in "abc"]}]}
 TIMES = [
-    {"id": id, "start": (start := OPENED_AT + timedelta(days=day)), "end": start + timedelta(hours=1)}
+    {"label": id, "start": (start := OPENED_AT + timedelta(days=day)), "end": start + timedelta(hours=1)}
     for day, id in enumerate("abc", 1)
 ]
 
@@ -97,7 +97,15 @@ async def test_overruled_person_is_neither_booked_nor_revealed() -> None:
 async def test_tasks_are_shared_among_at_most_24() -> None:
     with pytest.raises(RequestError, match="among 30 people"):
         make_config(PEOPLE, {"mode": "assign", "issues": [{"name": "cook"}]})
-    tasks = POLL | {"issues": [{"name": "cook", "kind": "assignment", "options": [{"id": "p00"}, {"id": "p01"}]}]}
+    tasks = POLL | {
+        "issues": [
+            {
+                "name": "cook",
+                "kind": "assignment",
+                "options": [{"id": "p00", "label": "p00"}, {"id": "p01", "label": "p01"}],
+            }
+        ]
+    }
     with pytest.raises(RequestError, match="against their veto"):
         make_config(PEOPLE, tasks | {"vetoes": "share"})
     crowd = [ScriptedTwin(x, {"p00": 5, "p01": 3}, frozenset({x} & {"p00"})) for x in PEOPLE]

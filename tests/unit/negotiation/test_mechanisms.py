@@ -71,7 +71,7 @@ async def test_veto_needs_own_conflicting_evidence(cited: str) -> None:
     def lie(stances: Sequence[SealedStance]) -> list[SealedStance]:
         return [each.model_copy(update={"veto": veto if each.score == 2 else None}) for each in stances]
 
-    hours = [{"id": str(at), "start": NOW + (at + 1) * HOUR, "end": NOW + (at + 2) * HOUR} for at in (0, 1)]
+    hours = [{"label": str(at), "start": NOW + (at + 1) * HOUR, "end": NOW + (at + 2) * HOUR} for at in (0, 1)]
     result = await room(
         voter("ana", 5, 1), voter("ben", 5, 1), Liar(eve, lie), issues=[{"name": "A", "options": hours}]
     )
@@ -163,7 +163,10 @@ async def test_finds_only_deal_above_all_reservations() -> None:
 
 
 def tasks(people: Sequence[str], **hours: float) -> list[dict[str, object]]:
-    return [{"name": name, "hours": each, "options": [{"id": who} for who in people]} for name, each in hours.items()]
+    return [
+        {"name": name, "hours": each, "options": [{"id": who, "label": who} for who in people]}
+        for name, each in hours.items()
+    ]
 
 
 def worker(person: str, people: Sequence[str], **skills: float) -> Delegate:
@@ -206,14 +209,14 @@ async def test_assignment_respects_task_count_limits(seed: int) -> None:
 
 
 async def test_a_task_without_hours_is_unknown_against_the_planners_limit() -> None:
-    issues = [*tasks(PAIR, site=6, logo=3), {"name": "post", "options": [{"id": who} for who in PAIR]}]
+    issues = [*tasks(PAIR, site=6, logo=3), {"name": "post", "options": [{"id": who, "label": who} for who in PAIR]}]
     verdict = (await simulate_room(WORKERS, mode="assign", issues=issues, hours={"ana": 6})).verdict
     assert "Hours: Ana 6 of 6, Ben 3. No hours were given for: post." in verdict.explanation
     assert (verdict.provisional, verdict.questions[0].person, verdict.questions[0].issue) == (True, "ana", "post")
 
 
 async def test_two_tasks_at_one_time_go_to_two_people() -> None:
-    options = [{"id": who, "start": NOW + HOUR, "end": NOW + 2 * HOUR} for who in PAIR]
+    options = [{"label": who, "start": NOW + HOUR, "end": NOW + 2 * HOUR} for who in PAIR]
     both = [{"name": name, "options": options} for name in ("bar", "door")]
     result = await simulate_room(
         [worker("ana", PAIR, bar=5, door=4), worker("ben", PAIR, bar=1, door=1)], mode="assign", issues=both

@@ -9,12 +9,14 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from evals.questions.scoring import QUESTIONS, find_faults, read_cases
-from negotiation.parsing.interface import IssueRequest, OptionRequest, ParseRequest
+from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.offline.outline import name_topic
 from negotiation.parsing.offline.parser import OfflineQuestionParser, parse_question
 from parley.attributes import OptionAttributes, Price, RoomRules
 from parley.errors import RequestError
 from parley.questions import Issue
+from parley.questions.request import IssueRequest, OptionRequest
+from parley.questions.time import TimeIssue
 
 
 def make_request(question: str, timezone: str = "UTC") -> ParseRequest:
@@ -327,7 +329,8 @@ def test_any_text_gives_valid_issues_or_request_error(text: str) -> None:
     assert len({issue.name for issue in issues}) == len(issues)
     for issue in issues:
         assert len({candidate.id for candidate in issue.candidates}) == len(issue.candidates)
-        assert issue.not_before is None or issue.not_after is None or issue.not_before < issue.not_after
+        if isinstance(issue, TimeIssue) and issue.not_before and issue.not_after:
+            assert issue.not_before < issue.not_after
 
 
 @pytest.mark.parametrize(

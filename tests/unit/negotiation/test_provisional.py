@@ -206,7 +206,7 @@ async def test_an_own_vote_does_not_cover_an_unknown_that_was_learned_after_it()
 
 @pytest.mark.parametrize(("when", "takers"), [("9 January 2027 18:00-20:00", 2), ("9 January 2027", 1)])
 async def test_tasks_at_the_same_hours_go_to_different_people(when: str, takers: int) -> None:
-    options = [{"id": "ana"}, {"id": "ben"}]
+    options = [{"label": "ana"}, {"label": "ben"}]
     harness = make_harness(
         mode="assign", issues=[{"name": f"{name} on {when}", "options": options} for name in ("Bar", "Door")]
     )

@@ -38,7 +38,7 @@ def test_all_absent_gives_no_quorum(specs: Sequence[tuple[IssueKind, int, bool]]
         {
             "name": f"issue {at}",
             "kind": kind,
-            "options": [{"id": f"{at}-{n}"} for n in range(size)],
+            "options": [{"id": f"{at}-{n}", "label": f"{at}-{n}"} for n in range(size)],
             "attendees": ["ana"] if one else [],
         }
         for at, (kind, size, one) in enumerate(specs)

@@ -5,8 +5,9 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from negotiation.parsing.interface import IssueRequest, OptionRequest, ParseRequest
+from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.offline.parser import parse_question
+from parley.questions.request import IssueRequest, OptionRequest
 from parley.schedule import Interval
 from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices

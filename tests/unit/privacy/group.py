@@ -5,7 +5,7 @@ from itertools import count
 from typing import Any, Self, cast
 
 from actors.twin import Twin
-from negotiation.config import IssueRequest, OptionRequest, RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.debate import take_turns
 from negotiation.history import RoomHistory
 from negotiation.journal import RoomJournal
@@ -14,6 +14,7 @@ from negotiation.publication import Reader
 from negotiation.room import Room
 from parley.disclosure import DisclosureChange
 from parley.identity import room_address
+from parley.questions.request import IssueRequest, OptionRequest
 from parley.verdicts import Verdict
 from serving.projection.recounts import build_submission_draft
 from serving.schemas.rooms import RoomState

@@ -6,10 +6,10 @@ from datetime import timedelta
 import pytest
 
 from actors.voting.probing import MAX_USES
-from negotiation.config import IssueRequest, OptionRequest
 from parley.disclosure import DisclosureRecord, LimitUse
 from parley.identity import twin_address
 from parley.journal import EpisodeKind
+from parley.questions.request import IssueRequest, OptionRequest
 from tests.unit.privacy.group import Group, list_ruled_out
 
 

@@ -32,7 +32,7 @@ class BookedTwin(ScriptedTwin):
 
 @pytest.fixture
 def harness() -> RoomHarness:
-    times = [{"id": at, "start": f"2026-06-12T{at}:00:00Z", "end": f"2026-06-12T{at}:30:00Z"} for at in ("10", "15")]
+    times = [{"label": at, "start": f"2026-06-12T{at}:00:00Z", "end": f"2026-06-12T{at}:30:00Z"} for at in ("10", "15")]
     return RoomHarness(make_config(["ana"], {"mode": "poll", "issues": [{"name": "when", "options": times}]}))
 
 

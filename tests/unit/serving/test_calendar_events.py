@@ -91,7 +91,7 @@ async def test_a_time_is_tentative_until_an_unknown_constraint_is_settled() -> N
 
 async def test_a_series_given_as_a_rule_starts_on_its_first_date_and_ends_in_utc() -> None:
     rule = {"rrule": "FREQ=WEEKLY;BYDAY=TH", "start_time": "09:00", "end_time": "10:00", "last_day": "2026-10-05"}
-    when = {"name": "when", "options": [{"id": "club", "attributes": {"recurrence": rule}}, EVENING]}
+    when = {"name": "when", "options": [{"label": "club", "attributes": {"recurrence": rule}}, EVENING]}
     found = await build_calendars(ScriptedTwin("ana", {"club": 5}), ScriptedTwin("ben", {"club": 4}), issues=[when])
     [event] = found[None]
     assert (event.start.weekday(), event.start.hour, event.start.tzinfo.key) == (3, 9, "Pacific/Auckland")

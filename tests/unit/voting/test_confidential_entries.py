@@ -116,7 +116,7 @@ async def test_confidential_entries_count_only_in_allowed_projects() -> None:
 
 
 async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
-    days = [{"id": str(day), "start": NOW.replace(day=day), "end": NOW.replace(day=day) + HOUR} for day in (27, 28)]
+    days = [{"label": str(day), "start": NOW.replace(day=day), "end": NOW.replace(day=day) + HOUR} for day in (27, 28)]
     config = make_config(["ana", "ben"], {"issues": [{"name": "day", "options": days}]})
     plain = make_entry(Availability(recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=FR"),)))
     confidential = plain.model_copy(update={"private": True, "confided": True, "quote": "Dialysis on Fridays."})
@@ -167,7 +167,11 @@ async def test_appointment_vetoes_without_revealing_its_title() -> None:
 
 
 async def test_no_event_of_a_provisional_room_names_the_need() -> None:
-    harness = RoomHarness(make_config(["ana", "ben"], {"issues": [{"name": "dinner", "options": [{"id": "mystery"}]}]}))
+    harness = RoomHarness(
+        make_config(
+            ["ana", "ben"], {"issues": [{"name": "dinner", "options": [{"id": "mystery", "label": "mystery"}]}]}
+        )
+    )
     verdict = await harness.room(
         cast(Any, await make_twin(make_entry(PEANUT, private=True))), RoomPerson("ben", {"mystery": 5})
     ).run()
@@ -177,7 +181,9 @@ async def test_no_event_of_a_provisional_room_names_the_need() -> None:
 
 
 async def test_a_private_taste_that_counts_makes_the_ballot_secret_and_gives_no_reason() -> None:
-    config = make_config(["ana", "ben"], {"issues": [{"name": "evening", "options": [{"id": "Karaoke"}]}]})
+    config = make_config(
+        ["ana", "ben"], {"issues": [{"name": "evening", "options": [{"id": "Karaoke", "label": "Karaoke"}]}]}
+    )
     ana = await make_twin(make_entry(like("karaoke"), private=True), allowed=["p"])
     harness = RoomHarness(config)
     await harness.room(cast(Any, ana), RoomPerson("ben")).run()

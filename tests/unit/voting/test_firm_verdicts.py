@@ -37,7 +37,9 @@ def make_absence(start: int, end: int) -> Availability:
 
 
 def make_harness(more_people: int = 0, **issues: list[str]) -> RoomHarness:
-    given = [{"name": name, "options": [{"id": each} for each in labels]} for name, labels in issues.items()]
+    given = [
+        {"name": name, "options": [{"id": each, "label": each} for each in labels]} for name, labels in issues.items()
+    ]
     people = ["ana", "ben", "cem", *(f"p{number}" for number in range(more_people))]
     return RoomHarness(make_config(people, {"issues": given, "rules": {"options_closed": True}}))
 

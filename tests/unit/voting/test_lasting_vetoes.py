@@ -1,11 +1,12 @@
 """What other people do in a room never lifts somebody's veto. The twins and the room are real."""
 
 from actors.voting.probing import MAX_USES
-from negotiation.config import IssueRequest, OptionRequest, parse_correction
+from negotiation.config import parse_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from negotiation.people.submissions import Submission
 from parley.attributes import OptionAttributes
 from parley.proposals import MAX_SMALL_ROOM
+from parley.questions.request import IssueRequest, OptionRequest
 from parley.verdicts import Verdict
 from tests.unit.privacy.group import Group
 

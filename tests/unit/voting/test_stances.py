@@ -242,8 +242,8 @@ async def test_a_day_and_an_hour_from_two_issues_are_checked_together(day: str) 
     )
     twins = [make_twin("ana", choir), make_twin("ben", like("19:00", 1)), make_twin("cem", like("19:00", 1))]
     issues = [
-        {"name": "day", "options": [{"id": day}]},
-        {"name": "hour", "options": [{"id": "10:00"}, {"id": "19:00"}]},
+        {"name": "day", "options": [{"id": day, "label": day}]},
+        {"name": "hour", "options": [{"id": "10:00", "label": "10:00"}, {"id": "19:00", "label": "19:00"}]},
     ]
     result = await simulate_room(twins, now=NOW, issues=issues)
     assert (result.picks, result.verdict.provisional) == ({"day": day, "hour": "19:00"}, True)

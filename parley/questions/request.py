@@ -1,0 +1,60 @@
+"""An issue as a planner gives it: over HTTP or MCP, on the command line or in a scenario file."""
+
+from collections.abc import Sequence
+from typing import Annotated, Self
+
+from pydantic import Field
+
+from parley.attributes import OptionAttributes
+from parley.identity import PersonId, Title, fit_title
+from parley.questions import IssueKind
+from parley.questions.base import MAX_CANDIDATES
+from parley.records import Value
+from parley.schedule import Timestamp
+
+MAX_LABEL_LENGTH = 300
+_MAX_FACTS = 12
+
+_Label = Annotated[Title, Field(max_length=MAX_LABEL_LENGTH)]
+
+
+class OptionRequest(Value):
+    """One possible answer to an issue."""
+
+    id: str | None = Field(default=None, max_length=128, description="Defaults to the label in lower case.")
+    label: _Label
+    start: Timestamp | None = None
+    end: Timestamp | None = None
+    facts: tuple[_Label, ...] = Field(default=(), max_length=_MAX_FACTS, examples=[["outdoors", "from €55"]])
+    attributes: OptionAttributes = Field(
+        default_factory=OptionAttributes, description="Takes precedence over the label and the facts."
+    )
+
+    @classmethod
+    def from_text(cls, id: str, label: str, facts: Sequence[str] = ()) -> Self:
+        """Wrap text that only needs parsing. Whatever a planner would not be allowed to send is cut off."""
+        fitted = tuple(fit_title(fact, MAX_LABEL_LENGTH) for fact in facts[:_MAX_FACTS])
+        return cls(id=id, label=fit_title(label, MAX_LABEL_LENGTH), facts=fitted)
+
+    @property
+    def candidate_id(self) -> str:
+        """The ID that its candidate gets."""
+        return self.id or self.label.casefold()[:128]
+
+
+class IssueRequest(Value):
+    """One thing to decide, such as the day or the venue. Fields that its kind does not have are ignored."""
+
+    name: Title = Field(max_length=200)
+    kind: IssueKind | None = Field(default=None, description="If omitted, inferred from the name and the options.")
+    options: tuple[OptionRequest, ...] = Field(
+        default=(), max_length=MAX_CANDIDATES, description="If there are none, the twins propose some."
+    )
+    attendees: tuple[PersonId, ...] = ()
+    hours: float | None = Field(default=None, gt=0, le=10_000, description="For a task: how long it takes.")
+    seats: int | None = Field(
+        default=None, ge=1, le=MAX_CANDIDATES, description="For a subset: how many items to select."
+    )
+    personal: bool = Field(
+        default=False, description="For a subset: each person may skip an item, so contested items become optional."
+    )
