@@ -8,6 +8,7 @@ from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
 from actors.moves.interface import MovePolicy
 from parley.errors import RetrievalError
+from parley.events.chat import ChatTurn
 from parley.extraction import PreferenceExtractor
 from parley.journal import Draft, Episode
 from parley.matching import OptionMatcher
@@ -41,7 +42,7 @@ class ChatJournal(Journal, Protocol):
         """Append one event, in a transaction that concurrent callers may share. Raises like `append`."""
         ...
 
-    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]:
+    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode[ChatTurn]]:
         """Return the `last` turns of a chat session, oldest first."""
         ...
 

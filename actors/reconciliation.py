@@ -11,8 +11,9 @@ from graph.projection import build_personal_facts
 from graph.queries import FACT_IDS
 from graph.rows import derive_fact_id
 from memory.retrieval.mem0_recall import compute_expiry, derive_memory_id
+from parley.events.twin import Forgotten, Retracted
 from parley.identity import person_group, twin_address
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode, select
 from parley.ports import NO_EVENT, Clock, FactGraph, Journal, NewMemory, Recall
 from parley.records import Fact, Fence
 
@@ -117,7 +118,7 @@ class ProjectionAuditor:
         while episodes := await self.journal.read(twin_address(person), after=after, limit=_BATCH_SIZE):
             for due in (True, False):
                 await asyncio.to_thread(account_for, [e for e in episodes if (e.version <= position) is due], due)
-            retractions += [each for each in episodes if each.kind is EpisodeKind.RETRACTED]
+            retractions += select(episodes, Retracted, Forgotten)
             after = episodes[-1].version
         retracted_ids = (
             set(list_retracted_ids(each for each in retractions if each.version <= position)),

@@ -10,8 +10,7 @@ from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
 from typing import Self
 
-from actors.chat.answer import Answer
-from actors.chat.conversation import Conversation
+from actors.chat.conversation import Conversation, build_answer_draft
 from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Principal, TwinDependencies
@@ -31,21 +30,25 @@ from actors.reconciliation import repair_projections
 from actors.voting.brief import MemberBrief, write_brief
 from actors.voting.evaluation import Evaluator
 from actors.voting.probing import ProbingGuard
-from actors.voting.recommendation import Adviser, PrivateAdviser, RecommendationRecord, RecommendationRequest
+from actors.voting.recommendation import Adviser, PrivateAdviser
 from actors.voting.voter import RoomContext, Voter
 from graph.projection import build_personal_facts
+from parley.answers import Answer
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, LimitUse, Permissions
 from parley.errors import RetrievalError, SyncError, TwinError, VoteError
+from parley.events.chat import MessageSent
+from parley.events.twin import Disclosed, Recommended
 from parley.extraction import ProfileUpdate
 from parley.identity import derive_id, make_chat_key, new_transaction, person_group, twin_address
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, select_events
 from parley.log import bind_scope
 from parley.options import Candidate, Option
 from parley.profile.entries import Change, Profile, ProfileEntry
 from parley.proposals import Proposal
+from parley.recommendations import RecommendationRecord, RecommendationRequest
 from parley.records import Fence, Memory, Value
 from parley.style import StyleTally, describe_style
 from parley.text.quotation import sanitise_name
@@ -54,9 +57,7 @@ log = logging.getLogger(__name__)
 
 _BATCH_SIZE = 1000
 _SNAPSHOT_INTERVAL = 200  # events
-_SNAPSHOT_SCHEMA = "profile-2"  # Change it when the fold changes, so that older snapshots are ignored.
-
-__all__ = ["Answer", "Twin"]
+_SNAPSHOT_SCHEMA = "profile-3"  # Change it when the fold changes, so that older snapshots are ignored.
 
 
 class _Snapshot(Value):
@@ -315,7 +316,7 @@ class Twin:
                     await self._answer(question)
             answer = self._mailbox.get_answer(session_id, message_id)
             assert answer is not None
-            return Answer.from_turn(answer)
+            return answer
 
     async def _load_message(self, session_id: str, message_id: str) -> None:
         """Load a message and its answer from the journal if the mailbox no longer has them."""
@@ -327,13 +328,12 @@ class Twin:
         if not self._mailbox.has_message(session_id, message_id):
             raise RetrievalError(f"no message {message_id} in session {session_id}")
 
-    async def _answer(self, question: Episode) -> None:
+    async def _answer(self, question: Episode[MessageSent]) -> None:
         recorded = await self._recorder.report(str(question.id))
         with collect_costs(costs := list[Cost]()):
             answer, changes = await self._conversation.answer(question, self._fold, self._unprojected, recorded)
-        draft = answer.model_copy(update={"cost": sum(costs, recorded.cost)}).as_turn(
-            question, self._dependencies.clock.now()
-        )
+        answer = answer.replace(cost=sum(costs, recorded.cost))
+        draft = build_answer_draft(question, answer, self._dependencies.clock.now())
         await self._apply_written(
             await self._dependencies.journal.append([draft, *changes], question.transaction_id, fence=self.fence)
         )
@@ -348,13 +348,12 @@ class Twin:
             return recommendation
         draft = Draft(
             stream=self._stream,
-            kind=EpisodeKind.RECOMMENDATION,
             key=recommendation.subject,
             occurred_at=request.asked_at,
-            payload=recommendation.model_dump(mode="json") | {"importing": importing},
+            event=Recommended(recommendation=recommendation.replace(importing=importing)),
         )
-        (stored,) = await self._dependencies.journal.append([draft], new_transaction(), fence=self.fence)
-        return RecommendationRecord.from_episode(stored)
+        stored = await self._dependencies.journal.append([draft], new_transaction(), fence=self.fence)
+        return select_events(stored, Recommended)[0].recommendation
 
     async def score_reply(self, request: RecommendationRequest, reply: str) -> dict[str, float]:
         """Score the request's options by label, from 0 to 5, from a reply such as "not the tacos"."""
@@ -490,10 +489,9 @@ class Twin:
     async def _log_disclosure(self, record: DisclosureRecord) -> None:
         draft = Draft(
             stream=self._stream,
-            kind=EpisodeKind.DISCLOSURE,
             key=f"disclosure:{derive_id('disclosure', record.model_dump_json()).hex}",
             occurred_at=self._dependencies.clock.now(),
-            payload=record.model_dump(mode="json"),
+            event=Disclosed(record=record),
         )
         await self._dependencies.journal.append_batched(draft, self.fence)
 

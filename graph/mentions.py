@@ -1,21 +1,19 @@
 """Project the named entities of documents to graph facts."""
 
-from collections.abc import Mapping
-
 from graph.ontology import Relation, document, named_entity
+from parley.events.imports import EntitiesFound, LocatedEntity
 from parley.journal import Episode
 from parley.records import Fact
 
 
-def build_mention_facts(group: str, episode: Episode) -> list[Fact]:
-    """Build one `MENTIONS` fact for each distinct name in a `mentions` event.
+def build_mention_facts(group: str, episode: Episode, event: EntitiesFound) -> list[Fact]:
+    """Build one `MENTIONS` fact for each distinct name in an episode's `event`.
 
     Args:
         group: The graph partition of a person or project, such as "person-ana".
     """
-    payload = episode.payload
-    source = document(payload["sha256"], payload["name"])
-    entities = [named_entity(each["text"], each["type"]) for each in payload["mentions"] if _is_name(each)]
+    source = document(event.sha256, event.name)
+    entities = [named_entity(each.text, each.type) for each in event.mentions if _is_name(each)]
     by_key = {entity.key: entity for entity in reversed(entities)}  # the first spelling wins
     return [
         Fact(
@@ -36,6 +34,6 @@ def build_mention_facts(group: str, episode: Episode) -> list[Fact]:
 _NUMERIC_TYPES = frozenset({"DATE", "TIME", "PERCENT", "MONEY", "QUANTITY", "ORDINAL", "CARDINAL"})
 
 
-def _is_name(mention: Mapping[str, str]) -> bool:
+def _is_name(mention: LocatedEntity) -> bool:
     """Numbers and dates identify nothing that two documents could share."""
-    return mention["type"] not in _NUMERIC_TYPES
+    return mention.type not in _NUMERIC_TYPES

@@ -13,13 +13,18 @@ from graph.mentions import build_mention_facts
 from graph.ontology import Relation, document, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
 from parley.ballots import BallotRound, SealedBallot
+from parley.events.base import Event
+from parley.events.chat import MessageAnswered, MessageSent
+from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported, EntitiesFound, FileEvent
+from parley.events.project import DocumentShared
+from parley.events.twin import Corrected, Disclosed, PreferenceStated, Retracted, TimeBooked, VerdictRemembered
 from parley.identity import derive_id, person_group, project_group, twin_address
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode, EpisodeKind, select
 from parley.options import Option
 from parley.profile.base import Edge, EdgeKind
 from parley.profile.calendars import Busy
 from parley.profile.conditions import TextConstraint
-from parley.profile.entries import Correction, Statement
+from parley.profile.entries import Statement
 from parley.profile.tastes import Preference
 from parley.proposals import Proposal
 from parley.records import Attribute, Entity, Fact, Value
@@ -63,37 +68,35 @@ _HARD_CONSTRAINT_PRECEDENCE = 1 << 40  # above any offset into a document
 def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) -> list[Fact]:
     """Convert events of `twin/<person>` to facts of the group `person-<person>`, in order."""
     episodes = list(episodes)
-    facts = [] if all(_is_answer(each) or _is_from_room(each) for each in episodes) else [build_twin_fact(person, name)]
+    facts = [] if all(_is_generated(each.event) for each in episodes) else [build_twin_fact(person, name)]
     owner = twin(person, name)
     for episode in episodes:
-        match episode.kind:
-            case EpisodeKind.PREFERENCE:
-                facts += _build_preference_facts(owner, episode)
-            case EpisodeKind.CORRECTION:
-                corrected = Correction.model_validate(episode.payload).preferences
+        event = episode.event
+        match event:
+            case PreferenceStated(statement=statement):
+                facts += _build_preference_facts(owner, episode, statement)
+            case Corrected(statements=corrected):
                 facts += [_build_statement_fact(owner, id, statement) for id, statement in corrected.items()]
-            case EpisodeKind.BUSY:
-                facts.append(_build_busy_fact(owner, episode))
-            case EpisodeKind.CALENDAR if "live_id" not in episode.payload:  # A live one can become stale.
-                facts.append(_build_free_fact(owner, episode))
-            case EpisodeKind.DOCUMENT:
-                facts.append(_build_authored_fact(person_group(person), owner, episode))
-            case EpisodeKind.MENTIONS:
-                facts += build_mention_facts(person_group(person), episode)
-            case EpisodeKind.CHAT_TURN if not _is_answer(episode):
-                facts.append(_build_chat_fact(owner, episode))
+            case AppointmentImported(busy=busy):
+                facts.append(_build_busy_fact(owner, episode, busy))
+            case CalendarCovered(live_id=None):  # A live one can become stale.
+                facts.append(_build_free_fact(owner, episode, event))
+            case DocumentImported():
+                facts.append(_build_authored_fact(person_group(person), owner, episode, event))
+            case EntitiesFound():
+                facts += build_mention_facts(person_group(person), episode, event)
+            case MessageSent():
+                facts.append(_build_chat_fact(owner, episode, event))
             case _:
                 pass
     return facts
 
 
-def _is_answer(episode: Episode) -> bool:
-    return episode.kind is EpisodeKind.CHAT_TURN and episode.payload["role"] == "twin"
-
-
-def _is_from_room(episode: Episode) -> bool:
-    is_verdict = episode.key.startswith(("verdict:", "retracted:verdict:"))
-    return is_verdict or episode.kind in (EpisodeKind.DISCLOSURE, EpisodeKind.BOOKING)
+def _is_generated(event: Event) -> bool:
+    """Return whether the twin or a room caused an event, rather than the person."""
+    if isinstance(event, Retracted):
+        return event.room is not None
+    return isinstance(event, MessageAnswered | VerdictRemembered | Disclosed | TimeBooked)
 
 
 def build_twin_fact(person: str, name: str) -> Fact:
@@ -160,8 +163,7 @@ def _build_end_marker(fact: Fact, key: str) -> Fact:
     return fact.model_copy(update=marker)
 
 
-def _build_preference_facts(owner: Entity, episode: Episode) -> list[Fact]:
-    statement = Statement.model_validate(episode.payload, extra="ignore")
+def _build_preference_facts(owner: Entity, episode: Episode, statement: Statement) -> list[Fact]:
     fact = _build_statement_fact(owner, str(episode.id), statement)
     facts = [fact, *(_build_end_marker(fact, key) for key in statement.supersedes if key != fact.slot)]
     if statement.span is None:
@@ -180,8 +182,7 @@ def _build_preference_facts(owner: Entity, episode: Episode) -> list[Fact]:
     return [*facts, mention]
 
 
-def _build_busy_fact(owner: Entity, episode: Episode) -> Fact:
-    busy = _parse_payload(Busy, episode.payload)
+def _build_busy_fact(owner: Entity, episode: Episode, busy: Busy) -> Fact:
     start, end = busy.start.astimezone(UTC), busy.end.astimezone(UTC)
     status = "may be away" if busy.unsure else "is busy"
     return Fact(
@@ -198,9 +199,9 @@ def _build_busy_fact(owner: Entity, episode: Episode) -> Fact:
     )
 
 
-def _build_free_fact(owner: Entity, episode: Episode) -> Fact:
+def _build_free_fact(owner: Entity, episode: Episode, covered: CalendarCovered) -> Fact:
     """Mark the period that a calendar covers as free. Time after it is unknown."""
-    start, end = (datetime.fromisoformat(episode.payload[name]).astimezone(UTC) for name in ("start", "end"))
+    start, end = covered.start.astimezone(UTC), covered.end.astimezone(UTC)
     return Fact(
         group=person_group(owner.key),
         source=owner,
@@ -215,25 +216,24 @@ def _build_free_fact(owner: Entity, episode: Episode) -> Fact:
     )
 
 
-def _build_authored_fact(group: str, author: Entity, episode: Episode) -> Fact:
-    payload = episode.payload
+def _build_authored_fact(group: str, author: Entity, episode: Episode, file: FileEvent) -> Fact:
     return Fact(
         group=group,
         source=author,
         relation=Relation.AUTHORED,
-        target=document(payload["sha256"], payload["name"]),
-        text=f"{author.name} shared the document {payload['name']}",
+        target=document(file.sha256, file.name),
+        text=f"{author.name} shared the document {file.name}",
         slot="",
         valid_at=episode.occurred_at,
         evidence_id=str(episode.id),
     )
 
 
-def _build_chat_fact(owner: Entity, episode: Episode) -> Fact:
+def _build_chat_fact(owner: Entity, episode: Episode, message: MessageSent) -> Fact:
     """Record that someone chatted with the twin, without the text. Each turn supersedes the last in its session."""
-    sender = str(episode.payload["sender"])
+    sender = message.sender
     speaker = user(sender, owner.name if sender == owner.key else sender)
-    session = str(episode.payload["session_id"])
+    session = message.session_id
     return Fact(
         group=person_group(owner.key),
         source=speaker,
@@ -267,10 +267,9 @@ def build_project_facts(
         *(fact for each in episodes if each.version >= since for fact in _build_revision_facts(project, each)),
         *(
             _build_authored_fact(
-                project_group(project), _build_twin_node(str(episode.payload["person"]), names), episode
+                project_group(project), _build_twin_node(episode.event.person, names), episode, episode.event
             )
-            for episode in episodes
-            if episode.kind is EpisodeKind.DOCUMENT and "person" in episode.payload
+            for episode in select(episodes, DocumentShared)
         ),
         *(fact for ballot in ballots for fact in _build_vote_facts(project, ballot, labels[ballot.stream], names)),
         *build_debate_facts(episodes, names or {}, since),

@@ -9,8 +9,9 @@ from uuid import uuid4
 from ingestion.connectors.base import Connector
 from ingestion.parsers.base import RejectedInputError
 from memory.journal.connections import ConnectionKey, ConnectionStore, SourceConnection
+from parley.events.imports import CalendarCovered
 from parley.identity import new_transaction, twin_address
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from parley.ports import Clock, Journal
 from parley.profile.calendars import derive_live_id
 
@@ -71,12 +72,11 @@ async def end_coverage(journal: Journal, source: ConnectionKey, now: datetime, o
     Args:
         outage: The ID of the outage that made it stale, which is recorded once. None if it was disconnected.
     """
-    at, live_id = now.isoformat(), derive_live_id(source.kind, source.name)
+    live_id = derive_live_id(source.kind, source.name)
     draft = Draft(
         stream=twin_address(source.person),
-        kind=EpisodeKind.CALENDAR,
         key=f"calendar-ended:{outage or uuid4().hex}",
         occurred_at=now,
-        payload={"start": at, "end": at, "name": "", "live_id": live_id, "is_stale": outage is not None},
+        event=CalendarCovered(start=now, end=now, live_id=live_id, is_stale=outage is not None),
     )
     await journal.append([draft], new_transaction())

@@ -30,7 +30,7 @@ from ingestion.events.normalise import build_document_drafts, mark_private
 from ingestion.events.removals import build_calendar_retractions, list_cancelled_series
 from ingestion.events.shared_context import build_shared_drafts
 from ingestion.events.statements import build_statement_drafts, collect_sources
-from ingestion.events.tiers import is_queued, needs_tiers, split_recent
+from ingestion.events.tiers import needs_tiers, split_recent
 from ingestion.events.versions import ItemVersion, find_private_items, find_settled, reconcile_versions
 from ingestion.extraction.llm import measure_source
 from ingestion.extraction.triage import trim_context
@@ -51,9 +51,11 @@ from memory.journal.events import AfterAppend, ItemSelection, PostgresJournal
 from memory.journal.registry import Person, Registry
 from memory.journal.uploads import FileContents, FileJob, FileKey
 from parley.errors import IngestionError, RequestError, SyncError
+from parley.events.base import ByteRange
+from parley.events.imports import ChunkImported, DocumentImported, ItemImported
 from parley.extraction import Author, ExtractedStatement, PreferenceExtractor, SourceText
 from parley.identity import twin_address
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, select, select_events
 from parley.log import bind_scope
 from parley.ports import Clock
 from parley.profile.entries import ProfileEntry
@@ -66,7 +68,6 @@ _DRAFTS_PER_COMMIT = 1000
 _ITEMS_PER_COMMIT = 250  # Each with its extracted statements.
 _DEFERRED_PER_COMMIT = 2000
 _CHUNKS_PER_COMMIT = 20
-_PRIVATE_QUOTES = "private_quotes"
 MAX_ATTEMPTS = 5
 
 
@@ -203,11 +204,6 @@ def preview_file(name: str, data: bytes, person: Person, stores: IngestionStores
     )
 
 
-def _is_legacy(document: Episode) -> bool:
-    """Whether the document was imported before profiles were typed, when its statements had other keys."""
-    return _PRIVATE_QUOTES not in document.payload
-
-
 @dataclass
 class _FileImport:
     """One import in progress."""
@@ -226,17 +222,17 @@ class _FileImport:
         borders = ChunkBoundaries(self.stores.tokens, await self._load_chunk_ends())
         drafts = await asyncio.to_thread(build_document_drafts, document, upload, self.stores.wordpieces, borders)
         await self.stores.documents.report_contents(self.job, summarize_contents(document, upload, items, drafts))
-        chunks = [draft for draft in drafts if draft.kind is EpisodeKind.CHUNK]
+        chunks = select(drafts, ChunkImported)
         self.source = document.source
         self.total = len(chunks) + len(document.items) + len(document.stated) + len(document.events)
-        head = [draft for draft in drafts if draft.kind is not EpisodeKind.CHUNK]
+        head = [draft for draft in drafts if not isinstance(draft.event, ChunkImported)]
         known, new = await self._split_known(document.items, items)
         sizes = {item: measure_source(trim_context(source)) for item in new if (source := items.build_source(item))}
         chars = sum(sizes.values()) + sum(map(measure_source, collect_sources(document, upload)))
         await self.stores.backlog.report_size(self.job, self.source, self.total, chars)
-        event = await self._append_document(head, document, upload)
+        private_quotes = await self._append_document(head, document, upload)
         for batch in batched(chunks, _CHUNKS_PER_COMMIT):
-            await self._append_drafts([mark_private(chunk, event.payload.get(_PRIVATE_QUOTES, ())) for chunk in batch])
+            await self._append_drafts([mark_private(chunk, private_quotes) for chunk in batch])
             await self._report_progress(len(batch))
         if await self._is_tiered(list(sizes)):
             await self._defer_items(new, items, sizes)
@@ -244,46 +240,39 @@ class _FileImport:
             for batch in batched(new, _ITEMS_PER_COMMIT):
                 await self._append_items(batch, items, upload)
         await self._pass_known(known, items)
-        is_repeated_legacy = _is_legacy(event) and event.transaction_id != self.job.transaction_id
-        await self._append_versions(
-            [] if is_repeated_legacy else list(build_fact_versions(document, upload)), len(document.stated)
-        )
+        await self._append_versions(list(build_fact_versions(document, upload)), len(document.stated))
         await self._append_calendar(document, upload)
         return self.last_version
 
     async def _load_chunk_ends(self) -> list[int]:
         """Return the end offsets of the chunks journaled by an earlier import of this file."""
         stream, ends = twin_address(self.job.person), list[int]()
-        while chunk := await self.stores.journal.find(stream, f"chunk:{self.job.sha256}:{len(ends)}"):
-            ends.append(chunk.payload["end"])
-        return ends
+        while True:
+            chunk = await self.stores.journal.find(stream, f"chunk:{self.job.sha256}:{len(ends)}")
+            if chunk is None or not isinstance(chunk.event, ChunkImported):
+                return ends
+            ends.append(chunk.event.end)
 
     async def _append_document(
         self, drafts: Sequence[Draft], document: ParsedDocument, upload: UploadContext
-    ) -> Episode:
-        """Journal the document event, `drafts[0]`, in one commit with its statements, and return it as stored.
+    ) -> Sequence[ByteRange]:
+        """Journal the document event, `drafts[0]`, in one commit with its statements, and return its private quotes.
 
         The event thus proves that the text was extracted. That must not happen twice: an LLM would word its results
         differently, and entries that the person has removed would come back.
         """
-        event, *others = drafts
+        first, *others = drafts
         async with self.stores.lock_profile(self.job.person):
-            sources = [] if await self._is_extracted(event) else collect_sources(document, upload)
-            statements = build_statement_drafts(document, upload, await self._extract(sources, upload.person))
-            spans = (draft.payload["span"] for draft in statements if draft.payload["private"])
-            payload = event.payload | {_PRIVATE_QUOTES: [[span["start"], span["end"]] for span in spans]}
-            events = [event.model_copy(update={"payload": payload}), *others, *statements]
-            stored = await self.stores.journal.append(events, self.job.transaction_id)
+            is_extracted = await self.stores.journal.find(first.stream, first.key) is not None
+            sources = [] if is_extracted else collect_sources(document, upload)
+            stated = build_statement_drafts(document, upload, await self._extract(sources, upload.person))
+            statements = [draft.event.statement for draft in stated]
+            quotes = [(each.span.start, each.span.end) for each in statements if each.private and each.span]
+            first = first.replace(event=first.event.replace(private_quotes=quotes))
+            stored = await self.stores.journal.append([first, *others, *stated], self.job.transaction_id)
         self._track_version(stored)
         await self._share(drafts)
-        return stored[0]
-
-    async def _is_extracted(self, document: Draft) -> bool:
-        stored = await self.stores.journal.find(document.stream, document.key)
-        if stored is not None and _is_legacy(stored) and stored.transaction_id == self.job.transaction_id:
-            # An upgrade interrupted this import, and earlier versions journaled the statements last.
-            return await self.stores.journal.has_key_prefix(document.stream, f"preference:{self.job.sha256}:")
-        return stored is not None
+        return select_events(stored, DocumentImported)[0].private_quotes
 
     async def _extract(self, sources: Sequence[SourceText], author: Author) -> Sequence[ExtractedStatement]:
         if not sources:
@@ -366,7 +355,9 @@ class _FileImport:
         for tier, members in tiers.items():
             for batch in batched(members, _DEFERRED_PER_COMMIT):
                 versions = [items.build_version(item, (), deferred=True) for item in batch]
-                own = {each.item: sizes[item] for item, each in zip(batch, versions, strict=True) if item in sizes}
+                own = {
+                    each.revision.item: sizes[item] for item, each in zip(batch, versions, strict=True) if item in sizes
+                }
                 await self._append_versions(versions, len(batch), partial(self.stores.backlog.add, self.job, tier, own))
             if tier == "recent":
                 await self.stores.start_extraction(self.job.person)
@@ -426,14 +417,14 @@ class _FileImport:
             stream = twin_address(self.job.person)  # Their statements may have arrived since `earlier` was read.
             earlier = [*earlier, *await self.stores.journal.read_items(stream, list_item_ids(versions))]
         private = find_private_items(earlier, extracted)
-        stored = {each.key: each.payload["text"] for each in earlier if each.kind is EpisodeKind.ITEM}
-
-        def is_shareable(draft: Draft) -> bool:
-            text = draft.payload.get("text")
-            is_erased = stored.get(draft.key, text) != text
-            return not (is_queued(draft) or is_erased or (draft.payload["item"], text) in private)
-
-        await self._share([each.drafts[0] for each in versions if is_shareable(each.drafts[0])])
+        stored = {each.key: each.event.text for each in select(earlier, ItemImported)}
+        shareable: list[Draft] = []
+        for draft in select((each.drafts[0] for each in versions), ItemImported):
+            item = draft.event
+            is_erased = stored.get(draft.key, item.text) != item.text
+            if not (item.is_queued or is_erased or (item.revision.item, item.text) in private):
+                shareable.append(draft)
+        await self._share(shareable)
 
     async def _append_drafts(self, drafts: Sequence[Draft]) -> None:
         for batch in batched(drafts, _DRAFTS_PER_COMMIT):

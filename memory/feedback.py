@@ -1,10 +1,11 @@
 """Journal queries across streams: twins' recommendations and votes, and people's own decisions."""
 
-from psycopg.rows import class_row
-
-from memory.postgres import SQL, Connection, Postgres
+from memory.journal.events import parse_event
+from memory.postgres import Postgres
+from parley.events.chat import AnswerRated
+from parley.events.twin import ChoiceMade, Corrected, Disclosed, Recommended, TwinEvent
 from parley.identity import parse_owner, twin_address
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode, select
 from parley.profile.decisions import Decision
 
 _MAX_VOTES = 5_000
@@ -17,22 +18,19 @@ class FeedbackStore:
     def __init__(self, postgres: Postgres) -> None:
         self._postgres = postgres
 
-    async def list_events(self, kind: EpisodeKind, person: str | None = None) -> list[Episode]:
-        """List events of one kind, ordered by person, then oldest first.
+    async def list_events[E: Recommended | ChoiceMade | Corrected | AnswerRated](
+        self, kind: type[E], person: str | None = None
+    ) -> list[Episode[E]]:
+        """List the events of one class, of one `person` or of everybody, ordered by person, then oldest first."""
+        return await self._fetch(kind, "feedback_events", kind=kind.get_kind(), stream=person and twin_address(person))
 
-        Args:
-            kind: Recommendation, choice, correction or rating.
-            person: Whose events to list; None for everyone's.
-        """
-        return await self._fetch_events("feedback_events", kind=kind.value, stream=person and twin_address(person))
-
-    async def list_disclosures(self, person: str) -> list[Episode]:
+    async def list_disclosures(self, person: str) -> list[Episode[Disclosed]]:
         """Return what a person's twin sent to rooms, the newest first."""
-        return await self._fetch_events("disclosures", stream=twin_address(person), most=_MAX_VOTES)
+        return await self._fetch(Disclosed, "disclosures", stream=twin_address(person), most=_MAX_VOTES)
 
-    async def find_recommendation(self, id: str) -> Episode | None:
+    async def find_recommendation(self, id: str) -> Episode[Recommended] | None:
         """Return the event that recorded a recommendation, or None if the ID is unknown."""
-        return next(iter(await self._fetch_events("recommendation", key=f"recommendation:{id}")), None)
+        return next(iter(await self._fetch(Recommended, "recommendation", key=f"recommendation:{id}")), None)
 
     async def list_shared_votes(self, project: str, room: str = "") -> dict[str, list[Decision]]:
         """Return the votes that people cast themselves in a project's unsealed rooms.
@@ -45,10 +43,10 @@ class FeedbackStore:
             By person, their last vote on each subject, oldest first, without reasons or withdrawn votes.
         """
         votes: dict[str, list[Decision]] = {}
-        for stream, payload in reversed(
-            await self._postgres.fetch_all("shared_votes", project=project, room=room, most=_MAX_VOTES)
+        for vote in reversed(
+            await self._fetch(ChoiceMade, "shared_votes", project=project, room=room, most=_MAX_VOTES)
         ):
-            votes.setdefault(parse_owner(stream), []).append(Decision.model_validate(payload))
+            votes.setdefault(parse_owner(vote.stream), []).append(vote.event.decision)
         return votes
 
     async def list_twin_scores(self, person: str | None = None) -> list[dict[str, dict[str, float]]]:
@@ -62,9 +60,5 @@ class FeedbackStore:
             rooms.setdefault(room, {})[voter] = scores or {}
         return list(rooms.values())
 
-    async def _fetch_events(self, name: str, **parameters: object) -> list[Episode]:
-        async def work(connection: Connection) -> list[Episode]:
-            cursor = connection.cursor(row_factory=class_row(Episode))
-            return await (await cursor.execute(SQL[name], parameters)).fetchall()
-
-        return await self._postgres.run(work)
+    async def _fetch[E: TwinEvent](self, kind: type[E], query: str, /, **parameters: object) -> list[Episode[E]]:
+        return select(map(parse_event, await self._postgres.fetch_all(query, **parameters)), kind)

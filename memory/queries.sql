@@ -51,8 +51,7 @@ ON CONFLICT (address) DO UPDATE SET head = stream.head;
 -- name: write_events
 WITH given AS (
     SELECT * FROM jsonb_to_recordset(%(events)s) AS given (
-        stream text, place bigint, id uuid, kind text, key text, occurred_at timestamptz, payload text, projected boolean,
-        content text
+        stream text, place bigint, id uuid, kind text, key text, occurred_at timestamptz, payload text, projected boolean
     )
 ), moved AS (
     INSERT INTO stream (address, head, transaction_id)
@@ -71,9 +70,10 @@ WITH given AS (
     INSERT INTO chat_message (
         id, person, session_id, message_id, sender, role, turn, ts, content, project, version, transaction_id
     )
-    SELECT id, split_part(stream, '/', 2), body ->> 'session_id', body ->> 'message_id', body ->> 'sender', body ->> 'role',
-           (body ->> 'turn')::int, occurred_at, content, body ->> 'project', version, %(transaction_id)s
-    FROM placed WHERE kind = 'chat_turn'
+    SELECT id, split_part(stream, '/', 2), body ->> 'session_id', body ->> 'message_id', coalesce(body ->> 'sender', stream),
+           body ->> 'role', (body ->> 'turn')::int, occurred_at, coalesce(body ->> 'content', body #>> '{answer,text}'),
+           body ->> 'project', version, %(transaction_id)s
+    FROM placed WHERE kind IN ('message_sent', 'message_answered')
 ), queued AS (
     INSERT INTO outbox (stream, version, transaction_id)
     SELECT stream, version, %(transaction_id)s FROM placed WHERE projected ORDER BY stream, version
@@ -81,26 +81,19 @@ WITH given AS (
 SELECT address, before, pg_notify('journal', address) FROM moved;
 
 -- name: events_by_key
-SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,
-       CASE WHEN c.id IS NULL THEN e.payload ELSE e.payload || jsonb_build_object('content', c.content) END AS payload
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM unnest(%(streams)s::text[], %(keys)s::text[]) AS wanted (stream, key)
-JOIN event e ON e.stream = wanted.stream AND e.key = wanted.key
-LEFT JOIN chat_message c ON c.id = e.id;
+JOIN event e ON e.stream = wanted.stream AND e.key = wanted.key;
 
 -- name: events_after
-SELECT n, e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,
-       CASE WHEN e.kind <> 'chat_turn' THEN e.payload
-            ELSE e.payload || coalesce((SELECT jsonb_build_object('content', content) FROM chat_message WHERE id = e.id), '{}')
-       END
+SELECT n, e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM unnest(%(stream)s::text[], %(after)s::bigint[], %(limit)s::bigint[]) WITH ORDINALITY AS call (address, seen, most, n),
      LATERAL (SELECT * FROM event WHERE stream = address AND version > seen ORDER BY version LIMIT most) e
 ORDER BY n, e.version;
 
 -- name: event_by_id
-SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,
-       CASE WHEN c.id IS NULL THEN e.payload ELSE e.payload || jsonb_build_object('content', c.content) END AS payload
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e
-LEFT JOIN chat_message c ON c.id = e.id
 WHERE e.id = %(id)s;
 
 -- name: trail_of_entry
@@ -108,15 +101,13 @@ SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.trans
 FROM event cited JOIN event e ON e.stream = cited.stream
 WHERE cited.id = %(id)s::text::uuid AND (
     e.version = cited.version
-    OR e.kind = 'preference' AND e.version < cited.version
-       AND (e.payload -> 'value' = cited.payload -> 'value' OR e.payload -> 'slot' = cited.payload -> 'slot')
-    OR e.kind = 'retracted' AND (e.payload -> 'ids' ? %(id)s OR e.payload -> 'restores' ? %(id)s)
-    OR e.kind = 'correction' AND e.payload -> 'evidence' ? %(id)s)
+    OR e.kind = 'preference_stated' AND e.version < cited.version
+       AND e.payload #> '{statement,value}' = cited.payload #> '{statement,value}'
+    OR e.kind IN ('retracted', 'forgotten', 'corrected') AND (e.payload -> 'ids' ? %(id)s OR e.payload -> 'restores' ? %(id)s))
 ORDER BY e.version;
 
 -- name: last_turns
-SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,
-       e.payload || jsonb_build_object('content', c.content) AS payload
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM chat_message c
 JOIN event e ON e.id = c.id
 WHERE c.person = %(person)s AND c.session_id = %(session_id)s
@@ -126,9 +117,6 @@ LIMIT %(last)s;
 -- name: last_turn
 SELECT (SELECT turn FROM chat_message WHERE person = %(person)s AND session_id = %(session_id)s ORDER BY version DESC LIMIT 1),
        (SELECT max(ts) FROM chat_message WHERE person = %(person)s);
-
--- name: has_key
-SELECT 1 FROM event WHERE stream = %(stream)s AND starts_with(key, %(prefix)s) LIMIT 1;
 
 -- name: stream_head
 SELECT head FROM stream WHERE address = %(address)s;
@@ -163,33 +151,34 @@ GROUP BY n, most;
 -- name: feedback_events
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
 FROM event
-WHERE kind IN ('recommendation', 'choice', 'correction', 'rating') AND kind = %(kind)s
+WHERE kind IN ('recommended', 'choice_made', 'corrected', 'answer_rated') AND kind = %(kind)s
   AND (%(stream)s::text IS NULL OR stream = %(stream)s)
 ORDER BY stream, version;
 
 -- name: disclosures
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
 FROM event
-WHERE stream = %(stream)s AND kind = 'disclosure'
+WHERE stream = %(stream)s AND kind = 'disclosed'
 ORDER BY version DESC LIMIT %(most)s;
 
 -- name: recommendation
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
 FROM event
-WHERE kind = 'recommendation' AND key = %(key)s;
+WHERE kind = 'recommended' AND key = %(key)s;
 
 -- People's own votes in a project's rooms, without their reasons: each one's last, unless they withdrew it.
 -- name: shared_votes
-SELECT e.stream, e.payload - 'why'
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,
+       (e.payload - 'own_words') #- '{decision,why}'
 FROM event e
-WHERE e.kind = 'choice' AND e.payload ->> 'shared_in' = %(project)s
-  AND (split_part(e.payload ->> 'subject', '#', 1) = 'room/' || %(room)s::text
-       OR EXISTS (SELECT FROM event u WHERE u.stream = split_part(e.payload ->> 'subject', '#', 1) AND u.key = 'unsealed'))
+WHERE e.kind = 'choice_made' AND e.payload #>> '{decision,shared_in}' = %(project)s
+  AND (split_part(e.payload #>> '{decision,subject}', '#', 1) = 'room/' || %(room)s::text
+       OR EXISTS (SELECT FROM event u WHERE u.stream = split_part(e.payload #>> '{decision,subject}', '#', 1) AND u.key = 'unsealed'))
   AND NOT EXISTS (
     SELECT FROM event later
-    WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('choice', 'correction')
-      AND (later.payload ->> 'subject' = e.payload ->> 'subject'
-           OR later.payload -> 'evidence' ? e.id::text AND later.payload ->> 'change' IN ('not_me', 'not_any_more', 'private')))
+    WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('choice_made', 'corrected')
+      AND (later.payload #>> '{decision,subject}' = e.payload #>> '{decision,subject}'
+           OR later.payload -> 'ids' ? e.id::text AND later.payload ->> 'change' IN ('not_me', 'not_any_more', 'private')))
   AND NOT EXISTS (
     SELECT FROM event gone WHERE gone.stream = e.stream AND gone.key = 'retracted:withdrawn:' || e.id)
 ORDER BY e.recorded_at DESC, e.version DESC, e.stream
@@ -225,8 +214,8 @@ ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s OFFSET %(offset)s;
 SELECT person FROM invitation WHERE project = %(project)s ORDER BY person;
 
 -- name: list_notes
-SELECT id::text, payload FROM event
-WHERE stream = 'project/' || %(project)s AND kind = 'context' AND NOT payload ? 'sha256'
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event
+WHERE stream = 'project/' || %(project)s AND kind = 'note_added'
 ORDER BY version;
 
 -- name: list_decisions
@@ -260,11 +249,9 @@ ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s;
 WITH waiting AS (
     SELECT stream, min(version) AS version FROM outbox WHERE available_at > statement_timestamp() GROUP BY stream
 )
-SELECT o.id, o.attempts, e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,
-       CASE WHEN c.id IS NULL THEN e.payload ELSE e.payload || jsonb_build_object('content', c.content) END AS payload
+SELECT o.id, o.attempts, e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM outbox o
 JOIN event e ON e.stream = o.stream AND e.version = o.version
-LEFT JOIN chat_message c ON c.id = e.id
 LEFT JOIN waiting w ON w.stream = o.stream
 WHERE (w.version IS NULL OR o.version < w.version) AND o.stream <> ALL(%(but)s::text[])
 ORDER BY o.id
@@ -296,9 +283,7 @@ DELETE FROM outbox WHERE starts_with(stream, %(prefix)s);
 INSERT INTO outbox (stream, version, transaction_id)
 SELECT e.stream, e.version, %(transaction_id)s
 FROM event e
-JOIN unnest(%(places)s::text[], %(kinds)s::text[]) AS projected (place, kind)
-    ON projected.place = split_part(e.stream, '/', 1) AND projected.kind = e.kind
-WHERE starts_with(e.stream, %(prefix)s)
+WHERE starts_with(e.stream, %(prefix)s) AND e.kind = ANY(%(kinds)s::text[])
 ORDER BY e.stream, e.version;
 
 -- ────────────────────────────────────────────────────────────────── leases ──
@@ -640,14 +625,14 @@ RETURNING version;
 
 -- name: names_waiting
 SELECT count(*) FROM event e
-WHERE e.stream = 'twin/' || %(person)s AND e.kind IN ('chunk', 'item')
+WHERE e.stream = 'twin/' || %(person)s AND e.kind IN ('chunk_imported', 'item_imported')
   AND e.version > coalesce((SELECT n.version FROM names_found n WHERE n.person = %(person)s), 0);
 
 -- name: people_with_names_waiting
 SELECT p.uid FROM person p LEFT JOIN names_found n ON n.person = p.uid
 WHERE EXISTS (
     SELECT FROM event e
-    WHERE e.stream = 'twin/' || p.uid AND e.kind IN ('chunk', 'item') AND e.version > coalesce(n.version, 0))
+    WHERE e.stream = 'twin/' || p.uid AND e.kind IN ('chunk_imported', 'item_imported') AND e.version > coalesce(n.version, 0))
 ORDER BY p.uid;
 
 -- ──────────────────────────────────────────────────────────── dead letters ──
@@ -719,7 +704,7 @@ WHERE person = %(person)s AND kind = %(kind)s AND name = %(name)s;
 -- name: events_of_items
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e
-WHERE e.stream = %(stream)s AND e.payload ? 'item' AND e.payload ->> 'item' = ANY(%(items)s::text[])
+WHERE e.stream = %(stream)s AND item_of(e.payload) = ANY(%(items)s::text[])
 ORDER BY e.version;
 
 -- name: events_of_kinds
@@ -738,7 +723,7 @@ ORDER BY e.version;
 -- name: busy_of_calendar
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e
-WHERE e.stream = %(stream)s AND e.kind = 'busy' AND e.payload ->> 'calendar' = %(calendar)s
+WHERE e.stream = %(stream)s AND e.kind = 'appointment_imported' AND e.payload ->> 'calendar' = %(calendar)s
 ORDER BY e.version;
 
 -- The sessions with turns since their last summary.
@@ -747,7 +732,7 @@ SELECT c.person, c.session_id, max(c.version), count(*)
 FROM chat_message c
 WHERE c.version > coalesce((
     SELECT max((e.payload ->> 'up_to')::bigint) FROM event e
-    WHERE e.stream = 'twin/' || c.person AND e.kind = 'summary' AND e.payload ->> 'item' = 'session:' || c.session_id
+    WHERE e.stream = 'twin/' || c.person AND e.kind = 'session_summarised' AND item_of(e.payload) = 'session:' || c.session_id
 ), 0)
 GROUP BY c.person, c.session_id
 ORDER BY c.person, c.session_id;

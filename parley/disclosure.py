@@ -38,7 +38,7 @@ class DisclosureSettings(Value):
 
 
 class DisclosureChange(Value):
-    """A change to `DisclosureSettings`: the payload of a `consent` event.
+    """A change to `DisclosureSettings`.
 
     An entry set to None follows its category.
     """
@@ -85,7 +85,7 @@ BRIEF_PREFIX = "brief-"
 
 
 class DisclosureRecord(Value):
-    """What a twin sent to one room: the payload of a `disclosure` event.
+    """What a twin sent to one room.
 
     Attributes:
         audience: The other participants, and the person who opened the room.
@@ -98,7 +98,7 @@ class DisclosureRecord(Value):
     project: str
     room: str
     audience: tuple[str, ...]
-    room_size: int | None = Field(default=None, exclude_if=lambda size: size is None)
+    room_size: int | None = None
     open_ballot: bool = False
     named: tuple[str, ...] = ()
     limits: tuple[LimitUse, ...] = ()

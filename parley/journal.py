@@ -1,8 +1,8 @@
 """An event with its place in the journal."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from enum import StrEnum
-from typing import TYPE_CHECKING, Annotated, Any, Generic, Self, cast, override
+from typing import TYPE_CHECKING, Annotated, Any, Generic, Self, TypeGuard, overload, override
 from uuid import UUID
 
 from pydantic import AwareDatetime, Field, TypeAdapter, ValidationError, model_validator
@@ -17,28 +17,6 @@ from parley.records import Value
 class EpisodeKind(StrEnum):
     """The type of a journal event, which determines the schema of its payload."""
 
-    CHAT_TURN = "chat_turn"
-    DOCUMENT = "document"
-    CHUNK = "chunk"
-    PREFERENCE = "preference"
-    EXTRACTION = "extraction"
-    BUSY = "busy"
-    BOOKING = "booking"
-    CALENDAR = "calendar"
-    ITEM = "item"
-    MENTIONS = "mentions"
-    RETRACTED = "retracted"
-    SUMMARY = "summary"
-    CONTEXT = "context"
-    RECOMMENDATION = "recommendation"
-    CHOICE = "choice"
-    CORRECTION = "correction"
-    RATING = "rating"
-    MEMORY = "memory"
-    CONSENT = "consent"
-    DISCLOSURE = "disclosure"
-    ERASED = "erased"
-    # a room's phases
     CHARTER = "charter"
     PROJECT_CONTEXT = "project_context"
     CONCESSIONS = "concessions"
@@ -145,6 +123,20 @@ class Episode(Draft[E], Generic[E]):
         def __init__(self, *, event: E = ..., **fields: Any) -> None: ...
 
 
-def select[Selected: JournalEvent](episodes: Iterable[Episode], *types: type[Selected]) -> "list[Episode[Selected]]":
-    """Return the episodes whose event has one of these types, in their order."""
-    return [cast("Episode[Selected]", each) for each in episodes if isinstance(each.event, types)]
+@overload
+def select[Selected: JournalEvent](records: Iterable[Episode], *types: type[Selected]) -> "list[Episode[Selected]]": ...
+@overload
+def select[Selected: JournalEvent](records: Iterable[Draft], *types: type[Selected]) -> "list[Draft[Selected]]": ...
+def select(records: Iterable[Draft], *types: type[JournalEvent]) -> Sequence[Draft]:
+    """Return the episodes or drafts whose event has one of these types, in their order."""
+    return [each for each in records if isinstance(each.event, types)]
+
+
+def has_event[Selected: JournalEvent](episode: Episode, type: type[Selected]) -> "TypeGuard[Episode[Selected]]":
+    """Return whether an episode's event has this type. Unlike `isinstance`, this narrows the episode itself."""
+    return isinstance(episode.event, type)
+
+
+def select_events[Selected: JournalEvent](records: Iterable[Draft], *types: type[Selected]) -> list[Selected]:
+    """Like `select`, but return the bare events."""
+    return [each.event for each in select(records, *types)]

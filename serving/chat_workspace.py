@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from textwrap import shorten
 
 from actors.chat.tool_schemas import CastVote, OpenRoom, Recommend
-from actors.chat.workspace import OwnBallotReport, PageLink, ToolResult
+from actors.chat.workspace import OwnBallotReport, ToolResult
 from actors.twin_actor import OpenFactory
 from memory.journal.registry import Project
 from negotiation.config import RoomRequest
@@ -13,6 +13,7 @@ from negotiation.journal import build_opening
 from negotiation.people.mandate import Mandate
 from negotiation.people.submissions import Submission
 from negotiation.publication import Reader
+from parley.answers import PageLink
 from parley.ballots import SealedPosition, SealedStance
 from parley.errors import RequestError
 from parley.identity import derive_id, new_transaction, parse_owner, room_address

@@ -14,10 +14,10 @@ from memory.backlog.store import BacklogStore
 from memory.encoders.bpe import count_tokens
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.journal.events import PostgresJournal
+from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.extraction import Author
 from parley.extras import has_extra
 from parley.identity import twin_address
-from parley.journal import EpisodeKind
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.settings import Settings
@@ -54,7 +54,7 @@ def build_ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -
 
 async def _load_entries(journal: PostgresJournal, author: Author) -> Sequence[ProfileEntry]:
     """Fold the entries from the journal. The twin's own profile may lag behind a file that was just imported."""
-    kinds = (EpisodeKind.PREFERENCE, EpisodeKind.CORRECTION, EpisodeKind.RETRACTED)
+    kinds = (PreferenceStated, Corrected, Retracted, Forgotten)
     fold = ProfileFold(author.uid, author.name, author.timezone)
     fold.read(await journal.read_kinds(twin_address(author.uid), kinds))
     return fold.profile.current

@@ -7,7 +7,7 @@ from functools import partial
 from actors.directory import TwinHandle
 from actors.stores_host import Stores
 from actors.twin_actor import OpenFactory
-from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
+from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from memory.accounts.links import LinkStore
 from memory.accounts.sessions import SessionStore
 from memory.feedback import FeedbackStore
@@ -15,6 +15,7 @@ from memory.quotas import Quotas
 from negotiation.parsing.interface import QuestionParser
 from negotiation.parsing.job import build_parser
 from parley.errors import RequestError
+from parley.events.chat import MessageSent
 from parley.journal import Draft
 from parley.liveness import CachedCall
 from serving.auth.rate_limits import RateLimiter, StreamSlots
@@ -69,9 +70,9 @@ class Replica:
         """Return a handle to the twin of the person with this UID."""
         return self.directory.twin(person)
 
-    async def build_chat_drafts(self, turn: ChatTurnInput) -> list[Draft]:
+    async def build_message_draft(self, turn: ChatTurnInput) -> Draft[MessageSent]:
         """Build a chat turn's journal events in a thread, so that other streams keep flowing."""
-        return await asyncio.get_running_loop().run_in_executor(self._executor, build_chat_drafts, turn)
+        return await asyncio.get_running_loop().run_in_executor(self._executor, build_message_draft, turn)
 
     async def close(self) -> None:
         """Stop background work and close the connections."""

@@ -9,11 +9,10 @@ from collections.abc import Iterable, Sequence, Set
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from actors.chat.answer import Answer, PendingCommand
 from actors.chat.confirmation import describe_confidential, describe_entries
 from actors.chat.evidence import cite_entries, contains_words, describe_entry, is_source
 from actors.chat.interface import AnswerRequest, Command, CommandTarget, Selection
-from actors.chat.retraction import Remainder, Retraction, preview_drafts
+from actors.chat.retraction import build_forgetting_drafts, list_exchange_ids, preview_drafts
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import TwinDependencies
 from actors.profile.attribution import may_answer_for_owner
@@ -21,11 +20,14 @@ from actors.profile.corrections import fingerprint_sentence, fingerprint_stateme
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from actors.profile.validity import is_outdated
+from parley.answers import Answer, PendingCommand
 from parley.errors import RetrievalError
+from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
+from parley.events.twin import Forgotten, PreferenceStated, Remainder
 from parley.extraction import ProfileUpdate
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, select_events
 from parley.profile.claims import identify_claim
-from parley.profile.entries import ProfileEntry
+from parley.profile.entries import ProfileEntry, Statement
 from parley.records import Evidence, Memory
 from parley.text.quotation import quote_text, split_quotable
 from parley.text.words import measure_overlap, split_words
@@ -75,9 +77,9 @@ class CommandRunner:
 
     command: Command
     request: AnswerRequest
-    message: Episode
+    message: Episode[MessageSent]
     recorded: ProfileUpdate
-    turns: Sequence[Episode]
+    turns: Sequence[Episode[ChatTurn]]
     fresh: Sequence[Memory]
     fold: ProfileFold
     dependencies: TwinDependencies
@@ -179,15 +181,16 @@ class CommandRunner:
             return set(pending.keys)
         if split_words(self._lead_in) or (self.recorded.entries and self.command.action == "keep_private"):
             return {*_split_sentences(self._lead_in), *(entry.id for entry in self.recorded.entries)}
-        if len(self.turns) < 2 or self.turns[-1].payload["role"] != "twin":
+        answer = _get_last_answer(self.turns)
+        if answer is None or len(self.turns) < 2:
             return set()
-        previous, answer = self.turns[-2], Answer.from_turn(self.turns[-1])
+        previous = self.turns[-2]
         if str(previous.id) in self.fold.forgotten:
             return set()
         if answer.evidence and not answer.recorded:
             return {key for each in answer.evidence for key in (each.id, *_split_sentences(each.quote))}
         stated = (entry.id for entry in self.fold.profile.entries if entry.stated_at == previous.occurred_at)
-        return {*_split_sentences(previous.payload["content"]), *stated}
+        return {*_split_sentences(previous.event.content), *stated}
 
     @property
     def _lead_in(self) -> str:
@@ -197,7 +200,7 @@ class CommandRunner:
 
     def _decline(self, answer: Answer) -> CommandResult:
         """Change nothing, except that a request to forget is itself forgotten."""
-        return CommandResult(answer, self._retract(Retraction()) if self.command.action == "forget" else ())
+        return CommandResult(answer, self._retract(Forgotten()) if self.command.action == "forget" else ())
 
     def _ask_confirmation(self, targets: Sequence[CommandTarget], sources: Sequence[_Source]) -> Answer:
         keys = tuple(target.key for target in targets)
@@ -236,9 +239,9 @@ class CommandRunner:
         event_ids, left = _cut_sentences([each for each in sources if each.event_id != str(self.message.id)], sentences)
         ids = (*(entry.id for entry in entries), *event_ids)
         in_files = {key for each in affected if each.evidence.source_file for key in each.sentences.keys() & sentences}
-        retraction = Retraction(
+        retraction = Forgotten(
             ids=ids,
-            left=tuple(left),
+            remainders=tuple(left),
             silenced=tuple(sorted(in_files | fingerprint_statements(entry for entry in entries if entry.source_file))),
             projects=tuple(sorted(set(self.fold.projects.values()))) if files else (),
             restorable=ids,
@@ -251,31 +254,31 @@ class CommandRunner:
             (ids or files) and CAN_BE_UNDONE,
         )
         text = " ".join(part for part in parts if isinstance(part, str))
-        kept = (ProfileEntry.model_validate(copy.payload | {"id": str(copy.id)}, extra="ignore") for copy in copies)
+        kept = (ProfileEntry(**dict(copy.event.statement), id=str(copy.id)) for copy in copies)
         answer = Answer(text=text, evidence=cite_entries(kept))
         return CommandResult(answer, [*self._retract(retraction, sentences, claims), *copies])
 
     async def _undo(self) -> CommandResult:
         buffer = self.fold.undo_buffer
-        event = await self.dependencies.journal.find_by_id(buffer.event) if buffer and self.request.can_undo else None
-        if event is None or "restorable" not in event.payload:
+        stored = await self.dependencies.journal.find_by_id(buffer.event) if buffer and self.request.can_undo else None
+        if stored is None or not isinstance(stored.event, Forgotten):
             return CommandResult(Answer(text=_TOO_LATE))
-        undone = Retraction.model_validate(event.payload, extra="ignore")
-        retraction = Retraction(
-            ids=(str(event.id), *undone.copies),
-            left=tuple(each for each in undone.left if each.said_at == event.occurred_at.isoformat()),
+        undone = stored.event
+        undo = Forgotten(
+            ids=(str(stored.id), *undone.copies),
+            remainders=tuple(each for each in undone.remainders if each.said_at == stored.occurred_at),
             projects=undone.projects,
-            undoes=str(event.id),
+            undoes=str(stored.id),
             restores=undone.restorable,
         )
-        return CommandResult(Answer(text="Undone: I remember it again."), self._retract(retraction))
+        return CommandResult(Answer(text="Undone: I remember it again."), self._retract(undo))
 
     def _retract(
-        self, retraction: Retraction, sentences: Set[str] = frozenset(), claims: Set[object] = frozenset()
+        self, retraction: Forgotten, sentences: Set[str] = frozenset(), claims: Set[object] = frozenset()
     ) -> list[Draft]:
         """Add this message to a retraction, and keep whatever it says besides the command and the forgotten claims."""
         rest = " ".join(text for key, text in _split_sentences(self._rest).items() if key not in sentences)
-        left = [Remainder(text=rest, said_at=self.message.occurred_at.isoformat())] if rest else []
+        left = [Remainder(text=rest, said_at=self.message.occurred_at)] if rest else []
         tainted = [entry for entry in self.recorded.entries if not contains_words(self._rest, entry.quote)]
         copies = [
             self._copy_entry(entry)
@@ -284,8 +287,13 @@ class CommandRunner:
                 contains_words(self.command.quote, entry.quote) or entry.is_ending or identify_claim(entry) in claims
             )
         ]
-        changes = {"ids": (*retraction.ids, *(entry.id for entry in tainted)), "left": (*retraction.left, *left)}
-        return [*retraction.model_copy(update=changes).build_drafts(self.message), *copies]
+        ids = [*retraction.ids, *(entry.id for entry in tainted), *list_exchange_ids(self.message)]
+        complete = retraction.replace(
+            ids=tuple(dict.fromkeys(ids)),
+            remainders=(*retraction.remainders, *left),
+            awaits_erasure=retraction.undoes is None,
+        )
+        return [*build_forgetting_drafts(self.message, complete), *copies]
 
     @property
     def _rest(self) -> str:
@@ -296,30 +304,42 @@ class CommandRunner:
         was_current = any(entry.id == each.id for each in self.recorded.ended)
         return entry.is_ending or was_current or not is_outdated(entry, self.fold.profile)
 
-    def _copy_entry(self, entry: ProfileEntry) -> Draft:
-        quote = entry.value.describe(self.fold.timezone)
-        return Draft(
-            stream=self.message.stream,
-            kind=EpisodeKind.PREFERENCE,
-            key=f"spared:{self.message.id}:{entry.id}",
-            occurred_at=entry.valid_from,
-            payload=self.fold.statements.get(entry.id, entry).model_dump(mode="json", exclude={"id", "superseded_at"})
-            | {"quote": quote},
-        )
+    def _copy_entry(self, entry: ProfileEntry, original: PreferenceStated | None = None) -> Draft[PreferenceStated]:
+        """State an entry again without its words. The copy is shared and erased with the `original`, if given."""
+        fields = dict(self.fold.statements.get(entry.id, entry))
+        fields["quote"] = entry.value.describe(self.fold.timezone)
+        statement = Statement.model_validate(fields, extra="ignore")
+        if original is None:
+            event = PreferenceStated(statement=statement)
+        else:
+            event = PreferenceStated(
+                statement=statement, project=original.project, revision=original.revision, copy_of=entry.id
+            )
+        key = make_copy_key(self.message, entry.id)
+        return Draft(stream=self.message.stream, key=key, occurred_at=entry.valid_from, event=event)
 
-    async def _copy_with_origin(self, entry: ProfileEntry) -> Draft:
-        """A copy from a file is shared and erased with its original. A copy from a message outlives it."""
-        copy = self._copy_entry(entry)
-        if not entry.source_file or (original := await self.dependencies.journal.find_by_id(entry.id)) is None:
-            return copy
-        origin = {name: original.payload[name] for name in ("project", "item", "sha256") if name in original.payload}
-        return copy.model_copy(update={"payload": copy.payload | origin | {"spared_from": entry.id}})
+    async def _copy_with_origin(self, entry: ProfileEntry) -> Draft[PreferenceStated]:
+        """A copy from a file stays tied to its original. A copy from a message outlives it."""
+        stored = await self.dependencies.journal.find_by_id(entry.id) if entry.source_file else None
+        if stored and isinstance(stored.event, PreferenceStated):
+            return self._copy_entry(entry, stored.event)
+        return self._copy_entry(entry)
 
 
-def find_pending(turns: Sequence[Episode]) -> PendingCommand | None:
+def make_copy_key(message: Episode[MessageSent], entry_id: str) -> str:
+    """Return the key of the event by which a command keeps an entry whose words it forgets."""
+    return f"spared:{message.id}:{entry_id}"
+
+
+def find_pending(turns: Sequence[Episode[ChatTurn]]) -> PendingCommand | None:
     """Return the command that the last of these turns asks to confirm."""
-    pending = turns[-1].payload.get("pending") if turns else None
-    return PendingCommand.model_validate(pending) if pending else None
+    answer = _get_last_answer(turns)
+    return answer.pending if answer else None
+
+
+def _get_last_answer(turns: Sequence[Episode[ChatTurn]]) -> Answer | None:
+    answered = select_events(turns[-1:], MessageAnswered)
+    return answered[0].answer if answered else None
 
 
 def _split_sentences(text: str) -> dict[str, str]:
@@ -358,7 +378,7 @@ def _cut_sentences(sources: Iterable[_Source], sentences: Set[str]) -> tuple[lis
         if all(sentences.isdisjoint(part.sentences) for part in parts):
             continue
         rests = [
-            Remainder(text=text, said_at=part.evidence.valid_from.isoformat())
+            Remainder(text=text, said_at=part.evidence.valid_from)
             for part in parts
             if (text := " ".join(text for key, text in part.sentences.items() if key not in sentences))
             if part.evidence.valid_from and not part.is_derived

@@ -5,10 +5,10 @@ Code writes this text in both modes, so it is always true.
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from actors.chat.answer import RecordedEntry
 from actors.chat.evidence import describe_entry
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
+from parley.answers import RecordedEntry
 from parley.extraction import ProfileUpdate
 from parley.profile.entries import ProfileEntry
 

@@ -3,10 +3,10 @@
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 from functools import partial
 
-from actors.chat.answer import Answer
-from actors.chat.commands import CommandRunner, find_pending
+from actors.chat.commands import CommandRunner, find_pending, make_copy_key
 from actors.chat.confirmation import (
     IMPORT_RUNNING,
     NOTHING_RECORDED,
@@ -26,9 +26,12 @@ from actors.profile.corrections import remove_withheld
 from actors.profile.fold import ProfileFold
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import build_memories, cite_memory
+from parley.answers import Answer
+from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
+from parley.events.twin import Forgotten
 from parley.extraction import ProfileUpdate
-from parley.identity import make_message_key, new_transaction, parse_planner_projects
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.identity import derive_id, make_chat_key, make_message_key, new_transaction, parse_planner_projects
+from parley.journal import Draft, Episode, select
 from parley.llm.tool_calling import parse_call
 from parley.ports import ToolCall
 from parley.profile.entries import ProfileEntry
@@ -45,6 +48,16 @@ def make_answer_channel(person: str, session_id: str, message_id: str) -> str:
     return f"tokens/{person}/{make_message_key(session_id, message_id)}"
 
 
+def build_answer_draft(message: Episode[MessageSent], answer: Answer, now: datetime) -> Draft[MessageAnswered]:
+    """Build the event that answers a message."""
+    sent = message.event
+    event = MessageAnswered(
+        project=sent.project, session_id=sent.session_id, message_id=sent.message_id, turn=sent.turn + 1, answer=answer
+    )
+    key = make_chat_key(sent.session_id, sent.message_id, "twin")
+    return Draft(stream=message.stream, key=key, occurred_at=max(now, message.occurred_at), event=event)
+
+
 class Conversation:
     """Answers messages. The twin commits what it returns; only a confirmed room or vote is written from here."""
 
@@ -52,12 +65,12 @@ class Conversation:
         self._principal, self._dependencies, self._retrieval = principal, dependencies, retrieval
 
     async def answer(
-        self, message: Episode, fold: ProfileFold, unprojected: Sequence[Episode], recorded: ProfileUpdate
+        self, message: Episode[MessageSent], fold: ProfileFold, unprojected: Sequence[Episode], recorded: ProfileUpdate
     ) -> tuple[Answer, Sequence[Draft]]:
         """Answer a message, and stream the text on its channel.
 
         Args:
-            message: A `chat_turn` event of the owner or of a guest.
+            message: A message of the owner or of a guest.
             fold: The profile, including what was extracted from the message.
             unprojected: Events that the projections do not have yet.
             recorded: What was extracted from the message.
@@ -65,10 +78,10 @@ class Conversation:
         Returns:
             The answer, and the events that must be committed with it.
         """
-        payload = message.payload
+        event = message.event
         sink = partial(
             self._dependencies.publish,
-            make_answer_channel(self._principal.uid, payload["session_id"], payload["message_id"]),
+            make_answer_channel(self._principal.uid, event.session_id, event.message_id),
         )
         search, fresh = await self._plan_search(message), self._build_memories(unprojected, message.version)
         found = await self._retrieve(search, fresh, fold)
@@ -77,8 +90,9 @@ class Conversation:
         if request.is_owner:
             request = _allow_commands(replace(request, recorded=recorded.entries), message, turns, fold)
         toolbox = Toolbox(self._dependencies, str(message.id), partial(self._search_again, search, fresh, fold))
-        if button := payload.get("tool"):
-            reply = Reply(kind="command", tool=parse_call(ToolCall(**button), BUTTON_TOOLS))
+        if event.tool:
+            call = ToolCall(name=event.tool.name, arguments=event.tool.arguments)
+            reply = Reply(kind="command", tool=parse_call(call, BUTTON_TOOLS))
         else:
             reply = await self._dependencies.answerer.answer(replace(request, tools=toolbox), sink)
         answer, drafts = _convert_reply(reply, found), list[Draft]()
@@ -92,7 +106,7 @@ class Conversation:
             result, drafts = await runner.run()
             await sink(result.text)
             fold, events = preview_drafts(fold, message, drafts)
-            answer, recorded = _join_answers(answer, result), _refresh_recorded(recorded, events, fold)
+            answer, recorded = _join_answers(answer, result), _refresh_recorded(recorded, message, fold)
             if command.question and not result.pending:
                 fresh += self._build_memories(events, fold.position + 1)
                 answer = _join_answers(
@@ -142,15 +156,15 @@ class Conversation:
         search = replace(search, text=query)
         return build_request(search, await self._retrieve(search, fresh, fold), fold, self._dependencies.clock.now())
 
-    async def _plan_search(self, message: Episode) -> RetrievalRequest:
-        payload, people = message.payload, self._dependencies.people
-        sender, projects = payload["sender"], None
+    async def _plan_search(self, message: Episode[MessageSent]) -> RetrievalRequest:
+        event, people = message.event, self._dependencies.people
+        sender, projects = event.sender, None
         if sender != self._principal.uid:
             ours = await people.get_memberships(self._principal.uid)
             theirs = await people.get_memberships(sender)
             projects = frozenset(ours & (theirs | parse_planner_projects(sender)))
         wide = self._dependencies.model is not None
-        return RetrievalRequest(payload["content"], payload["session_id"], str(message.id), sender, projects, wide)
+        return RetrievalRequest(event.content, event.session_id, str(message.id), sender, projects, wide)
 
     async def _retrieve(self, search: RetrievalRequest, fresh: Sequence[Memory], fold: ProfileFold) -> Retrieved:
         found = await self._retrieval.gather(search, partial(redact_memory, fold))
@@ -159,13 +173,12 @@ class Conversation:
 
     def _build_memories(self, events: Sequence[Episode], before: int) -> list[Memory]:
         """Build the memories of the messages before a journal version, and of what forgetting left of them."""
-        kinds = (EpisodeKind.CHAT_TURN, EpisodeKind.RETRACTED)
-        messages = [event for event in events if event.kind in kinds and event.version < before]
+        messages = [each for each in select(events, MessageSent, Forgotten) if each.version < before]
         return [as_stored(self._principal.uid, memory) for memory in build_memories(self._principal.uid, messages)]
 
     async def _report_changes(
         self,
-        message: Episode,
+        message: Episode[MessageSent],
         recorded: ProfileUpdate,
         confidential: Sequence[ProfileEntry],
         fold: ProfileFold,
@@ -177,7 +190,7 @@ class Conversation:
             sentences.append(describe_confidential(confidential, fold))
         if is_statement and not sentences:
             sentences.append(NOTHING_RECORDED)
-        if message.payload.get("edited"):
+        if message.event.is_edit:
             sentences.append(_EDITED)
         if importing := await self._dependencies.is_importing(self._principal.uid):
             sentences.append(IMPORT_RUNNING)
@@ -191,15 +204,16 @@ class Conversation:
         )
 
 
-def _precedes(turn: Episode, message: Episode) -> bool:
+def _precedes(turn: Episode[ChatTurn], message: Episode[MessageSent]) -> bool:
     """Messages are answered in order, so every answer belongs to an earlier message."""
-    return turn.payload["role"] == "twin" or turn.version < message.version
+    return turn.event.role == "twin" or turn.version < message.version
 
 
 def _allow_commands(
-    request: AnswerRequest, message: Episode, turns: Sequence[Episode], fold: ProfileFold
+    request: AnswerRequest, message: Episode[MessageSent], turns: Sequence[Episode[ChatTurn]], fold: ProfileFold
 ) -> AnswerRequest:
-    previous = [turn for turn in turns[-2:] if turn.payload["role"] == "person" and str(turn.id) not in fold.forgotten]
+    sent = select(turns[-2:], MessageSent)
+    previous = [turn for turn in sent if turn.event.role == "person" and str(turn.id) not in fold.forgotten]
     pending = find_pending(turns)
     return replace(
         request,
@@ -211,19 +225,19 @@ def _allow_commands(
     )
 
 
-def _keep_own_words(message: Episode) -> str:
+def _keep_own_words(message: Episode[MessageSent]) -> str:
     """Leave out pasted text, and a button's label, which may repeat what others wrote."""
-    parts = split_by_author(message.payload["content"], 0, message.payload.get("others", ()))
-    return "" if "tool" in message.payload else "\n".join(text for text, _, _, is_own in parts if is_own)
+    parts = split_by_author(message.event.content, 0, message.event.pasted)
+    return "" if message.event.tool else "\n".join(text for text, _, _, is_own in parts if is_own)
 
 
 def _find_newly_confidential(
-    message: Episode, turns: Sequence[Episode], fold: ProfileFold, reported: Sequence[Evidence]
+    message: Episode[MessageSent], turns: Sequence[Episode[ChatTurn]], fold: ProfileFold, reported: Sequence[Evidence]
 ) -> list[ProfileEntry]:
     """Return the previous message's entries if the privacy filter has made them confidential because of this one."""
-    if not message.payload.get("hushes"):
+    if not message.event.requests_secrecy:
         return []
-    previous = [turn.occurred_at for turn in turns if turn.payload["role"] == "person"][-1:]
+    previous = [turn.occurred_at for turn in turns if turn.event.role == "person"][-1:]
     known = {each.id for each in reported}
     return [
         entry
@@ -232,10 +246,10 @@ def _find_newly_confidential(
     ]
 
 
-def _refresh_recorded(recorded: ProfileUpdate, events: Sequence[Episode], fold: ProfileFold) -> ProfileUpdate:
+def _refresh_recorded(recorded: ProfileUpdate, message: Episode[MessageSent], fold: ProfileFold) -> ProfileUpdate:
     """Keep the changes that still stand after a command. An entry may have been replaced by its copy."""
     ids = {entry.id for entry in recorded.entries}
-    ids |= {str(event.id) for event in events if event.key.rpartition(":")[2] in ids}
+    ids |= {str(derive_id("episode", message.stream, make_copy_key(message, id))) for id in ids}
     ended = {entry.id for entry in recorded.ended}
     entries = tuple(entry for entry in fold.profile.entries if entry.id in ids)
     changes = {

@@ -3,31 +3,19 @@
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from typing import Any, Literal, Protocol, Self
+from typing import Protocol, Self
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from actors.chat.workspace import PageLink, ToolResult
+from actors.chat.workspace import ToolResult
+from parley.answers import Action, AnswerKind, PageLink, ProposedAction
 from parley.fallback import Fallback
 from parley.ports import ChatMessage, Tool
 from parley.profile.entries import Profile, ProfileEntry
 from parley.records import Evidence, Value
 from parley.style import StyleTally
 from parley.text.quotation import sanitise_name
-
-AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "command"]
-"""How an answer was made.
-
-- `generated`: written by the LLM.
-- `profile`: looked up in the typed profile, the calendar or past decisions.
-- `search`: passages that resemble the question. They may not answer it.
-- `unknown`: the twin does not know.
-- `recorded`: the message asked nothing, and the answer says what was recorded from it.
-- `command`: the result of a request to forget, to keep private, to undo, to open a room or to vote.
-"""
-
-Action = Literal["forget", "keep_private", "undo"]
 
 TextSink = Callable[[str], Awaitable[object]]
 """Receives provisional pieces of an answer while it is written."""
@@ -50,14 +38,6 @@ class ChatPassage:
     thread: str = ""
     private: bool = False
     superseded: Sequence[ProfileEntry] = ()
-
-
-class ProposedAction(Value):
-    """A call of `open_room` or `cast_vote` that runs only if the next message confirms it."""
-
-    id: str
-    name: str
-    arguments: dict[str, Any]
 
 
 class ToolRunner(Protocol):

@@ -1,9 +1,9 @@
 """Keyword search over the texts that were shared with a project."""
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
-from typing import Any
+from functools import partial
 
 from actors.dependencies import TwinDependencies
 from actors.profile.attribution import PROJECT
@@ -11,8 +11,9 @@ from actors.profile.corrections import remove_withheld
 from memory.retrieval.keyword_index import KeywordIndex
 from parley.context import ContextSource
 from parley.errors import RequestError, RetrievalError, SyncError
-from parley.identity import project_address
-from parley.journal import Episode, EpisodeKind
+from parley.events.project import DocumentShared, NoteAdded, PassageShared, SentencesWithheld
+from parley.identity import parse_owner, project_address
+from parley.journal import Episode, has_event, select, select_events
 from parley.records import Authorship, Evidence, Span
 from parley.text.credentials import has_credentials, redact_credentials
 from parley.text.quotation import sanitise_name
@@ -29,10 +30,11 @@ class SharedContext:
         self.undated: dict[str, datetime] = {}  # when each undated file was shared, by SHA-256
         self._lock = asyncio.Lock()
         self._positions: dict[str, int] = {}
-        self._texts: dict[str, dict[str, Episode]] = {}
+        self._texts: dict[str, dict[str, Episode[NoteAdded | PassageShared]]] = {}
         self._indices: dict[str, KeywordIndex] = {}
-        self._copies: dict[tuple[object, ...], str] = {}  # the indexed event ID, by file span
-        self._withheld: dict[str, dict[str, list[str]]] = {}  # person -> corrected entry -> fingerprints
+        self._copies: dict[tuple[str, Span], Episode[PassageShared]] = {}  # the indexed one, by project and place
+        self._common: set[tuple[str, Span]] = set()  # the places that several members claim as their own words
+        self._withheld: dict[str, dict[str, Sequence[str]]] = {}  # person -> cause -> fingerprints
 
     async def search(self, project: str, query: str, limit: int) -> list[Evidence]:
         """Return up to `limit` shared texts by keyword score, best first, or all if there are very few.
@@ -46,14 +48,11 @@ class SharedContext:
         scores = self._indices[project].search(query, limit=limit)
         if len(texts) <= max(_SMALL_PROJECT_TEXTS, limit):
             scores |= {id: 0.0 for id in texts if id not in scores}
-        found = [_cite_text(self._apply_corrections(texts[id]), score, self._person) for id, score in scores.items()]
-        uploaders = {texts[id].payload.get("person") for id in scores}
-        names = {uid: await self._load_name(uid) for uid in {each.speaker for each in found} & uploaders if uid}
-        return [
-            each.model_copy(update={"speaker": names[each.speaker]}) if each.speaker in names else each
-            for each in found
-            if each.quote
-        ]
+        found = [(texts[id], score) for id, score in scores.items()]
+        passages = select_events((text for text, _ in found), PassageShared)
+        names = {uid: await self._load_name(uid) for uid in {each.person for each in passages}}
+        cited = [self._cite_text(text, score, names) for text, score in found]
+        return [each for each in cited if each.quote]
 
     async def _load_name(self, uid: str) -> str:
         try:
@@ -61,32 +60,62 @@ class SharedContext:
         except (RequestError, SyncError):  # they have left, or the registry is unavailable
             return uid
 
-    def _apply_corrections(self, text: Episode) -> Episode:
-        """Remove the sentences that the uploader has since disowned, ended or made private."""
-        withheld = set[str]().union(*self._withheld.get(text.payload.get("person", ""), {}).values())
-        return text.model_copy(
-            update={"payload": text.payload | {"text": remove_withheld(text.payload["text"], withheld)}}
+    def _cite_text(self, text: Episode[NoteAdded | PassageShared], score: float, names: Mapping[str, str]) -> Evidence:
+        """Leave out the sentences that the uploader has since disowned, ended or made private."""
+        event = text.event
+        cite = partial(Evidence, id=str(text.id), source="context", valid_from=text.occurred_at, score=score)
+        if isinstance(event, NoteAdded):
+            return cite(quote=event.text, whose="unknown", speaker=PROJECT)
+        whose, speaker = self._attribute_passage(parse_owner(text.stream), event)
+        withheld = set[str]().union(*self._withheld.get(event.person, {}).values())
+        return cite(
+            quote=remove_withheld(_read_passage(event), withheld),
+            whose=whose,
+            speaker=speaker and names.get(speaker, speaker),
+            source_file=event.name,
+            span=event.span,
         )
 
-    def _index_text(self, project: str, text: Episode) -> None:
-        """Index one copy per file span, preferably the reader's. Text that several claim is the project's."""
-        texts, index, id, payload = self._texts[project], self._indices[project], str(text.id), text.payload
-        for superseded in payload.get("replaces", ()):
+    def _attribute_passage(self, project: str, passage: PassageShared) -> tuple[Authorship, str | None]:
+        """Return authorship and speaker as this twin sees them. Of a quotation, only the uploader is known."""
+        if (project, passage.span) in self._common:
+            return "other", PROJECT
+        if passage.speaker is None:
+            return "unknown", passage.person
+        if passage.speaker == passage.person == self._person:
+            return "own", None
+        return "other", passage.speaker
+
+    def _apply(self, project: str, episode: Episode) -> None:
+        event = episode.event
+        if has_event(episode, NoteAdded):
+            self._index_text(project, episode, episode.event.text, replaces=episode.event.replaces)
+        elif has_event(episode, PassageShared):
+            self._index_passage(project, episode)
+        elif isinstance(event, DocumentShared) and not event.is_dated:
+            self.undated.setdefault(event.sha256, episode.occurred_at)
+        elif isinstance(event, SentencesWithheld):
+            self._withheld.setdefault(event.person, {})[event.cause] = event.fingerprints
+
+    def _index_passage(self, project: str, passage: Episode[PassageShared]) -> None:
+        """Index one copy per place in a file, preferably the reader's."""
+        place = (project, passage.event.span)
+        earlier = self._copies.get(place, passage)
+        claimants = {each.person for each in (passage.event, earlier.event) if each.speaker == each.person}
+        if len(claimants) > 1:
+            self._common.add(place)
+        kept = self._copies[place] = passage if passage.event.person == self._person else earlier
+        self._index_text(project, kept, _read_passage(kept.event), replaces=[str(earlier.id)])
+
+    def _index_text(
+        self, project: str, episode: Episode[NoteAdded | PassageShared], text: str, replaces: Sequence[str]
+    ) -> None:
+        texts, index = self._texts[project], self._indices[project]
+        for superseded in replaces:
             texts.pop(superseded, None)
             index.remove(superseded)
-        location = (project, payload.get("sha256", id), payload.get("start"), payload.get("end"))
-        if (earlier := texts.get(self._copies.get(location, id))) is not None:
-            claimed = {
-                each.get("speaker") for each in (payload, earlier.payload) if each.get("speaker") == each.get("person")
-            }
-            del texts[str(earlier.id)]
-            index.remove(str(earlier.id))
-            text = text if payload.get("person") == self._person else earlier
-            if len(claimed) > 1 or earlier.payload.get("speaker") == PROJECT:
-                text = text.model_copy(update={"payload": text.payload | {"speaker": PROJECT}})
-        self._copies[location] = id = str(text.id)
-        texts[id] = text
-        index.add(id, text.payload["text"])
+        texts[str(episode.id)] = episode
+        index.add(str(episode.id), text)
 
     async def _catch_up(self, project: str) -> None:
         self._texts.setdefault(project, {})
@@ -96,13 +125,7 @@ class SharedContext:
                 project_address(project), after=self._positions.get(project, 0)
             ):
                 for episode in episodes:
-                    if episode.kind is EpisodeKind.CONTEXT:
-                        self._index_text(project, _redact_document(episode))
-                    elif episode.kind is EpisodeKind.DOCUMENT and episode.payload.get("undated"):
-                        self.undated.setdefault(episode.payload["sha256"], episode.occurred_at)
-                    elif episode.kind is EpisodeKind.CORRECTION:
-                        payload = episode.payload
-                        self._withheld.setdefault(payload["person"], {})[payload["entry"]] = payload["withheld"]
+                    self._apply(project, episode)
                 self._positions[project] = episodes[-1].version
         except SyncError as error:
             raise RetrievalError(f"the shared texts of {project} cannot be read: {error}", retryable=True) from error
@@ -110,55 +133,20 @@ class SharedContext:
 
 def search_shared_documents(events: Sequence[Episode], query: str, limit: int) -> list[ContextSource]:
     """Return up to `limit` passages from a project's events, oldest first: the best matches, then the newest."""
-    corrections = (each.payload for each in events if each.kind is EpisodeKind.CORRECTION)
-    withheld = set[str]().union(*{(each["person"], each["entry"]): each["withheld"] for each in corrections}.values())
-    texts = {str(each.id): each for each in events if each.kind is EpisodeKind.CONTEXT and "sha256" in each.payload}
+    latest = {(each.person, each.cause): each.fingerprints for each in select_events(events, SentencesWithheld)}
+    withheld = set[str]().union(*latest.values())
+    texts = {str(each.id): each for each in select(events, PassageShared)}
     index = KeywordIndex()
     for id, each in texts.items():
-        index.add(id, each.payload["text"])
+        index.add(id, each.event.text)
     found = list(dict.fromkeys([*index.search(query, limit=limit), *reversed(texts)]))[:limit]
     return [
-        ContextSource(source=str(each.id), quote=text, origin="document", source_file=each.payload.get("name"))
+        ContextSource(source=str(each.id), quote=text, origin="document", source_file=each.event.name)
         for each in sorted((texts[id] for id in found), key=lambda each: (each.occurred_at, each.version))
-        if (text := remove_withheld(_redact_document(each).payload["text"], withheld))
+        if (text := remove_withheld(_read_passage(each.event), withheld))
     ]
 
 
-def _redact_document(episode: Episode) -> Episode:
-    """Redact credentials that earlier versions shared in documents. Direct project notes are kept."""
-    payload = episode.payload
-    if "sha256" not in payload or not has_credentials(payload["text"]):
-        return episode
-    return episode.model_copy(update={"payload": payload | {"text": redact_credentials(payload["text"])}})
-
-
-def _cite_text(episode: Episode, score: float, reader: str) -> Evidence:
-    payload = episode.payload
-    whose, speaker = _attribute_text(payload, reader)
-    span = None
-    if "sha256" in payload:
-        span = Span(document=payload["sha256"], start=payload["start"], end=payload["end"], page=payload.get("page"))
-    return Evidence(
-        id=str(episode.id),
-        source="context",
-        quote=payload["text"],
-        source_file=payload.get("name"),
-        valid_from=episode.occurred_at,
-        span=span,
-        whose=whose,
-        speaker=speaker,
-        score=score,
-    )
-
-
-def _attribute_text(payload: dict[str, Any], reader: str) -> tuple[Authorship, str | None]:
-    """Return authorship and speaker from the point of view of `reader`.
-
-    Without a `speaker`, only the uploader is known: the text is a quotation, or was shared by an earlier version.
-    """
-    uploader, speaker = payload.get("person"), payload.get("speaker")
-    if uploader is None:
-        return "unknown", PROJECT
-    if speaker is None:
-        return "unknown", None if uploader == reader and "speaker" not in payload else uploader
-    return ("own", None) if speaker == uploader == reader else ("other", speaker)
+def _read_passage(passage: PassageShared) -> str:
+    """Redact any credential that the import did not recognise. In a note, one is shared on purpose."""
+    return redact_credentials(passage.text) if has_credentials(passage.text) else passage.text

@@ -7,71 +7,36 @@ from collections.abc import Iterable, Sequence
 
 from actors.dependencies import ChatJournal
 from actors.profile.fold import ProfileFold
+from parley.events.chat import MessageSent
+from parley.events.project import SentencesWithheld
+from parley.events.twin import Forgotten
 from parley.identity import derive_id, make_chat_key, parse_owner, project_address
-from parley.journal import Draft, Episode, EpisodeKind
-from parley.records import Value
+from parley.journal import Draft, Episode, select
 
 
-class Remainder(Value):
-    """What is left of a message after part of it was forgotten. `said_at` is in ISO 8601."""
-
-    text: str
-    said_at: str
-
-
-class Retraction(Value):
-    """What one message takes back.
-
-    Attributes:
-        ids: Events that go entirely.
-        left: The parts of those events that stay.
-        silenced: Fingerprints of sentences that stay in a file but are no longer used.
-        projects: The projects that may hold copies of those sentences.
-        restorable: The `ids` that an undo brings back.
-        copies: Entries that were written again without the forgotten words. An undo removes them.
-        undoes: The ID of the retraction that this one undoes.
-        restores: The events that this one brings back.
-    """
-
-    ids: tuple[str, ...] = ()
-    left: tuple[Remainder, ...] = ()
-    silenced: tuple[str, ...] = ()
-    projects: tuple[str, ...] = ()
-    restorable: tuple[str, ...] = ()
-    copies: tuple[str, ...] = ()
-    undoes: str | None = None
-    restores: tuple[str, ...] = ()
-
-    def build_drafts(self, message: Episode) -> list[Draft]:
-        """Build the `retracted` event and a correction for each project.
-
-        The message and its answer name what is forgotten, so they are retracted too.
-        """
-        item, at = f"forgotten:{message.id}", message.occurred_at
-        answer_key = make_chat_key(message.payload["session_id"], message.payload["message_id"], "twin")
-        ids = [*self.ids, str(message.id), str(derive_id("episode", message.stream, answer_key))]
-        payload = self.model_dump(mode="json") | {"item": item, "asked": True, "ids": list(dict.fromkeys(ids))}
-        if self.undoes is None:
-            payload["undoable"] = bool(self.restorable or self.silenced)
-        own = Draft(
-            stream=message.stream, kind=EpisodeKind.RETRACTED, key=f"retracted:{item}", occurred_at=at, payload=payload
-        )
-        notice = {"person": parse_owner(own.stream), "entry": self.undoes or str(own.id), "withheld": self.silenced}
-        notices = (
-            Draft(stream=stream, kind=EpisodeKind.CORRECTION, key=item, occurred_at=at, payload=notice)
-            for stream in map(project_address, self.projects)
-        )
-        return [own, *notices]
+def list_exchange_ids(message: Episode[MessageSent]) -> list[str]:
+    """Return the journal IDs of a message and of its answer, which need not exist yet."""
+    answer_key = make_chat_key(message.event.session_id, message.event.message_id, "twin")
+    return [str(message.id), str(derive_id("episode", message.stream, answer_key))]
 
 
-def build_edit_drafts(message: Draft, replaced: Sequence[str]) -> list[Draft]:
-    """Mark a message as edited, and retract the events of its earlier versions for good."""
-    item = f"edited:{message.id}"
-    payload = Retraction(ids=tuple(replaced)).model_dump(mode="json") | {"item": item, "asked": True, "undoable": False}
-    return [
-        message.model_copy(update={"payload": message.payload | {"edited": True}}),
-        message.model_copy(update={"kind": EpisodeKind.RETRACTED, "key": f"retracted:{item}", "payload": payload}),
+def build_forgetting_drafts(message: Episode[MessageSent], forgotten: Forgotten) -> list[Draft]:
+    """Build the twin's event for what a message takes back, and a notice for each project that may have a copy."""
+    key, at = f"forgotten:{message.id}", message.occurred_at
+    own = Draft(stream=message.stream, key=key, occurred_at=at, event=forgotten)
+    notice = SentencesWithheld(
+        person=parse_owner(own.stream), cause=forgotten.undoes or str(own.id), fingerprints=forgotten.silenced
+    )
+    notices = [
+        Draft(stream=project_address(each), key=key, occurred_at=at, event=notice) for each in forgotten.projects
     ]
+    return [own, *notices]
+
+
+def build_edit_draft(message: Draft[MessageSent], replaced: Sequence[str]) -> Draft[Forgotten]:
+    """Forget the events of an edited message's earlier versions for good."""
+    event = Forgotten(ids=tuple(replaced), awaits_erasure=True)
+    return Draft(stream=message.stream, key=f"edited:{message.id}", occurred_at=message.occurred_at, event=event)
 
 
 def preview_drafts(fold: ProfileFold, message: Episode, drafts: Iterable[Draft]) -> tuple[ProfileFold, list[Episode]]:
@@ -89,5 +54,10 @@ def preview_drafts(fold: ProfileFold, message: Episode, drafts: Iterable[Draft])
 
 async def load_restored(episodes: Sequence[Episode], journal: ChatJournal) -> list[Episode]:
     """Load the earlier events of the same stream that these events bring back."""
-    found = [await journal.find_by_id(event_id) for each in episodes for event_id in each.payload.get("restores", ())]
-    return [each for each in found if each is not None and each.stream == episodes[0].stream]
+    restored: list[Episode] = []
+    for undo in select(episodes, Forgotten):
+        for event_id in undo.event.restores:
+            found = await journal.find_by_id(event_id)
+            if found is not None and found.stream == undo.stream:
+                restored.append(found)
+    return restored

@@ -19,8 +19,11 @@ from memory.retrieval.namespace import MemoryQuery, Namespace
 from memory.retrieval.query import RewrittenQuery, rewrite_query
 from memory.retrieval.surroundings import find_surrounding
 from parley.errors import RetrievalError
+from parley.events.chat import ChatTurn, MessageSent
+from parley.events.imports import ItemImported
+from parley.events.twin import Retracted
 from parley.identity import derive_id, person_group, project_group
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode, select, select_events
 from parley.ports import NewMemory
 from parley.records import Evidence, Fact, Memory
 from parley.text.credentials import has_credentials
@@ -81,7 +84,7 @@ class Retrieved:
         undated: When each shared file without a date was uploaded, by SHA-256.
     """
 
-    turns: list[Episode] = field(default_factory=list[Episode])
+    turns: list[Episode[ChatTurn]] = field(default_factory=list[Episode[ChatTurn]])
     evidence: list[Evidence] = field(default_factory=list[Evidence])
     facts: list[Fact] = field(default_factory=list[Fact])
     missing: list[str] = field(default_factory=list[str])
@@ -138,7 +141,8 @@ class Retrieval:
 
     async def index_backlog(self, unprojected: Sequence[Episode]) -> None:
         """Make imported items searchable by keyword before they are embedded. Raises `RetrievalError`."""
-        events = [each for each in unprojected if each.version > self._indexed_version and _changes_item(each)]
+        # A request to forget is left to the fold, which hides its targets at once and can undo that.
+        events = [each for each in select(unprojected, ItemImported, Retracted) if each.version > self._indexed_version]
         for batch in batched(events, _INDEX_BATCH_SIZE):
             namespace = await self.load_namespace()
             if new_events := [each for each in batch if each.version > self._indexed_version]:
@@ -191,10 +195,8 @@ class Retrieval:
 
     async def _load_turns(self, request: RetrievalRequest, found: Retrieved) -> None:
         turns = await self._dependencies.journal.read_turns(self._principal.uid, request.session_id, _MAX_TURNS)
-        sent = {turn.payload["message_id"] for turn in turns if turn.payload["sender"] == request.asker}
-        found.turns = [
-            turn for turn in turns if str(turn.id) != request.event_id and turn.payload["message_id"] in sent
-        ]
+        sent = {each.message_id for each in select_events(turns, MessageSent) if each.sender == request.asker}
+        found.turns = [turn for turn in turns if str(turn.id) != request.event_id and turn.event.message_id in sent]
 
     async def _search_memories(self, request: RetrievalRequest, redact: Redactor, found: Retrieved) -> None:
         def is_ranked(memory: Memory) -> bool:
@@ -256,18 +258,13 @@ class Retrieval:
                 found.missing.append(f"project {project}")
 
 
-def _changes_item(event: Episode) -> bool:
-    """A request to forget is left to the fold, which hides its targets at once and can undo that."""
-    return event.kind is EpisodeKind.ITEM or (event.kind is EpisodeKind.RETRACTED and not event.payload.get("asked"))
-
-
 def _is_imported_message(memory: Memory) -> bool:
     return memory.metadata["domain"] == "message"
 
 
 def _is_question(memory: Memory) -> bool:
     """Earlier questions resemble a new one more than its answer does, so they come last, and only in a wide search."""
-    return memory.metadata["domain"] == "talk" and all(part.endswith("?") for part in split_quotable(memory.text))
+    return memory.metadata["domain"] == "chat" and all(part.endswith("?") for part in split_quotable(memory.text))
 
 
 def as_stored(person: str, new: NewMemory) -> Memory:

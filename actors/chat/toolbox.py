@@ -10,9 +10,8 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from itertools import chain, zip_longest
 
-from actors.chat.answer import Answer
 from actors.chat.evidence import cite_appointment, cite_entries, describe_entry
-from actors.chat.interface import AnswerRequest, ProposedAction
+from actors.chat.interface import AnswerRequest
 from actors.chat.offline.availability import describe_availability
 from actors.chat.offline.generator import DONT_KNOW
 from actors.chat.offline.search import search_passages
@@ -29,12 +28,14 @@ from actors.chat.tool_schemas import (
     Recommend,
     SearchMemory,
 )
-from actors.chat.workspace import OwnBallotReport, ToolResult
+from actors.chat.workspace import OwnBallotReport, ToolResult, join_results
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
+from parley.answers import Answer, ProposedAction
 from parley.ballots import SealedStance
 from parley.errors import RequestError, RetrievalError
-from parley.journal import Episode
+from parley.events.chat import MessageAnswered
+from parley.journal import Episode, select
 from parley.llm.tool_calling import parse_call
 from parley.ports import Tool, ToolCall
 from parley.records import Evidence
@@ -49,10 +50,10 @@ _MAX_OPTIONS, _MAX_QUOTE_CHARS = 24, 120
 
 def find_proposed(turns: Sequence[Episode], message: Episode) -> ProposedAction | None:
     """Return the action of the last of these turns, if the owner can have read it before they sent `message`."""
-    if not turns or not (action := (last := turns[-1]).payload.get("proposed")):
-        return None
-    is_current = last.version < message.version and message.occurred_at - last.occurred_at < _CONFIRMABLE_FOR
-    return ProposedAction.model_validate(action) if is_current else None
+    for last in select(turns[-1:], MessageAnswered):
+        if last.version < message.version and message.occurred_at - last.occurred_at < _CONFIRMABLE_FOR:
+            return last.event.answer.proposed
+    return None
 
 
 @dataclass(frozen=True)
@@ -109,18 +110,18 @@ class Toolbox:
                     return Answer(text=reply.text, kind=reply.kind, evidence=reply.evidence)
                 return Answer(text=DONT_KNOW, kind="unknown")
             case _:
-                return Answer.from_results("profile", await self._read_or_explain(tool, request))
+                return join_results("profile", await self._read_or_explain(tool, request))
 
     async def _act(self, tool: OpenRoom | CastVote | Confirm, request: AnswerRequest) -> Answer:
         workspace, proposed = await self.dependencies.open_workspace(), request.proposed
         if not isinstance(tool, Confirm):
             results = [await workspace.preview(request.asker, tool), ToolResult('Say "yes" to confirm.')]
             proposed = ProposedAction(id=self.event_id, name=tool.get_name(), arguments=tool.model_dump())
-            return Answer.from_results("command", results).model_copy(update={"proposed": proposed})
+            return join_results("command", results).model_copy(update={"proposed": proposed})
         if proposed is None or proposed.id != tool.id:
             return Answer(text=NOTHING_TO_CONFIRM, kind="command")
         action = parse_call(ToolCall(name=proposed.name, arguments=proposed.arguments), WRITING_TOOLS)
-        return Answer.from_results("command", [await workspace.execute(request.asker, action, proposed.id)])
+        return join_results("command", [await workspace.execute(request.asker, action, proposed.id)])
 
     async def _read_or_explain(self, tool: Tool, request: AnswerRequest) -> Sequence[ToolResult]:
         if not (request.is_owner or isinstance(tool, GUEST_TOOLS)):

@@ -14,6 +14,7 @@ from actors.profile.corrections import drop_forgotten_turns, fingerprint_stateme
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from graph.ontology import Relation
+from parley.events.chat import ChatTurn
 from parley.journal import Episode
 from parley.ports import ChatMessage
 from parley.profile.claims import identify_claim
@@ -91,12 +92,12 @@ class _View:
             for each in _drop_copies(self._quote_texts(allowed))
         ]
 
-    def build_history(self, turns: Sequence[Episode]) -> list[ChatMessage]:
+    def build_history(self, turns: Sequence[Episode[ChatTurn]]) -> list[ChatMessage]:
         """Return the turns without forgotten messages and without the answers that may repeat them."""
         return [
-            ChatMessage(role="assistant" if turn.payload["role"] == "twin" else "user", content=text)
+            ChatMessage(role="assistant" if turn.event.role == "twin" else "user", content=text)
             for turn in drop_forgotten_turns(turns, self._fold.forgotten, self._withheld)
-            if (text := remove_withheld(turn.payload["content"], self._withheld))
+            if (text := remove_withheld(turn.event.content, self._withheld))
         ]
 
     def _convert_facts(self, found: Retrieved) -> Iterator[Evidence]:

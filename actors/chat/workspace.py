@@ -4,18 +4,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
-from pydantic import Field
-
 from actors.chat.tool_schemas import CastVote, OpenRoom, Recommend
+from parley.answers import Answer, AnswerKind, PageLink
 from parley.ballots import SealedStance
-from parley.records import Evidence, Value
-
-
-class PageLink(Value):
-    """A link to a view of the web page."""
-
-    label: str
-    fragment: str = Field(pattern="^#/", description="For example `#/rooms/ID`.")
+from parley.records import Evidence
 
 
 @dataclass(frozen=True)
@@ -62,3 +54,13 @@ class Workspace(Protocol):
     async def execute(self, person: str, action: OpenRoom | CastVote, key: str) -> ToolResult:
         """Carry out a confirmed action, at most once per `key`."""
         ...
+
+
+def join_results(kind: AnswerKind, results: Sequence[ToolResult]) -> Answer:
+    """Build an answer with one line for each tool result."""
+    return Answer(
+        text="\n".join(result.text for result in results),
+        kind=kind,
+        evidence=tuple({each.id: each for result in results for each in result.evidence}.values()),
+        links=tuple(dict.fromkeys(result.link for result in results if result.link)),
+    )

@@ -10,10 +10,13 @@ from typing import get_args
 from actors.profile.fold import ProfileFold
 from actors.profile.validity import is_repetition
 from parley.errors import RequestError
+from parley.events.chat import ChatTurn, MessageAnswered
+from parley.events.project import SentencesWithheld
+from parley.events.twin import Corrected, Forgotten
 from parley.identity import project_address, twin_address
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode
 from parley.profile.decisions import Decision
-from parley.profile.entries import Change, Correction, Profile, ProfileEntry, Statement
+from parley.profile.entries import Change, Profile, ProfileEntry, Statement
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.values import ProfileValue
 from parley.profile.work import Skill, SkillLevel
@@ -70,21 +73,18 @@ def build_correction(fold: ProfileFold, ids: Sequence[str], change: Change, key:
         key: The idempotency key of the events.
     """
     statements = {entry_id: fold.statements[entry_id] for entry_id in ids if entry_id in fold.statements}
-    correction = Correction(evidence=tuple(ids), change=change)
+    correction = Corrected(ids=tuple(ids), change=change)
     if change != "not_me":
         statements = {entry_id: _change_statement(each, change, at) for entry_id, each in statements.items()}
         decision = fold.profile.decisions.get(ids[0])
         decision = decision and _change_decision(decision, change, at)
-        correction = Correction(evidence=tuple(ids), change=change, preferences=statements, decision=decision)
-    stream, payload = twin_address(fold.person), correction.model_dump(mode="json")
-    own = Draft(stream=stream, kind=EpisodeKind.CORRECTION, key=f"correction:{key}", occurred_at=at, payload=payload)
-    drafts = [own, *_notify_projects(own, fold, statements, change)]
+        correction = Corrected(ids=tuple(ids), change=change, statements=statements, decision=decision)
+    own = Draft(stream=twin_address(fold.person), key=f"correction:{key}", occurred_at=at, event=correction)
+    drafts: list[Draft] = [own, *_notify_projects(own, fold, statements, change)]
     if change == "not_me":
         silenced = fingerprint_statements(each for each in statements.values() if each.origin != "form")
-        retraction = {"item": own.key, "asked": True, "ids": list(ids), "silenced": sorted(silenced)}
-        drafts.append(
-            own.model_copy(update={"kind": EpisodeKind.RETRACTED, "key": f"retracted:{key}", "payload": retraction})
-        )
+        forgotten = Forgotten(ids=tuple(ids), silenced=tuple(sorted(silenced)))
+        drafts.append(Draft(stream=own.stream, key=f"retracted:{key}", occurred_at=at, event=forgotten))
     return drafts
 
 
@@ -148,9 +148,10 @@ def _notify_projects(
         if entry_id in fold.projects:
             has_ended = statement.valid_until is not None and statement.valid_until <= own.occurred_at
             hidden = [statement] if change == "not_me" or statement.private or has_ended else []
-            payload = {"person": fold.person, "entry": entry_id, "withheld": sorted(fingerprint_statements(hidden))}
+            fingerprints = tuple(sorted(fingerprint_statements(hidden)))
+            event = SentencesWithheld(person=fold.person, cause=entry_id, fingerprints=fingerprints)
             stream = project_address(fold.projects[entry_id])
-            yield own.model_copy(update={"stream": stream, "key": f"{own.key}:{entry_id}", "payload": payload})
+            yield Draft(stream=stream, key=f"{own.key}:{entry_id}", occurred_at=own.occurred_at, event=event)
 
 
 def fingerprint_sentence(sentence: str) -> str:
@@ -176,7 +177,9 @@ def remove_withheld(text: str, withheld: Set[str]) -> str:
     return text
 
 
-def drop_forgotten_turns(turns: Sequence[Episode], forgotten: Set[str], withheld: Set[str]) -> list[Episode]:
+def drop_forgotten_turns(
+    turns: Sequence[Episode[ChatTurn]], forgotten: Set[str], withheld: Set[str]
+) -> list[Episode[ChatTurn]]:
     """Drop forgotten messages, their answers, and the answers that may repeat forgotten text.
 
     An answer without citations may come from anywhere, so it goes once a later turn is forgotten.
@@ -186,15 +189,17 @@ def drop_forgotten_turns(turns: Sequence[Episode], forgotten: Set[str], withheld
         forgotten: The IDs of forgotten events.
         withheld: Fingerprints of sentences that must not be repeated.
     """
-    forgotten_versions = {turn.payload["message_id"]: turn.version for turn in turns if str(turn.id) in forgotten}
+    forgotten_versions = {turn.event.message_id: turn.version for turn in turns if str(turn.id) in forgotten}
 
-    def may_repeat(answer: Episode) -> bool:
-        if not (cited := answer.payload["evidence"]):
-            return answer.version < max(forgotten_versions.values(), default=0)
+    def may_repeat(turn: Episode[ChatTurn]) -> bool:
+        if not isinstance(turn.event, MessageAnswered):
+            return False
+        cited = turn.event.answer.evidence
+        if not cited:
+            return turn.version < max(forgotten_versions.values(), default=0)
         return any(
-            each["id"].partition(":")[0] in forgotten or remove_withheld(each["quote"], withheld) != each["quote"]
+            each.id.partition(":")[0] in forgotten or remove_withheld(each.quote, withheld) != each.quote
             for each in cited
         )
 
-    kept = (turn for turn in turns if turn.payload["message_id"] not in forgotten_versions)
-    return [turn for turn in kept if not (turn.payload["role"] == "twin" and may_repeat(turn))]
+    return [turn for turn in turns if turn.event.message_id not in forgotten_versions and not may_repeat(turn)]

@@ -11,8 +11,9 @@ from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.validity import is_repetition
 from parley.disclosure import DisclosureChange, DisclosureLevel, DisclosureSettings, Permissions
 from parley.errors import RequestError
+from parley.events.twin import ConsentChanged
 from parley.identity import twin_address
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from parley.profile.base import DisclosureCategory
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.facts import Knowledge
@@ -254,10 +255,9 @@ def build_consent_drafts(fold: ProfileFold, change: DisclosureChange, key: str, 
     return [
         Draft(
             stream=twin_address(fold.person),
-            kind=EpisodeKind.CONSENT,
             key=f"consent:{key}:{number}",
             occurred_at=at,
-            payload=each.model_dump(mode="json"),
+            event=ConsentChanged(change=each),
         )
         for number, each in enumerate(changes)
     ]

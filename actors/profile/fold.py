@@ -8,14 +8,27 @@ from pydantic import BaseModel, Field
 from actors.profile.bookings import find_event_uid
 from actors.profile.validity import resolve_entries
 from actors.profile.voice import derive_tuning, extract_own_writing
-from parley.disclosure import DisclosureChange, DisclosureRecord, DisclosureSettings, LimitUse
-from parley.journal import Episode, EpisodeKind
+from parley.disclosure import DisclosureChange, DisclosureSettings, LimitUse
+from parley.events.base import ProjectScoped
+from parley.events.chat import AnswerRated, MessageSent
+from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported, ItemImported
+from parley.events.twin import (
+    ChoiceMade,
+    ConsentChanged,
+    Corrected,
+    Disclosed,
+    ExtractionFinished,
+    Forgotten,
+    PreferenceStated,
+    Retracted,
+    TimeBooked,
+)
+from parley.journal import Episode
 from parley.profile.bookings import Booking
-from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
+from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision
-from parley.profile.entries import Change, Correction, Profile, Statement
+from parley.profile.entries import Change, Profile, Statement
 from parley.profile.ratings import Rating
-from parley.records import Value
 from parley.style import StyleTally
 from parley.text.credentials import has_credentials
 
@@ -24,7 +37,7 @@ _MAX_LIMIT_USES = 2_000
 _ENOUGH_STYLE_TEXTS, _STYLE_SAMPLE_STEP = 1_000, 17  # after that many texts, every 17th imported one is counted
 
 
-class UndoBuffer(Value):
+class UndoBuffer(BaseModel):
     """What a twin has just forgotten, by journal ID, kept for as long as the person can undo that.
 
     Attributes:
@@ -41,7 +54,7 @@ class UndoBuffer(Value):
     silenced: frozenset[str]
 
 
-class _LastMessage(Value):
+class _LastMessage(BaseModel):
     """The person's latest message. Their next one may ask to keep its `entries` confidential.
 
     `announces_secret` means that the session opened with such a request, which then applies to the next message.
@@ -77,7 +90,7 @@ class FoldState(BaseModel):
     undated: dict[str, datetime] = Field(default_factory=dict)
     forgotten: frozenset[str] = frozenset()
     silenced: frozenset[str] = frozenset()
-    set_aside: UndoBuffer | None = None
+    undo_buffer: UndoBuffer | None = None
     disclosure: dict[str, DisclosureSettings] = Field(default_factory=dict)  # by project
     limit_uses: dict[str, tuple[LimitUse, ...]] = Field(default_factory=dict)  # by project
 
@@ -157,7 +170,7 @@ class ProfileFold:
     @property
     def undo_buffer(self) -> UndoBuffer | None:
         """What the latest undoable "forget" command removed, or None."""
-        return self.state.set_aside
+        return self.state.undo_buffer
 
     @property
     def profile(self) -> Profile:
@@ -215,152 +228,161 @@ class ProfileFold:
         return tuple(sorted(found, key=lambda each: (each.busy.start, each.evidence_id)))
 
     def _apply(self, episode: Episode) -> None:
-        state, event_id, payload = self.state, str(episode.id), episode.payload
-        match episode.kind:
-            case EpisodeKind.PREFERENCE:
-                self._add_statement(episode)
-            case EpisodeKind.CHAT_TURN if payload["role"] == "person":
-                self._add_message(episode)
-            case EpisodeKind.EXTRACTION:
-                state.unextracted = tuple(each for each in state.unextracted if each not in payload["evidence"])
-            case EpisodeKind.ITEM if payload.get("deferred"):
+        state, event_id, event = self.state, str(episode.id), episode.event
+        match event:
+            case PreferenceStated(statement=statement):
+                self._add_statement(episode, statement)
+            case MessageSent(role="person"):
+                self._add_message(episode, event)
+            case ExtractionFinished(source=source):
+                state.unextracted = tuple(each for each in state.unextracted if each != source)
+            case ItemImported(deferred=True):
                 state.has_deferred_items = True
-            case EpisodeKind.BUSY:
-                busy = Busy.model_validate(payload, extra="ignore")
-                state.busy[event_id] = KnownBusy(
-                    evidence_id=event_id, busy=busy, uid=find_event_uid(payload.get("item", ""))
-                )
-            case EpisodeKind.BOOKING:
-                self._add_booking(episode)
-                return  # not shared with its project, since it can reveal an optional person's ballot
-            case EpisodeKind.CALENDAR:
-                self._add_calendar(episode)
-            case EpisodeKind.DOCUMENT if payload.get("dated") is None:
-                state.undated[payload["sha256"]] = episode.occurred_at
-            case EpisodeKind.CHOICE:
-                decision = Decision.model_validate(payload)
-                others = {key: each for key, each in state.decisions.items() if each.subject != decision.subject}
-                state.decisions = others | {event_id: decision}
-            case EpisodeKind.RATING:
-                rating = Rating.model_validate(payload)
+            case AppointmentImported(busy=busy, revision=revision):
+                state.busy[event_id] = KnownBusy(evidence_id=event_id, busy=busy, uid=find_event_uid(revision.item))
+            case TimeBooked(booking=booking):
+                self._add_booking(episode, booking)
+            case CalendarCovered():
+                self._add_calendar(event_id, event)
+            case DocumentImported(is_dated=False):
+                state.undated[event.sha256] = episode.occurred_at
+            case ChoiceMade():
+                self._add_choice(event_id, event)
+            case AnswerRated(rating=rating):
                 earlier = (each for each in state.ratings if each.evidence != rating.evidence)
                 state.ratings = (*earlier, rating)[-_MAX_RATINGS:]
-            case EpisodeKind.CORRECTION:
-                self._correct(episode)
-            case EpisodeKind.CONSENT:
-                change = DisclosureChange.model_validate(payload)
+            case Corrected():
+                self._correct(event, episode.occurred_at)
+            case ConsentChanged(change=change):
                 settings = state.disclosure.get(change.project, DisclosureSettings())
                 state.disclosure[change.project] = change.apply(settings)
-                return
-            case EpisodeKind.DISCLOSURE:
-                record = DisclosureRecord.model_validate(payload)
+            case Disclosed(record=record):
                 uses = dict.fromkeys([*state.limit_uses.get(record.project, ()), *record.limits])
                 state.limit_uses[record.project] = tuple(uses)[-_MAX_LIMIT_USES:]
-                return
-            case EpisodeKind.RETRACTED:
-                self._undo_retraction(episode)
-                self._retract(episode)
+            case Retracted(ids=ids):
+                self._remove(ids)
+            case Forgotten():
+                self._undo_forgetting(event)
+                self._forget(event_id, event)
             case _:
                 pass
-        if payload.get("extract"):
+        if isinstance(event, ProjectScoped) and event.project:
+            state.projects[event_id] = event.project
+
+    def _add_choice(self, event_id: str, choice: ChoiceMade) -> None:
+        state = self.state
+        others = {key: each for key, each in state.decisions.items() if each.subject != choice.decision.subject}
+        state.decisions = others | {event_id: choice.decision}
+        if choice.own_words:
             state.unextracted += (event_id,)
-        if project := payload.get("project"):
-            state.projects[event_id] = project
 
-    def _add_calendar(self, episode: Episode) -> None:
-        fields = episode.payload | {"evidence_id": str(episode.id), "source_file": episode.payload.get("name")}
-        state, span = self.state, CalendarSpan.model_validate(fields, extra="ignore")
-        if span.live_id:
-            state.calendars = {id: each for id, each in state.calendars.items() if each.live_id != span.live_id}
-            if span.start == span.end and not span.is_stale:  # disconnected
+    def _add_calendar(self, event_id: str, covered: CalendarCovered) -> None:
+        state = self.state
+        if covered.live_id:
+            state.calendars = {id: each for id, each in state.calendars.items() if each.live_id != covered.live_id}
+            if covered.start == covered.end and not covered.is_stale:  # disconnected
                 return
-        state.calendars[span.evidence_id] = span
+        state.calendars[event_id] = CalendarSpan(
+            evidence_id=event_id,
+            start=covered.start,
+            end=covered.end,
+            source_file=covered.name,
+            live_id=covered.live_id,
+            is_stale=covered.is_stale,
+        )
 
-    def _add_booking(self, episode: Episode) -> None:
-        state, booking = self.state, Booking.model_validate(episode.payload)
+    def _add_booking(self, episode: Episode, booking: Booking) -> None:
+        """It is not shared with its project, since it can reveal an optional person's ballot."""
+        state = self.state
         others = {id: each for id, each in state.bookings.items() if each.room != booking.room}
         state.bookings, state.booking_version = others | {str(episode.id): booking}, episode.version
         state.booked_uids |= frozenset(booking.uids)
 
-    def _add_statement(self, episode: Episode) -> None:
+    def _add_statement(self, episode: Episode, statement: Statement) -> None:
         state, entry_id = self.state, str(episode.id)
-        statement = state.statements[entry_id] = Statement.model_validate(episode.payload, extra="ignore")
+        state.statements[entry_id] = statement
         is_unmarked_secret = not statement.private and has_credentials(statement.quote)
         if is_unmarked_secret or episode.transaction_id in state.confidential_transactions:
             self._make_confidential(entry_id)
-        if (message := state.last_message) and message.transaction == episode.transaction_id:
-            state.last_message = message.model_copy(update={"entries": (*message.entries, entry_id)})
+        if state.last_message and state.last_message.transaction == episode.transaction_id:
+            state.last_message.entries += (entry_id,)
 
-    def _add_message(self, episode: Episode) -> None:
+    def _add_message(self, episode: Episode, message: MessageSent) -> None:
         """A request for confidentiality applies to the previous message or, if there is none, to the next."""
-        state, session = self.state, episode.payload["session_id"]
-        if state.set_aside and state.set_aside.next_message is None:
-            state.set_aside = state.set_aside.model_copy(update={"next_message": str(episode.id)})
+        state, session = self.state, message.session_id
+        if message.needs_extraction:
+            state.unextracted += (str(episode.id),)
+        if state.undo_buffer and state.undo_buffer.next_message is None:
+            state.undo_buffer.next_message = str(episode.id)
         previous = state.last_message if state.last_message and state.last_message.session == session else None
-        requests_secrecy = bool(episode.payload.get("hushes"))
+        requests_secrecy = message.requests_secrecy
         awaits_secret = previous is None or (previous.announces_secret and not previous.entries)
         if previous and requests_secrecy:
             state.confidential_transactions |= {previous.transaction}  # It may not have been extracted yet.
             for entry_id in previous.entries:
                 self._make_confidential(entry_id)
         if previous:
-            amends_secret = episode.payload.get("repairs") and any(map(self._is_confidential, previous.entries))
+            amends_secret = message.is_amendment and any(map(self._is_confidential, previous.entries))
             if amends_secret or (awaits_secret and not requests_secrecy):
                 state.confidential_transactions |= {episode.transaction_id}
         state.last_message = _LastMessage(
             session=session, transaction=episode.transaction_id, announces_secret=requests_secrecy and awaits_secret
         )
 
-    def _correct(self, episode: Episode) -> None:
-        state, correction = self.state, Correction.model_validate(episode.payload)
-        for entry_id in correction.evidence:
+    def _correct(self, correction: Corrected, at: datetime) -> None:
+        state = self.state
+        for entry_id in correction.ids:
             state.corrected[entry_id] = correction.change
             if correction.change == "private":
                 self._revoke_consent(entry_id)
             if correction.decision and entry_id in state.decisions:
                 state.decisions[entry_id] = correction.decision
-        for entry_id in correction.preferences.keys() & state.statements.keys():
+        for entry_id in correction.statements.keys() & state.statements.keys():
             stays_confidential = correction.change == "not_any_more" and self._is_confidential(entry_id)
-            state.statements[entry_id] = correction.preferences[entry_id]
+            state.statements[entry_id] = correction.statements[entry_id]
             if stays_confidential:
                 self._make_confidential(entry_id)
-        self._advance_time(episode.occurred_at)  # Message times run ahead of a frozen clock.
+        self._advance_time(at)  # Message times run ahead of a frozen clock.
 
-    def _undo_retraction(self, episode: Episode) -> None:
-        state = self.state
-        if (buffer := state.set_aside) and episode.payload.get("undoes") == buffer.event:
-            restored = frozenset(episode.payload["restores"])
+    def _undo_forgetting(self, request: Forgotten) -> None:
+        state, buffer = self.state, self.state.undo_buffer
+        if buffer and request.undoes == buffer.event:
+            restored = frozenset(request.restores)
             state.statements |= {key: each for key, each in buffer.preferences.items() if key in restored}
             state.decisions |= buffer.decisions
             state.projects |= buffer.projects
             state.forgotten -= restored
             state.silenced -= buffer.silenced
-            state.set_aside = None
+            state.undo_buffer = None
 
-    def _retract(self, episode: Episode) -> None:
-        state, payload, ids = self.state, episode.payload, frozenset(episode.payload["ids"])
-        if payload.get("undoable"):
-            state.set_aside = UndoBuffer(
-                event=str(episode.id),
+    def _forget(self, event_id: str, request: Forgotten) -> None:
+        state, ids = self.state, frozenset(request.ids)
+        if request.is_undoable:
+            state.undo_buffer = UndoBuffer(
+                event=event_id,
                 preferences={key: each for key, each in state.statements.items() if key in ids},
                 decisions={key: each for key, each in state.decisions.items() if key in ids},
                 projects={key: each for key, each in state.projects.items() if key in ids},
-                silenced=frozenset(payload["silenced"]) - state.silenced,
+                silenced=frozenset(request.silenced) - state.silenced,
             )
-        if payload.get("asked"):
-            state.forgotten |= ids
-            state.silenced |= frozenset(payload["silenced"])
-            state.unextracted = tuple(each for each in state.unextracted if each not in ids)
+        state.forgotten |= ids
+        state.silenced |= frozenset(request.silenced)
+        state.unextracted = tuple(each for each in state.unextracted if each not in ids)
+        self._remove(ids)
+
+    def _remove(self, ids: Collection[str]) -> None:
+        state = self.state
         for items in (state.statements, state.decisions, state.busy, state.projects):
             for event_id in ids:
                 items.pop(event_id, None)
 
     def _count_style(self, episode: Episode) -> None:
-        is_sampled = episode.kind is EpisodeKind.ITEM and self.state.style.texts >= _ENOUGH_STYLE_TEXTS
-        if (is_sampled and episode.version % _STYLE_SAMPLE_STEP) or not (text := extract_own_writing(episode)):
+        is_sampled = isinstance(episode.event, ItemImported) and self.state.style.texts >= _ENOUGH_STYLE_TEXTS
+        if (is_sampled and episode.version % _STYLE_SAMPLE_STEP) or not (text := extract_own_writing(episode.event)):
             return
-        if episode.kind is EpisodeKind.PREFERENCE:
-            place = (episode.payload["span"]["document"], episode.payload["span"]["start"])
+        if isinstance(episode.event, PreferenceStated) and episode.event.statement.span:
+            span = episode.event.statement.span
+            place = (span.document, span.start)
             if place == self.state.last_quote:  # One sentence may state several things.
                 return
             self.state.last_quote = place

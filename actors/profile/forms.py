@@ -7,8 +7,9 @@ from typing import NamedTuple
 from actors.profile.corrections import build_correction, find_entry, find_repetitions
 from actors.profile.fold import ProfileFold
 from parley.errors import RequestError
+from parley.events.twin import PreferenceStated
 from parley.identity import twin_address
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from parley.profile.entries import ProfileEntry, Statement
 from parley.records import Value
 
@@ -76,10 +77,7 @@ def _build_draft(fold: ProfileFold, statement: Statement, key: str) -> Draft:
     rivals = (each for each in fold.statements.values() if statement.value.key in (each.value.key, *each.supersedes))
     at = max([statement.stated_at, *(rival.stated_at + timedelta(milliseconds=1) for rival in rivals)])
     dated = statement.model_copy(update={"stated_at": at, "valid_from": _get_explicit_start(statement) or at})
-    payload = dated.model_dump(mode="json")
-    return Draft(
-        stream=twin_address(fold.person), kind=EpisodeKind.PREFERENCE, key=key, occurred_at=at, payload=payload
-    )
+    return Draft(stream=twin_address(fold.person), key=key, occurred_at=at, event=PreferenceStated(statement=dated))
 
 
 def _identify(statement: Statement) -> tuple[object, ...]:

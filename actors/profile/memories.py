@@ -3,15 +3,17 @@
 import re
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
-from typing import Any
+
+from typing_extensions import TypedDict
 
 from actors.profile.attribution import ROOM
 from memory.retrieval.query import strip_vocatives
+from parley.events.chat import MessageSent, SessionSummarised
+from parley.events.imports import ChunkImported, ItemImported, TextImported
+from parley.events.twin import ChoiceMade, Forgotten, PreferenceStated, Retracted, VerdictRemembered
 from parley.identity import derive_id
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode, select_events
 from parley.ports import NewMemory
-from parley.profile.decisions import Decision
-from parley.profile.entries import Statement
 from parley.records import Authorship, Evidence, EvidenceSource, Memory, Span
 from parley.text.quotation import split_by_author
 
@@ -28,6 +30,10 @@ _IMPORTANCE: dict[EvidenceSource, float] = {
     "profile": 1.0,
 }
 SUMMARY_IMPORTANCE = 0.6
+
+type _Metadata = dict[str, str | int | float | bool | None]
+
+_AUTHORSHIP: dict[bool | None, Authorship] = {True: "own", False: "other", None: "unknown"}
 
 _OUTCOME = re.compile(
     r'We were asked: "[^"]*" (?:Decided: (?:"[^"]*"|[^"])*?, (?:by|voted on|accepted by|as the) )?.*?\.(?= |$)'
@@ -64,189 +70,166 @@ def make_style_memory_id(person: str) -> str:
 def list_retracted_ids(episodes: Iterable[Episode]) -> list[str]:
     """List the journal IDs that these events retract and do not restore afterwards."""
     states: dict[str, bool] = {}
-    for payload in (each.payload for each in episodes if each.kind is EpisodeKind.RETRACTED):
-        states |= dict.fromkeys(payload["ids"], True) | dict.fromkeys(payload.get("restores", ()), False)
+    for removal in select_events(episodes, Retracted, Forgotten):
+        states |= dict.fromkeys(removal.ids, True)
+        if isinstance(removal, Forgotten):
+            states |= dict.fromkeys(removal.restores, False)
     return [id for id, is_retracted in states.items() if is_retracted]
 
 
 def _project_event(person: str, episode: Episode) -> Iterator[NewMemory]:
-    match episode.kind:
-        case EpisodeKind.CHAT_TURN if episode.payload["role"] == "person" and "tool" not in episode.payload:
-            yield from _project_chat_turn(episode)
-        case EpisodeKind.CHUNK:
-            for part, passage in enumerate(episode.payload["passages"]):
-                location = _locate_passage(episode.payload, passage["start"], passage["end"])
-                location |= {"part": part, **_locate_private_text(episode.payload, passage)}
-                yield _build_memory(
-                    _date_by_passage(episode, passage),
-                    passage["text"],
-                    _read_authorship(passage),
-                    "document",
-                    "passage",
-                    **location,
+    event = episode.event
+    match event:
+        case MessageSent(role="person", tool=None):
+            yield from _project_message(episode, event)
+        case ChunkImported():
+            yield from _project_chunk(episode, event)
+        case ItemImported() if not event.revision.arrived_late:
+            yield from _project_item(person, episode, event)
+        case PreferenceStated():
+            yield _project_statement(person, episode, event)
+        case ChoiceMade(decision=decision):
+            yield NewMemory(
+                **_describe_origin(episode, "preference"), text=decision.description, whose="own", domain="choice"
+            )
+        case VerdictRemembered():
+            yield NewMemory(
+                **_describe_origin(episode, "verdict"),
+                text=_extract_outcome(event.text),
+                whose="other",
+                speaker=ROOM,
+                domain="decision",
+                extra=_omit_none(project=event.project),
+            )
+        case SessionSummarised():
+            origin = _describe_origin(episode, "chat")
+            origin["importance"] = SUMMARY_IMPORTANCE
+            yield NewMemory(
+                **origin,
+                text=event.text,
+                whose="own",
+                domain="summary",
+                session_id=event.session_id,
+                extra={"sender": person},
+            )
+        case Forgotten():
+            for part, remainder in enumerate(event.remainders):
+                yield NewMemory(
+                    **_describe_origin(episode, "chat", remainder.said_at),
+                    text=remainder.text,
+                    whose="own",
+                    domain="chat",
+                    extra={"part": part, "sender": person},
                 )
-        case EpisodeKind.ITEM if not episode.payload.get("overtaken"):
-            yield from _project_item(person, episode)
-        case EpisodeKind.PREFERENCE:
-            yield _project_statement(person, episode)
-        case EpisodeKind.CHOICE:
-            yield _build_memory(
-                episode, Decision.model_validate(episode.payload).description, "own", "preference", "choice"
-            )
-        case EpisodeKind.MEMORY:
-            project = episode.payload.get("project")
-            memory = _build_memory(
-                episode, _extract_outcome(episode.payload["text"]), "other", "verdict", "decision", project=project
-            )
-            yield memory.model_copy(update={"speaker": ROOM})
-        case EpisodeKind.SUMMARY:
-            memory = _build_memory(episode, episode.payload["text"], "own", "chat", "summary", sender=person)
-            yield memory.model_copy(
-                update={"importance": SUMMARY_IMPORTANCE, "session_id": episode.payload["session_id"]}
-            )
-        case EpisodeKind.RETRACTED:
-            for part, remainder in enumerate(
-                episode.payload.get("left", ())
-            ):  # the remainders of partly forgotten messages
-                memory = _build_memory(episode, remainder["text"], "own", "chat", "talk", part=part, sender=person)
-                yield memory.model_copy(update={"created_at": datetime.fromisoformat(remainder["said_at"])})
         case _:
             pass
 
 
 def _extract_outcome(verdict: str) -> str:
-    """Keep only a verdict's question and result, because people may later withdraw their reasons."""
+    """Keep only a verdict's question and the first sentence of its result."""
     return found[0] if (found := _OUTCOME.match(verdict)) else verdict
 
 
-def _project_statement(person: str, episode: Episode) -> NewMemory:
-    payload = episode.payload
-    edge = Statement.model_validate(payload, extra="ignore").value.to_edge()
-    span: dict[str, Any] = payload.get("span") or {}
-    return _build_memory(
-        episode,
-        payload["quote"],
-        "own",
-        "preference",
-        edge.kind,
+def _project_statement(person: str, episode: Episode, event: PreferenceStated) -> NewMemory:
+    statement, span = event.statement, event.statement.span
+    edge = statement.value.to_edge()
+    extra = _omit_none(
         sender=person,
         object=edge.object,
-        source_file=payload.get("source_file"),
-        sha256=span.get("document"),
-        start=span.get("start"),
-        end=span.get("end"),
-        page=span.get("page"),
-        project=payload.get("project"),
-        private=payload.get("private") or None,
+        source_file=statement.source_file,
+        project=event.project,
+        private=statement.private or None,
+    )
+    if span:
+        extra |= _omit_none(sha256=span.document, start=span.start, end=span.end, page=span.page)
+    return NewMemory(
+        **_describe_origin(episode, "preference"), text=statement.quote, whose="own", domain=edge.kind, extra=extra
     )
 
 
-def _project_chat_turn(episode: Episode) -> Iterator[NewMemory]:
+def _project_message(episode: Episode, message: MessageSent) -> Iterator[NewMemory]:
     """Yield separate memories for a message's own and pasted parts."""
-    payload = episode.payload
-    expires = (episode.recorded_at + CHAT_RETENTION).date().isoformat()
-    others = payload.get("others", ())
-    for part, (text, _, _, own) in enumerate(split_by_author(payload["content"], 0, others)):
-        memory = _build_memory(
-            episode,
-            text if others else payload["content"],
-            "own" if own else "other",
-            "chat",
-            "talk",
-            part=part if others else None,
-            sender=payload["sender"],
-            project=payload.get("project"),
-        )
-        yield memory.model_copy(
-            update={"session_id": payload["session_id"], "turn": payload["turn"], "expiration_date": expires}
+    for part, (text, _, _, own) in enumerate(split_by_author(message.content, 0, message.pasted)):
+        yield NewMemory(
+            **_describe_origin(episode, "chat"),
+            text=text if message.pasted else message.content,
+            whose=_AUTHORSHIP[own],
+            domain="chat",
+            session_id=message.session_id,
+            turn=message.turn,
+            expiration_date=(episode.recorded_at + CHAT_RETENTION).date().isoformat(),
+            extra=_omit_none(part=part if message.pasted else None, sender=message.sender, project=message.project),
         )
 
 
-def _project_item(person: str, episode: Episode) -> Iterator[NewMemory]:
+def _project_chunk(episode: Episode, chunk: ChunkImported) -> Iterator[NewMemory]:
+    for part, passage in enumerate(chunk.passages):
+        extra = _locate_passage(chunk, part)
+        extra |= _omit_none(
+            page=chunk.page, chunk=chunk.number, calendar=chunk.is_calendar or None, project=chunk.project
+        )
+        private = [(start, end) for start, end in chunk.private_ranges if start < passage.end and passage.start < end]
+        if private:
+            extra.update(private=True, private_from=private[0][0], private_to=private[-1][1])
+        origin = _describe_origin(episode, "document", passage.written_at)
+        yield NewMemory(**origin, text=passage.text, whose=_AUTHORSHIP[passage.own], domain="passage", extra=extra)
+
+
+def _project_item(person: str, episode: Episode, item: ItemImported) -> Iterator[NewMemory]:
     """Yield the passages of a message or post. Those by other people become attributed context."""
-    payload = episode.payload
-    for part, passage in enumerate(payload["passages"]):
-        own = payload["own"] and payload["kind"] != "repost" and passage.get("own", True)
-        memory = _build_memory(
-            _date_by_passage(episode, passage),
-            passage["text"],
-            "own" if own else "other",
-            "document" if own else "context",
-            payload["kind"],
-            part=part,
+    for part, passage in enumerate(item.passages):
+        own = item.is_own_writing and passage.own is not False
+        extra = _locate_passage(item, part) | _omit_none(
             sender=person if own else None,
-            deferred=payload.get("deferred"),
-            thread=payload["thread"] or None,
-            source_file=payload["name"],
-            sha256=payload["sha256"],
-            start=passage["start"],
-            end=passage["end"],
-            project=None if payload.get("deferred") else payload.get("project"),  # guests get the project's copy
-            private=payload.get("private"),
+            deferred=item.deferred or None,
+            thread=item.thread or None,
+            project=None if item.deferred else item.project,  # guests get the project's copy
+            private=item.private or None,
         )
-        if payload["kind"] == "message":
-            memory = memory.model_copy(update={"embedded_text": strip_vocatives(memory.text)})
-        has_known_author = not payload["own"] and payload["kind"] != "repost"  # a reposter is not the author
-        yield memory.model_copy(update={"speaker": payload["author"] or None}) if has_known_author else memory
+        yield NewMemory(
+            **_describe_origin(episode, "document" if own else "context", passage.written_at),
+            text=passage.text,
+            embedded_text=strip_vocatives(passage.text) if item.item_kind == "message" else None,
+            whose=_AUTHORSHIP[own],
+            speaker=item.other_author,
+            domain=item.item_kind,
+            extra=extra,
+        )
 
 
-def _date_by_passage(episode: Episode, passage: dict[str, Any]) -> Episode:
-    """Return the event with the passage's own date, if it has one."""
-    at = passage.get("at")
-    return episode.model_copy(update={"occurred_at": datetime.fromisoformat(at)}) if at else episode
+class _Origin(TypedDict, closed=True):
+    """The fields of `NewMemory` that say where it comes from."""
+
+    journal_id: str
+    transaction_id: str
+    created_at: datetime
+    source: str
+    importance: float
 
 
-def _read_authorship(passage: dict[str, Any]) -> Authorship:
-    """Return a passage's authorship. Events of earlier versions have no `own` flag."""
-    own = passage.get("own")
-    return "unknown" if own is None else "own" if own else "other"
-
-
-def _locate_private_text(payload: dict[str, Any], passage: dict[str, Any]) -> dict[str, int]:
-    """Return the byte range of the private sentences that overlap a passage, or an empty dict."""
-    spans = [each for each in payload.get("private", ()) if each[0] < passage["end"] and passage["start"] < each[1]]
-    return {"private": True, "private_from": spans[0][0], "private_to": spans[-1][1]} if spans else {}
-
-
-def _locate_passage(payload: dict[str, Any], start: int, end: int) -> dict[str, Any]:
-    return {
-        "source_file": payload["name"],
-        "sha256": payload["sha256"],
-        "start": start,
-        "end": end,
-        "page": payload.get("page"),
-        "chunk": payload["chunk"],
-        "calendar": "calendar" in payload or None,
-        "project": payload.get("project"),
-    }
-
-
-def _build_memory(
-    episode: Episode,
-    text: str,
-    whose: Authorship,
-    source: EvidenceSource,
-    domain: str,
-    **extra: str | float | bool | None,
-) -> NewMemory:
-    return NewMemory(
+def _describe_origin(episode: Episode, source: EvidenceSource, written_at: datetime | None = None) -> _Origin:
+    return _Origin(
         journal_id=str(episode.id),
-        text=text,
-        whose=whose,
-        domain=domain,
+        transaction_id=episode.transaction_id,
+        created_at=written_at or episode.occurred_at,
         source=source,
         importance=_IMPORTANCE[source],
-        created_at=episode.occurred_at,
-        transaction_id=episode.transaction_id,
-        extra={key: value for key, value in extra.items() if value is not None},
     )
+
+
+def _locate_passage(text: TextImported, part: int) -> _Metadata:
+    passage = text.passages[part]
+    return {"part": part, "source_file": text.name, "sha256": text.sha256, "start": passage.start, "end": passage.end}
+
+
+def _omit_none(**fields: str | float | bool | None) -> _Metadata:
+    return {name: value for name, value in fields.items() if value is not None}
 
 
 def cite_memory(memory: Memory) -> Evidence:
     """Convert a memory to evidence. Its ID is the journal ID, plus `:<part>` for a passage."""
     data = memory.metadata
     identity = str(data["journal_id"])
-    whose, speaker = _attribute_memory(memory)
     span = None
     if data.get("sha256") is not None and data.get("start") is not None:
         span = Span(document=data["sha256"], start=data["start"], end=data["end"], page=data.get("page"))
@@ -258,26 +241,8 @@ def cite_memory(memory: Memory) -> Evidence:
             "source_file": data.get("source_file"),
             "valid_from": data.get("created_at"),
             "span": span,
-            "whose": whose,
-            "speaker": speaker,
+            "whose": data["whose"],
+            "speaker": data.get("speaker"),
             "score": memory.score,
         }
     )
-
-
-def _attribute_memory(memory: Memory) -> tuple[Authorship, str | None]:
-    """Return authorship and speaker. For memories of earlier versions, infer them from the source."""
-    data = memory.metadata
-    if (whose := data.get("whose")) is not None:
-        return whose, data.get("speaker")
-    match data["source"], data["domain"]:
-        case "profile", _:
-            return "record", None
-        case "verdict", _:
-            return "other", ROOM
-        case "document", "passage":
-            return "unknown", None
-        case _, "repost":
-            return "other", None
-        case _:
-            return ("own", None) if data.get("sender") == memory.person else ("other", data.get("speaker"))

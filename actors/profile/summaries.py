@@ -16,6 +16,7 @@ from pydantic import AwareDatetime, Field, ValidationError
 
 from actors.profile.sentence_types import keep_statements
 from parley.errors import LlmError
+from parley.events.chat import ChatTurn
 from parley.journal import Episode
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
@@ -128,7 +129,7 @@ class Summary(Value):
 
 
 async def summarise_session(
-    turns: Sequence[Episode], person_name: str, model: ChatModel | None, *, private: FindPrivateSpans
+    turns: Sequence[Episode[ChatTurn]], person_name: str, model: ChatModel | None, *, private: FindPrivateSpans
 ) -> Summary | None:
     """Summarise the person's plans, preferences and decisions in at most three sentences.
 
@@ -151,13 +152,13 @@ async def summarise_session(
     return result.value
 
 
-def list_public_sentences(turns: Sequence[Episode], private: FindPrivateSpans) -> list[TurnSentence]:
+def list_public_sentences(turns: Sequence[Episode[ChatTurn]], private: FindPrivateSpans) -> list[TurnSentence]:
     """List the person's own sentences that overlap no private span.
 
     Messages are checked both separately and joined, because "Please don't tell anyone." refers to the previous one.
     """
-    own = [turn for turn in turns if turn.payload["role"] == "person"]
-    texts = [str(turn.payload["content"]) for turn in own]
+    own = [turn for turn in turns if turn.event.role == "person"]
+    texts = [turn.event.content for turn in own]
     hidden = [
         [*private(text), *joint] for text, joint in zip(texts, _find_joint_private_spans(texts, private), strict=True)
     ]
@@ -184,9 +185,9 @@ def _find_joint_private_spans(texts: Sequence[str], private: FindPrivateSpans) -
     ]
 
 
-def _count_substantial_turns(turns: Sequence[Episode], sentences: Sequence[TurnSentence]) -> int:
+def _count_substantial_turns(turns: Sequence[Episode[ChatTurn]], sentences: Sequence[TurnSentence]) -> int:
     """Count the turns with enough words, ignoring the person's private sentences."""
-    others = [str(turn.payload["content"]) for turn in turns if turn.payload["role"] != "person"]
+    others = [turn.event.content for turn in turns if turn.event.role != "person"]
     own = [" ".join(each.text for each in group) for _, group in groupby(sentences, key=lambda each: each.id)]
     return sum(len(split_words(text)) >= MIN_TURN_WORDS for text in (*others, *own))
 

@@ -5,7 +5,10 @@ from collections.abc import Iterable, Sequence
 from statistics import median
 
 from actors.profile.sentence_types import keep_statements
-from parley.journal import Episode, EpisodeKind
+from parley.events.base import Event
+from parley.events.chat import MessageSent
+from parley.events.imports import ItemImported
+from parley.events.twin import PreferenceStated
 from parley.profile.entries import Profile
 from parley.profile.ratings import Manner, Rating, VoiceRequest
 from parley.profile.tastes import Preference
@@ -32,19 +35,17 @@ _CONTRACTIONS = {"I am": "I'm", "I would": "I'd", "do not": "don't", "cannot": "
 _GREETINGS_WITH_NAME = frozenset({"dear", "liebe", "lieber", "sehr geehrte"})
 
 
-def extract_own_writing(episode: Episode) -> str:
+def extract_own_writing(event: Event) -> str:
     """Return the person's own prose in an event, without pasted text or questions. It may be empty."""
-    payload = episode.payload
-    match episode.kind:
-        case EpisodeKind.CHAT_TURN if payload["role"] == "person":
-            parts = split_by_author(payload["content"], 0, payload.get("others", ()))
+    match event:
+        case MessageSent(role="person"):
+            parts = split_by_author(event.content, 0, event.pasted)
             return "\n".join(keep_statements(text) for text, _, _, own in parts if own)
-        case EpisodeKind.ITEM if payload["own"] and payload["kind"] != "repost" and not payload.get("overtaken"):
-            passages = payload.get("passages", ())
-            own = [each["text"] for each in passages if each.get("own", True)]
-            return payload["text"] if len(own) == len(passages) else "\n".join(own)
-        case EpisodeKind.PREFERENCE if payload.get("span") and "item" not in payload:
-            return payload["quote"].rpartition("?")[2]  # only the answer in a form or an interview
+        case ItemImported() if event.is_own_writing and not event.revision.arrived_late:
+            own = [each.text for each in event.passages if each.own is not False]
+            return event.text if len(own) == len(event.passages) else "\n".join(own)
+        case PreferenceStated(statement=statement, revision=None) if statement.span:
+            return statement.quote.rpartition("?")[2]  # only the answer in a form or an interview
         case _:
             return ""
 

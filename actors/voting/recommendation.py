@@ -4,9 +4,6 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
-from typing import Self
-
-from pydantic import AwareDatetime, Field
 
 from actors.prediction.crowd import format_issue_question
 from actors.prediction.predictor import Predictor
@@ -14,14 +11,11 @@ from actors.prediction.questions import OpenDecision, Question
 from actors.profile.disclosure import DisclosurePolicy
 from actors.voting.evaluation import Evaluation, Evaluator, StanceBuilder, build_request
 from actors.voting.voter import MAX_SUGGESTIONS
-from parley.attributes import ConstraintCheck
-from parley.ballots import BaseStance, Stance
+from parley.ballots import BaseStance
 from parley.candidates import derive_candidate_id
-from parley.context import ContextCheck, ProjectContext, describe_checks
+from parley.context import describe_checks
 from parley.context_checks import add_facts, check_choices, keeps_context
-from parley.fallback import Fallback
 from parley.identity import derive_id
-from parley.journal import Episode
 from parley.matching import MatchOption, OptionMatcher, Passage, Suggestions
 from parley.options import Candidate, Choice, Option
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision, RatedOption
@@ -30,73 +24,13 @@ from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.choice import ChoiceIssue
 from parley.questions.yes_no import YesNoIssue, recognise_yes_no
-from parley.records import Evidence, Value
+from parley.recommendations import Advice, RecommendationRecord, RecommendationRequest
+from parley.records import Evidence
 
 ISSUE_NAME = "choice"
 
 MAX_PRIVATE_IDEAS = 3
 _CACHED_ISSUES = 32
-
-
-class RecommendationRequest(Value):
-    """A person's question to their own twin.
-
-    Attributes:
-        options: The labels to choose among. None asks the twin to suggest some.
-        candidates: The same options with their times, prices and attributes, if they were parsed.
-        plan: What "yes" means, if the options are yes and no.
-        fallbacks: Set if they were parsed offline although an LLM is configured.
-        rejected: The LLM parser's discarded results, by reason.
-        project_context: What the project has settled. Only the checks against it are stored.
-        is_preview: The result is not stored.
-    """
-
-    id: str
-    context: str
-    options: tuple[str, ...] | None
-    project: str | None
-    asked_at: AwareDatetime
-    candidates: tuple[Candidate, ...] = ()
-    plan: Candidate | None = None
-    fallbacks: tuple[Fallback, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict)
-    project_context: ProjectContext = Field(default=ProjectContext(), exclude=True)
-    is_preview: bool = Field(default=False, exclude=True)
-
-
-class Advice(Value):
-    """One option, the twin's stance on it, and its check against each hard constraint."""
-
-    label: str
-    stance: Stance
-    checks: tuple[ConstraintCheck, ...] = ()
-    candidate: Candidate | None = None  # None in events of earlier versions
-    context: tuple[ContextCheck, ...] = ()
-
-    @property
-    def is_ruled_out(self) -> bool:
-        """Whether the person's constraints or the project's context make it impossible."""
-        return self.stance.veto is not None or any(each.status == "violated" for each in self.context)
-
-
-class RecommendationRecord(Value):
-    """A recommendation as it was given, best option first. `importing`: some files had not been read yet."""
-
-    request: RecommendationRequest
-    advice: tuple[Advice, ...]
-    fallbacks: tuple[Fallback, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict)
-    importing: bool = False
-
-    @classmethod
-    def from_episode(cls, episode: Episode) -> Self:
-        """Read a `recommendation` event, ignoring unknown payload fields."""
-        return cls.model_validate({name: value for name, value in episode.payload.items() if name in cls.model_fields})
-
-    @property
-    def subject(self) -> str:
-        """The key of its journal event, which is also the subject of a decision about it."""
-        return f"recommendation:{self.request.id}"
 
 
 def build_proposal(request: RecommendationRequest, person: str, timezone: str) -> Proposal:

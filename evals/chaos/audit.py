@@ -1,6 +1,5 @@
 """Compares what the server accepted with what its API reports afterwards."""
 
-import json
 import re
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator
@@ -11,6 +10,8 @@ from zipfile import ZipFile
 from evals.chaos.people import PEOPLE, PROJECT, AcceptedRequests
 from parley.ballots import SealedBallot
 from parley.client import Client
+from parley.events.imports import ChunkImported
+from parley.journal import Episode, select_events
 
 _PAGE_SIZE = 100
 
@@ -72,9 +73,9 @@ def _audit_uploads(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
 
 def _list_markers(api: Client, person: str) -> list[str]:
     with ZipFile(BytesIO(api.export_person(person))) as export:
-        events = map(json.loads, export.read("journal.jsonl").splitlines())
-    passages = (passage for each in events if each["kind"] == "chunk" for passage in each["payload"]["passages"])
-    return [word for passage in passages for word in re.findall(r"zq\d+x", passage["text"])]
+        events = map(Episode.model_validate_json, export.read("journal.jsonl").splitlines())
+    passages = (passage for each in select_events(events, ChunkImported) for passage in each.passages)
+    return [word for passage in passages for word in re.findall(r"zq\d+x", passage.text)]
 
 
 def _read_own_ballots(api: Client, room: str, person: str) -> list[SealedBallot]:

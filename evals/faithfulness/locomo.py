@@ -32,7 +32,8 @@ from ingestion.parsers.base import Item, ParsedDocument
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
 from memory.retrieval.ranking import normalise_scores
 from parley.clock import SystemClock
-from parley.journal import EpisodeKind
+from parley.events.imports import ItemImported
+from parley.journal import select
 from parley.ports import FactGraph
 from parley.settings import configure_vendors
 from scenarios.charts import Chart
@@ -183,7 +184,7 @@ async def _build_twin(
     items = DocumentItems(document, upload, embedder.tokenizer.offsets)
     drafts = [draft for each in turns for draft in items.build_version(each, ()).drafts]
     if graph is not None:
-        messages = [draft for draft in drafts if draft.kind is EpisodeKind.ITEM]
+        messages = select(drafts, ItemImported)
         drafts += await build_mention_drafts(select_texts(messages), EntityExtractor([SpacyExtractor()]).extract)
     await person.learn(drafts)
     return person

@@ -15,11 +15,11 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from actors.prediction.faithfulness import estimate_top_probability, measure_calibration_error
-from actors.voting.recommendation import RecommendationRecord
 from evals.bench import Bench
 from evals.faithfulness.report import OURS, Result, Rows, build_curves, save_plot, split_baselines
 from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
 from memory.retrieval.keyword_index import KeywordIndex
+from parley.recommendations import RecommendationRecord
 from scenarios.charts import Chart
 from scenarios.reporting import Progress
 

@@ -13,17 +13,20 @@ from actors.matching.job import build_matcher
 from actors.matching.similarity import Vector
 from actors.profile.golden import GoldenFact
 from actors.twin import Twin
-from actors.voting.recommendation import RecommendationRecord, RecommendationRequest, record_choice
-from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
+from actors.voting.recommendation import record_choice
+from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from ingestion.extraction.job import build_extractor
 from memory.encoders.embedding import LocalEmbedder, QuantisedEmbedder
 from memory.retrieval.mem0_recall import plan_rows
 from memory.retrieval.windows import unpack_hits, unpack_rows
 from parley.clock import FixedClock
+from parley.events.chat import ChatTurn
+from parley.events.twin import ChoiceMade
 from parley.extraction import Author
 from parley.identity import twin_address
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode
 from parley.ports import FactGraph, NewMemory
+from parley.recommendations import RecommendationRecord, RecommendationRequest
 from parley.records import Evidence, Memory
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
@@ -80,7 +83,7 @@ class _Recall:
 
 
 class _Journal(VolatileJournal):
-    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]:
+    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode[ChatTurn]]:
         return []  # every message here has a session of its own
 
 
@@ -150,7 +153,7 @@ class VolatileTwin:
             content=text,
             said_at=self._now,
         )
-        await self.learn(build_chat_drafts(turn))
+        await self.learn([build_message_draft(turn)])
 
     async def recommend(self, question: str, options: Sequence[str]) -> RecommendationRecord:
         """Ask the twin to rank the options."""
@@ -161,11 +164,9 @@ class VolatileTwin:
 
     async def choose(self, recommendation: RecommendationRecord, option: str, reason: str = "") -> None:
         """Record the option that the person chose after a recommendation, with an optional reason."""
-        payload = record_choice(recommendation, option, reason, self._now).model_dump(mode="json") | {"extract": reason}
+        event = ChoiceMade(decision=record_choice(recommendation, option, reason, self._now), own_words=reason)
         key = f"choice:{self._next_id()}"
-        await self.learn(
-            [Draft(stream=twin_address("me"), kind=EpisodeKind.CHOICE, key=key, occurred_at=self._now, payload=payload)]
-        )
+        await self.learn([Draft(stream=twin_address("me"), key=key, occurred_at=self._now, event=event)])
 
     async def recall(self, question: str) -> list[Evidence]:
         """Return the evidence for an answer, best first. The first call freezes the keyword index."""

@@ -4,11 +4,12 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime
 from itertools import pairwise
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from ingestion.events.chunking import EmbeddedPassage
 from ingestion.extraction.attribution import find_foreign_spans
 from ingestion.extraction.entry_dates import find_entry_dates
+from parley.events.imports import AttributedPassage
 from parley.extraction import Author, SourceText
 from parley.text.quotation import split_by_author
 from parley.text.sentences import ByteOffsets
@@ -43,16 +44,15 @@ def find_provenance(source: SourceText, author: Author, today: date, start: int 
     )
 
 
-def attribute_passages(passages: Iterable[EmbeddedPassage], origin: Provenance) -> list[dict[str, Any]]:
-    """Split passages by author and date into payloads with text, start, end and, if known, own and at."""
-    return [
-        {"text": part, "start": start, "end": end}
-        | ({} if origin.others is None else {"own": own})
-        | ({} if when is None else {"at": when.isoformat()})
-        for passage in passages
-        for text, begin, when in _split_by_entry(passage, origin.entries)
-        for part, start, end, own in split_by_author(text, begin, origin.others or ())
-    ]
+def attribute_passages(passages: Iterable[EmbeddedPassage], origin: Provenance) -> tuple[AttributedPassage, ...]:
+    """Split passages by author and date."""
+    attributed: list[AttributedPassage] = []
+    for passage in passages:
+        for entry, begin, written_at in _split_by_entry(passage, origin.entries):
+            for text, start, end, is_own in split_by_author(entry, begin, origin.others or ()):
+                own = None if origin.others is None else is_own
+                attributed.append(AttributedPassage(text=text, start=start, end=end, own=own, written_at=written_at))
+    return tuple(attributed)
 
 
 def _split_by_entry(

@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime
-from typing import Any
 
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
 from ingestion.parsers.base import ParsedDocument
 from memory.journal.uploads import FileContents
-from parley.journal import Draft, EpisodeKind
+from parley.events.imports import ChunkImported
+from parley.journal import Draft, select_events
 from parley.text.temporal.written_dates import to_aware_datetime
 
 
@@ -27,16 +27,16 @@ def summarize_contents(
     owned = fields + sum(map(items.is_own, document.items))
     found = fields + len(document.items)
     if not found and document.calendar is None:
-        chunks = [draft.payload["passages"] for draft in drafts if draft.kind is EpisodeKind.CHUNK]
+        chunks = select_events(drafts, ChunkImported)
         found, owned = len(chunks), sum(map(_has_own, chunks))
     times = list(_iter_times(document, upload))
     since, until = (min(times), max(times)) if times else (None, None)
     return FileContents(found=found, owned=owned, since=since, until=until, left_out=document.left_out)
 
 
-def _has_own(passages: Sequence[dict[str, Any]]) -> bool:
+def _has_own(chunk: ChunkImported) -> bool:
     """Count unknown authorship, as in tables, as the uploader's."""
-    return any(passage.get("own", True) for passage in passages)
+    return any(passage.own is not False for passage in chunk.passages)
 
 
 def _iter_times(document: ParsedDocument, upload: UploadContext) -> Iterator[datetime]:

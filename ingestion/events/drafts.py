@@ -2,15 +2,14 @@
 
 import hashlib
 from datetime import datetime
-from typing import Any
 
 from pydantic import AwareDatetime, Field
 
-from ingestion.parsers.base import CalendarEvent
+from parley.events.imports import Revision
+from parley.events.twin import PreferenceStated, TwinEvent
 from parley.extraction import Author
 from parley.identity import twin_address
-from parley.journal import Draft, EpisodeKind
-from parley.profile.calendars import Busy
+from parley.journal import Draft
 from parley.profile.entries import Statement
 from parley.records import Span, Value
 
@@ -41,14 +40,9 @@ class UploadContext(Value):
         return self.person.timezone
 
 
-def build_draft(person: Author, kind: EpisodeKind, key: str, at: datetime, payload: dict[str, Any]) -> Draft:
+def build_draft[E: TwinEvent](person: Author, key: str, at: datetime, event: E) -> Draft[E]:
     """Build an event for a person's stream that occurred `at` a time and is deduplicated by `key`."""
-    return Draft(stream=twin_address(person.uid), kind=kind, key=key, occurred_at=at, payload=payload)
-
-
-def with_project(payload: dict[str, Any], project: str | None) -> dict[str, Any]:
-    """Return the payload with a "project" field, or unchanged if `project` is None."""
-    return payload if project is None else payload | {"project": project}
+    return Draft(stream=twin_address(person.uid), key=key, occurred_at=at, event=event)
 
 
 def shorten_key(part: str, limit: int = MAX_KEY_PART_LENGTH) -> str:
@@ -59,8 +53,8 @@ def shorten_key(part: str, limit: int = MAX_KEY_PART_LENGTH) -> str:
 
 
 def build_preference_draft(
-    upload: UploadContext, statement: Statement, span: Span, place: str, version: dict[str, Any] | None = None
-) -> Draft:
+    upload: UploadContext, statement: Statement, span: Span, place: str, revision: Revision | None = None
+) -> Draft[PreferenceStated]:
     """Build the event for a statement in a file.
 
     Args:
@@ -68,23 +62,9 @@ def build_preference_draft(
         statement: What was stated.
         span: Where the quote is in the file.
         place: Identifies the quote in the event's key, in the same way each time that it is imported.
-        version: The fields that tie the event to one version of an item.
+        revision: The item that has the quote, unless the file is a continuous text.
     """
-    located = statement.model_copy(update={"source_file": upload.name, "span": span})
-    payload = with_project(located.model_dump(mode="json") | (version or {}), upload.project)
+    located = statement.replace(source_file=upload.name, span=span)
+    event = PreferenceStated(statement=located, revision=revision, project=upload.project)
     key = f"preference:{place}:{shorten_key(statement.value.key)}" + (":ended" if statement.is_ending else "")
-    return build_draft(upload.person, EpisodeKind.PREFERENCE, key, statement.valid_from, payload)
-
-
-def build_busy_payload(event: CalendarEvent, upload: UploadContext) -> dict[str, Any]:
-    """Serialise a calendar occurrence as a `Busy` payload that points to its line in the file."""
-    busy = Busy(
-        start=event.start,
-        end=event.end,
-        title=event.title,
-        all_day=event.all_day,
-        unsure=event.unsure,
-        source_file=upload.name,
-        span=Span(document=upload.sha256, start=event.span[0], end=event.span[1]),
-    )
-    return busy.model_dump(mode="json")
+    return build_draft(upload.person, key, statement.valid_from, event)

@@ -7,31 +7,24 @@ import re
 import unicodedata
 from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from functools import cache, lru_cache
 from itertools import groupby, pairwise
-from typing import Any
 
 from ingestion.events.attribution import Provenance, attribute_passages, find_provenance
 from ingestion.events.chunking import Wordpieces, split_passages
-from ingestion.events.drafts import (
-    UploadContext,
-    build_busy_payload,
-    build_draft,
-    build_preference_draft,
-    shorten_key,
-    with_project,
-)
-from ingestion.events.versions import ItemVersion, VersionRank, hash_parts
+from ingestion.events.drafts import UploadContext, build_draft, build_preference_draft, shorten_key
+from ingestion.events.versions import ItemVersion, hash_parts
 from ingestion.extraction.attribution import is_home_page
 from ingestion.extraction.privacy import find_private_spans, opens_with_secrecy_request
 from ingestion.parsers.base import CalendarEvent, Item, ParsedDocument, RejectedInputError, StructuredFact
 from ingestion.parsers.chats.messages import split_author
+from parley.events.imports import NEVER, AppointmentImported, ItemImported, Revision
 from parley.extraction import Author, ExtractedStatement, SourceText
-from parley.journal import EpisodeKind
+from parley.journal import Draft
+from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
 from parley.profile.tastes import Preference
-from parley.profile.work import Skill
 from parley.records import Span
 from parley.text.temporal.written_dates import to_aware_datetime
 
@@ -187,51 +180,48 @@ class DocumentItems:
         )
 
     def identify(self, item: Item) -> tuple[str, str]:
-        """Return the item's name and revision. A request for secrecy next to it makes a new revision."""
-        return build_item_id(item), hash_parts(item.text, *(["hushed"] if self._is_confidential(item) else []))
+        """Return the item's ID and content hash. A request for secrecy next to it makes a new revision."""
+        return build_item_id(item), hash_parts(item.text, *(["confidential"] if self._is_confidential(item) else []))
 
     def build_version(
         self, item: Item, statements: Sequence[ExtractedStatement], *, deferred: bool = False
     ) -> ItemVersion:
         """Build the events for an item and its statements. A `deferred` item is journaled before its extraction."""
-        upload, (name, revision) = self._upload, self.identify(item)
-        stated = item.revised_at or self._get_time(item)
-        if confidential := self._is_confidential(item):  # The confidential version wins in any import order.
-            stated += timedelta(microseconds=1)
-        rank = VersionRank(stated=stated, read=upload.uploaded_at)
-        version = {"item": name, "revision": revision, "rank": rank.encoded}
-        is_private = confidential or any(extracted.statement.private for extracted in statements)
-        payload = with_project(version | self._build_payload(item, is_private), upload.project)
-        payload |= {"deferred": True} if deferred else {}
-        drafts = [
-            build_draft(
-                upload.person, EpisodeKind.ITEM, f"item:{shorten_key(name)}:{revision}", self._get_time(item), payload
-            )
+        upload, confidential = self._upload, self._is_confidential(item)
+        name, digest = self.identify(item)
+        stated_at = item.revised_at or self._get_time(item)
+        if confidential:  # The confidential version wins in any import order.
+            stated_at += timedelta(microseconds=1)
+        revision = Revision(item=name, digest=digest, stated_at=stated_at, read_at=upload.uploaded_at)
+        has_private_statement = any(extracted.statement.private for extracted in statements)
+        passages = split_passages(item.text, self._wordpieces, item.start)
+        event = ItemImported(
+            revision=revision,
+            project=upload.project,
+            sha256=upload.sha256,
+            name=upload.name,
+            source=self._document.source,
+            item_kind=item.kind,
+            author=item.author,
+            own=self.is_own(item),
+            thread=item.thread,
+            text=item.text,
+            start=item.start,
+            end=item.end,
+            passages=attribute_passages(passages, self._find_provenance(item)),
+            private=confidential or has_private_statement or bool(find_private_spans(item.text)),
+            confidential=confidential,
+            deferred=deferred,
+        )
+        drafts: list[Draft] = [
+            build_draft(upload.person, f"item:{shorten_key(name)}:{digest}", self._get_time(item), event)
         ]
         for extracted in statements:
             span = Span(document=upload.sha256, start=item.start + extracted.start, end=item.start + extracted.end)
             statement = _apply_secrecy_request(extracted.statement) if confidential else extracted.statement
-            place = f"{shorten_key(name, 120)}@{revision}:{extracted.start}"
-            drafts.append(build_preference_draft(upload, statement, span, place, version))
-        return ItemVersion(item=name, revision=revision, rank=rank, drafts=tuple(drafts))
-
-    def _build_payload(self, item: Item, is_private: bool) -> dict[str, Any]:
-        private = {"private": True} if is_private or find_private_spans(item.text) else {}
-        return {
-            "kind": item.kind,
-            "author": item.author,
-            "own": self.is_own(item),
-            "source": self._document.source,
-            "thread": item.thread,
-            "name": self._upload.name,
-            "sha256": self._upload.sha256,
-            "text": item.text,
-            "start": item.start,
-            "end": item.end,
-            "passages": attribute_passages(
-                split_passages(item.text, self._wordpieces, item.start), self._find_provenance(item)
-            ),
-        } | private
+            place = f"{shorten_key(name, 120)}@{digest}:{extracted.start}"
+            drafts.append(build_preference_draft(upload, statement, span, place, revision))
+        return ItemVersion(revision, drafts)
 
     def _find_provenance(self, item: Item) -> Provenance:
         source = self.build_source(item)
@@ -310,7 +300,7 @@ def build_fact_versions(document: ParsedDocument, upload: UploadContext) -> Iter
         quote = data[fact.start : fact.end].decode()
         name = f"stated:{document.source}:{fact.slot}"
         since, until = (_to_midnight(day, upload) for day in (fact.since, fact.until))
-        revision, rank = _compute_revision(fact), VersionRank(read=upload.uploaded_at)
+        revision = Revision(item=name, digest=_hash_fact(fact), read_at=upload.uploaded_at)
         start = since or _get_document_time(document, upload)
         statement = Statement(
             value=fact.value,
@@ -322,21 +312,18 @@ def build_fact_versions(document: ParsedDocument, upload: UploadContext) -> Iter
             dated_by="header" if since or document.dated else "upload",
         )
         span = Span(document=upload.sha256, start=fact.start, end=fact.end)
-        version = {"item": name, "revision": revision, "rank": rank.encoded}
-        draft = build_preference_draft(upload, statement, span, f"{shorten_key(name, 200)}:{revision}", version)
-        yield ItemVersion(item=name, revision=revision, rank=rank, drafts=(draft,))
+        place = f"{shorten_key(name, 200)}:{revision.digest}"
+        yield ItemVersion(revision, [build_preference_draft(upload, statement, span, place, revision)])
 
 
-def _compute_revision(stated: StructuredFact) -> str:
-    """A stored format: hashing other parts would import the fields of existing journals a second time."""
-    value = stated.value
-    if isinstance(value, Preference):
-        return hash_parts(value.subject, value.score)
-    parts = (value.name, 1) if isinstance(value, Skill) else (value.text, 0)
-    return hash_parts(*parts, stated.since, stated.until)
+def _hash_fact(fact: StructuredFact) -> str:
+    """A rating is the same on whichever day it was given."""
+    if isinstance(fact.value, Preference):
+        return hash_parts(fact.value.subject, fact.value.score)
+    return hash_parts(fact.value.model_dump_json(), fact.since, fact.until)
 
 
-def _to_midnight(day: Any, upload: UploadContext) -> datetime | None:
+def _to_midnight(day: date | None, upload: UploadContext) -> datetime | None:
     return None if day is None else to_aware_datetime(day, upload.timezone)
 
 
@@ -367,23 +354,22 @@ def _build_event_version(event: CalendarEvent, calendar: str, upload: UploadCont
     days = (event.start.date(), event.end.date())
     # Hash in UTC, so that a file and the API give the same revision.
     bounds = [each.isoformat() for each in (days if event.all_day else moments)]
-    revision = hash_parts(*bounds, event.title, event.all_day, *(["unsure"] if event.unsure else []))
-    rank = (
-        VersionRank(stated=event.revised_at, read=upload.uploaded_at)
-        if event.revised_at
-        else VersionRank(read=upload.uploaded_at)
+    digest = hash_parts(*bounds, event.title, event.all_day, *(["unsure"] if event.unsure else []))
+    revision = Revision(item=name, digest=digest, stated_at=event.revised_at or NEVER, read_at=upload.uploaded_at)
+    busy = Busy(
+        start=event.start,
+        end=event.end,
+        title=event.title,
+        all_day=event.all_day,
+        unsure=event.unsure,
+        source_file=upload.name,
+        span=Span(document=upload.sha256, start=event.span[0], end=event.span[1]),
     )
-    payload = build_busy_payload(event, upload) | {
-        "item": name,
-        "revision": revision,
-        "rank": rank.encoded,
-        "calendar": calendar,
-    }
-    key = f"busy:{shorten_key(event.uid)}:{event.recurrence}:{revision}"
-    draft = build_draft(upload.person, EpisodeKind.BUSY, key, event.start, with_project(payload, upload.project))
-    return ItemVersion(item=name, revision=revision, rank=rank, drafts=(draft,))
+    appointment = AppointmentImported(revision=revision, calendar=calendar, busy=busy, project=upload.project)
+    key = f"busy:{shorten_key(event.uid)}:{event.recurrence}:{digest}"
+    return ItemVersion(revision, [build_draft(upload.person, key, event.start, appointment)])
 
 
 def list_item_ids(versions: Iterable[ItemVersion]) -> list[str]:
     """Return the sorted, distinct item IDs of some versions."""
-    return sorted({version.item for version in versions})
+    return sorted({version.revision.item for version in versions})

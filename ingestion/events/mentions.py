@@ -1,4 +1,4 @@
-"""Tag the named entities of journaled chunks and items as `mentions` events.
+"""Tag the named entities of journaled chunks and items.
 
 Tagging runs after the import, so a twin can answer from a file before its entities are known.
 """
@@ -6,15 +6,16 @@ Tagging runs after the import, so a twin can answer from a file before its entit
 import re
 from collections.abc import Awaitable, Callable, Sequence
 from itertools import groupby
-from typing import Any
 
 from ingestion.entities import EntityExtraction
 from ingestion.events.drafts import shorten_key
+from ingestion.events.versions import get_item_id
 from memory.journal.entity_progress import EntityProgress
 from memory.journal.events import PostgresJournal
 from memory.retrieval.windows import MIN_BULK_MESSAGES
+from parley.events.imports import ChunkImported, EntitiesFound, ItemImported, LocatedEntity, TextImported
 from parley.identity import twin_address
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, select
 from parley.text.sentences import ByteOffsets
 
 TEXTS_PER_JOB = 60  # Keeps jobs short, so that other work can run in between.
@@ -57,24 +58,27 @@ class MentionTagger:
         if not episodes:
             return False
         texts, last = _take_batch(episodes)
-        for (transaction, is_deferred), batch in groupby(
-            texts, lambda e: (e.transaction_id, e.payload.get("deferred"))
-        ):
+        for (transaction, is_deferred), batch in groupby(texts, _get_import):
             drafts = await build_mention_drafts(list(batch), self._extract_deferred if is_deferred else self._extract)
             await self._journal.append(drafts, transaction)
         return await self._names.advance(person, position, last)
 
 
-def _take_batch(episodes: Sequence[Episode]) -> tuple[list[Episode], int]:
+def _get_import(text: Episode[TextImported]) -> tuple[str, bool]:
+    """Return the transaction that imported a text, and whether its extraction was deferred."""
+    return text.transaction_id, isinstance(text.event, ItemImported) and text.event.deferred
+
+
+def _take_batch(episodes: Sequence[Episode]) -> tuple[list[Episode[TextImported]], int]:
     """Return the first events to tag and the last stream version that they cover."""
-    taggable = list(filter(_is_taggable, episodes))
+    taggable = [each for each in select(episodes, ChunkImported, ItemImported) if _is_taggable(each.event)]
     texts, is_bulk = select_texts(taggable), _is_bulk(taggable)
     counted = [each for each in texts if not (is_bulk and _is_message(each))]
     last = (counted[TEXTS_PER_JOB - 1] if len(counted) > TEXTS_PER_JOB else episodes[-1]).version
     return [each for each in texts if each.version <= last], last
 
 
-def select_texts[T: Draft](sources: Sequence[T]) -> list[T]:
+def select_texts[T: Draft[TextImported]](sources: Sequence[T]) -> list[T]:
     """Return the chunks and items to tag. Of messages in bulk, only those that may introduce a name are kept.
 
     Such a message is the first with a word that none of them writes in lower case. One mention of a name is enough,
@@ -82,7 +86,7 @@ def select_texts[T: Draft](sources: Sequence[T]) -> list[T]:
     """
     if not _is_bulk(sources):
         return list(sources)
-    words = [set(_WORD.findall(each.payload["text"])) if _is_message(each) else set[str]() for each in sources]
+    words = [set(_WORD.findall(each.event.text)) if _is_message(each) else set[str]() for each in sources]
     seen, selected = {word for each in words for word in each if word.islower()}, list[T]()
     for source, own in zip(sources, words, strict=True):
         if (new := {word.lower() for word in own} - seen) or not _is_message(source):
@@ -96,20 +100,21 @@ def _is_bulk(sources: Sequence[Draft]) -> bool:
 
 
 def _is_message(source: Draft) -> bool:
-    return source.payload.get("kind") == "message"
+    return isinstance(source.event, ItemImported) and source.event.item_kind == "message"
 
 
-def _is_taggable(episode: Episode) -> bool:
+def _is_taggable(text: TextImported) -> bool:
     """Skip generated calendar text. Superseded items count, since their document still has them."""
-    is_calendar = episode.kind is EpisodeKind.CHUNK and "calendar" in episode.payload
-    return episode.kind in (EpisodeKind.CHUNK, EpisodeKind.ITEM) and not is_calendar
+    return not (isinstance(text, ChunkImported) and text.is_calendar)
 
 
-async def build_mention_drafts(sources: Sequence[Draft], extract: ExtractEntities) -> list[Draft]:
+async def build_mention_drafts(
+    sources: Sequence[Draft[TextImported]], extract: ExtractEntities
+) -> list[Draft[EntitiesFound]]:
     """Build one event per chunk or item that has entities or failed, in its stream and at its time."""
     if not sources:
         return []
-    extractions = await extract([source.payload["text"] for source in sources])
+    extractions = await extract([source.event.text for source in sources])
     return [
         _build_mention_draft(source, extraction)
         for source, extraction in zip(sources, extractions, strict=True)
@@ -117,31 +122,21 @@ async def build_mention_drafts(sources: Sequence[Draft], extract: ExtractEntitie
     ]
 
 
-_COPIED_FIELDS = ("sha256", "name", "item", "revision", "project")
-
-
-def _build_mention_draft(source: Draft, extraction: EntityExtraction) -> Draft:
+def _build_mention_draft(source: Draft[TextImported], extraction: EntityExtraction) -> Draft[EntitiesFound]:
     """Build the event, converting character offsets to document bytes."""
-    fields = source.payload
-    text, start = fields["text"], fields["start"]
-    offsets = ByteOffsets(text)
-    payload: dict[str, Any] = {name: fields[name] for name in _COPIED_FIELDS if name in fields}
-    payload |= {
-        "extractor": extraction.extractor,
-        "failed": extraction.failed,
-        "mentions": [
-            {
-                "type": mention.type,
-                "text": mention.text,
-                "start": start + offsets[mention.start],
-                "end": start + offsets[mention.end],
-            }
-            for mention in extraction.mentions
-        ],
-    }
-    if fields.get("private"):
-        payload["private"] = True
-    key = f"mentions:{shorten_key(source.key, 400)}"
-    return Draft(
-        stream=source.stream, kind=EpisodeKind.MENTIONS, key=key, occurred_at=source.occurred_at, payload=payload
+    text = source.event
+    offsets = ByteOffsets(text.text)
+    mentions: list[LocatedEntity] = []
+    for mention in extraction.mentions:
+        start, end = text.start + offsets[mention.start], text.start + offsets[mention.end]
+        mentions.append(LocatedEntity(type=mention.type, text=mention.text, start=start, end=end))
+    event = EntitiesFound(
+        sha256=text.sha256,
+        name=text.name,
+        item=get_item_id(text),
+        extractor=extraction.extractor,
+        failed=extraction.failed,
+        mentions=tuple(mentions),
     )
+    key = f"mentions:{shorten_key(source.key, 400)}"
+    return Draft(stream=source.stream, key=key, occurred_at=source.occurred_at, event=event)

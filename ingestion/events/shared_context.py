@@ -3,66 +3,66 @@
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 from itertools import groupby
-from typing import Any
 
+from parley.events.imports import ChunkImported, DocumentImported, ItemImported, TextImported
+from parley.events.project import DocumentShared, PassageShared
 from parley.identity import project_address
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from parley.text.quotation import split_by_author
 
 
 def build_shared_drafts(project: str, person: str, drafts: Sequence[Draft]) -> list[Draft]:
-    """Build a project's events from a person's, leaving out private items and sentences.
+    """Build a project's events from a person's, leaving out private items and sentences."""
+    stream, shared = project_address(project), list[Draft]()
+    for draft in drafts:
+        match draft.event:
+            case DocumentImported(sha256=sha256, name=name, is_dated=is_dated):
+                event = DocumentShared(person=person, sha256=sha256, name=name, is_dated=is_dated)
+                key = f"document:{person}:{sha256}"
+                shared.append(Draft(stream=stream, key=key, occurred_at=draft.occurred_at, event=event))
+            case ChunkImported() | ItemImported(private=False) as source:
+                shared += _share_text(stream, person, draft, source)
+            case _:
+                pass
+    return shared
 
-    Each text names its `speaker`: the person for their own words, otherwise the item's author or None.
-    """
-    return [shared for draft in drafts for shared in _share_draft(project, person, draft)]
 
-
-def _share_draft(project: str, person: str, draft: Draft) -> Iterator[Draft]:
-    payload = draft.payload
-    if draft.kind is EpisodeKind.DOCUMENT:
-        fields = {"person": person, "sha256": payload["sha256"], "name": payload["name"]}
-        fields |= {"undated": True} if payload.get("dated") is None else {}
-        yield _build_project_draft(
-            project, draft, EpisodeKind.DOCUMENT, f"document:{person}:{payload['sha256']}", fields
+def _share_text(stream: str, person: str, draft: Draft, source: TextImported) -> Iterator[Draft]:
+    if isinstance(source, ChunkImported):
+        place, page, author = f"{source.sha256}:{source.number}", source.page, None
+    else:
+        place, page, author = draft.key, None, source.other_author
+    dates = _find_date_changes(source)
+    for number, (text, start, end, own) in enumerate(_split_public_text(source, dates)):
+        at = next((at for begin, at in reversed(dates.items()) if begin <= start), draft.occurred_at)
+        event = PassageShared(
+            person=person,
+            speaker=person if own else author,
+            sha256=source.sha256,
+            name=source.name,
+            text=text,
+            start=start,
+            end=end,
+            page=page,
         )
-    elif draft.kind is EpisodeKind.CHUNK or (draft.kind is EpisodeKind.ITEM and not payload.get("private")):
-        yield from _build_context_drafts(project, person, draft)
-
-
-def _build_context_drafts(project: str, person: str, draft: Draft) -> Iterator[Draft]:
-    payload = draft.payload
-    place = f"{payload['sha256']}:{payload['chunk']}" if draft.kind is EpisodeKind.CHUNK else draft.key
-    is_by_author = not payload.get("own") and payload.get("kind") != "repost"  # Otherwise it is a quotation.
-    author = payload.get("author") or None if is_by_author else None
-    source = {"person": person} | {key: payload.get(key) for key in ("name", "sha256", "page")}
-    entries = _find_date_changes(payload)
-    for number, (text, start, end, own) in enumerate(_split_public_text(payload, entries)):
-        at = next((at for begin, at in reversed(entries.items()) if begin <= start), draft.occurred_at)
-        fields = {"text": text, "start": start, "end": end, "speaker": person if own else author}
         key = f"context:{person}:{place}" + (f":{number}" if number else "")
-        yield _build_project_draft(project, draft, EpisodeKind.CONTEXT, key, source | fields).model_copy(
-            update={"occurred_at": at}
-        )
+        yield Draft(stream=stream, key=key[:512], occurred_at=at, event=event)
 
 
-def _find_date_changes(payload: dict[str, Any]) -> dict[int, datetime]:
+def _find_date_changes(source: TextImported) -> dict[int, datetime]:
     """Map each byte offset at which the passage date changes to the new date."""
-    days = groupby(payload["passages"], key=lambda passage: passage.get("at"))
-    return {next(passages)["start"]: datetime.fromisoformat(at) for at, passages in days if at}
+    days = groupby(source.passages, key=lambda passage: passage.written_at)
+    return {next(passages).start: at for at, passages in days if at}
 
 
-def _split_public_text(payload: dict[str, Any], entries: Iterable[int]) -> Iterator[tuple[str, int, int, bool]]:
+def _split_public_text(source: TextImported, date_changes: Iterable[int]) -> Iterator[tuple[str, int, int, bool]]:
     """Yield (text, start, end, own) for non-private text, split where the author or date changes."""
-    data, begin = payload["text"].encode(), payload["start"]
-    others = [(passage["start"], passage["end"]) for passage in payload["passages"] if not passage.get("own")]
+    data, begin = source.text.encode(), source.start
+    others = [(passage.start, passage.end) for passage in source.passages if not passage.own]
+    gaps = [(offset, offset) for offset in (*date_changes, source.end)]
+    if isinstance(source, ChunkImported):
+        gaps += source.private_ranges
     position = begin
-    for start, end in sorted([*payload.get("private", ()), *([at, at] for at in (*entries, payload["end"]))]):
+    for start, end in sorted(gaps):
         yield from split_by_author(data[position - begin : start - begin].decode(), position, others)
         position = max(position, end)
-
-
-def _build_project_draft(project: str, draft: Draft, kind: EpisodeKind, key: str, payload: dict[str, Any]) -> Draft:
-    return Draft(
-        stream=project_address(project), kind=kind, key=key[:512], occurred_at=draft.occurred_at, payload=payload
-    )

@@ -1,10 +1,11 @@
-"""The texts of a document to extract from, and the `preference` events for what was extracted."""
+"""The texts of a document to extract from, and the events for what was extracted."""
 
 from collections.abc import Sequence
 
 from ingestion.events.chunking import find_page
 from ingestion.events.drafts import UploadContext, build_preference_draft
 from ingestion.parsers.base import CalendarNote, ParsedDocument
+from parley.events.twin import PreferenceStated
 from parley.extraction import ExtractedStatement, SourceText
 from parley.journal import Draft
 from parley.profile.access import AccessNeed
@@ -49,7 +50,7 @@ def collect_sources(document: ParsedDocument, upload: UploadContext) -> list[Sou
 
 def build_statement_drafts(
     document: ParsedDocument, upload: UploadContext, extracted: Sequence[ExtractedStatement]
-) -> list[Draft]:
+) -> list[Draft[PreferenceStated]]:
     """Build the events for the statements that were extracted from `collect_sources`."""
     if document.calendar is not None:
         notes = _list_distinct_notes(document)
@@ -57,7 +58,7 @@ def build_statement_drafts(
             _place_in_calendar(each, notes[each.source]) for each in extracted if _outlasts_event(each.statement)
         ]
         upload = upload.model_copy(update={"project": None})
-    drafts: list[Draft] = []
+    drafts: list[Draft[PreferenceStated]] = []
     for each in extracted:
         span = Span(document=upload.sha256, start=each.start, end=each.end, page=find_page(each.start, document.pages))
         drafts.append(build_preference_draft(upload, each.statement, span, f"{upload.sha256}:{each.start}"))

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from datetime import timedelta
 
 from ingestion.parsers.base import Item
-from parley.journal import Draft
 
 MAX_UNTIERED_MESSAGES = 1_000
 """An import with at most this many new messages by its owner is extracted completely while it is journaled."""
@@ -16,12 +15,6 @@ _MAX_RECENT_MESSAGES = 1_000
 def needs_tiers(own: Sequence[Item]) -> bool:
     """Return whether the person's new items are too many to read at once. Web pages have no useful order."""
     return len(own) > MAX_UNTIERED_MESSAGES and all(item.kind != "page" for item in own)
-
-
-def is_queued(event: Draft) -> bool:
-    """Return whether an event is a message of the person's that is journaled before its extraction."""
-    payload = event.payload
-    return bool(payload.get("deferred") and payload.get("own")) and payload.get("kind") != "repost"
 
 
 def split_recent(items: Sequence[Item], own: Sequence[Item]) -> tuple[list[Item], list[Item]]:

@@ -1,48 +1,49 @@
 """Reconcile the versions of items that can change, such as tweets and calendar events.
 
 An item has a stable ID, and each version has a content hash. The highest-ranked version is current, whatever the import
-order. A `retracted` event withdraws superseded events: the journal keeps both, projections only the current.
+order. A `Retracted` event withdraws superseded events: the journal keeps both, projections only the current.
 """
 
 from collections.abc import Iterable, Sequence, Set
 from datetime import UTC, datetime
 from hashlib import sha256
+from typing import NamedTuple
 
-from pydantic import AwareDatetime
-
-from parley.journal import Draft, Episode, EpisodeKind
-from parley.records import Value
-
-VERSIONED_KINDS = frozenset({EpisodeKind.ITEM, EpisodeKind.PREFERENCE, EpisodeKind.BUSY, EpisodeKind.SUMMARY})
-"""The events retracted with a version. Mentions stay, because their document still contains them."""
-
-NEVER = datetime(1, 1, 1, tzinfo=UTC)
+from parley.events.base import Event
+from parley.events.chat import SessionSummarised
+from parley.events.imports import AppointmentImported, EntitiesFound, ItemImported, Revision
+from parley.events.twin import Forgotten, PreferenceStated, Retracted
+from parley.journal import Draft, Episode, select, select_events
 
 
-class VersionRank(Value):
-    """Orders versions by the source's timestamp (`stated`), then by import time (`read`)."""
-
-    stated: AwareDatetime = NEVER
-    read: AwareDatetime
-
-    @property
-    def order(self) -> tuple[datetime, datetime]:
-        """The sort key. The greatest is the current version."""
-        return (self.stated, self.read)
-
-    @property
-    def encoded(self) -> list[str]:
-        """Both times in ISO 8601 (UTC), as stored in event payloads."""
-        return [self.stated.astimezone(UTC).isoformat(), self.read.astimezone(UTC).isoformat()]
-
-
-class ItemVersion(Value):
+class ItemVersion(NamedTuple):
     """One version of an item with the events it produces, the item's own event first."""
 
-    item: str
-    revision: str
-    rank: VersionRank
-    drafts: tuple[Draft, ...]
+    revision: Revision
+    drafts: Sequence[Draft]
+
+
+def get_revision(event: Event) -> Revision | None:
+    """Return the revision with which an event is retracted. Named entities have none: their file still has them."""
+    if isinstance(event, ItemImported | PreferenceStated | AppointmentImported | SessionSummarised):
+        return event.revision
+    return None
+
+
+def get_item_id(event: Event) -> str | None:
+    """Return the ID of the item that an event belongs to, if any. In SQL, this is `item_of`."""
+    if isinstance(event, Retracted | EntitiesFound):
+        return event.item
+    revision = get_revision(event)
+    return revision.item if revision else None
+
+
+def collect_retracted_ids(stored: Iterable[Episode]) -> set[str]:
+    """Return the IDs that these events retract or forget."""
+    ids: set[str] = set()
+    for removal in select_events(stored, Retracted, Forgotten):
+        ids.update(removal.ids)
+    return ids
 
 
 def hash_parts(*parts: object) -> str:
@@ -57,12 +58,12 @@ def reconcile_versions(versions: Sequence[ItemVersion], stored: Sequence[Episode
         versions: Newly parsed versions.
         stored: All journaled events of those items.
     """
-    known: dict[str, list[Episode]] = {}
+    known: dict[str | None, list[Episode]] = {}
     for episode in stored:
-        known.setdefault(str(episode.payload["item"]), []).append(episode)
+        known.setdefault(get_item_id(episode.event), []).append(episode)
     drafts: list[Draft] = []
     for version in _select_latest(versions):
-        drafts += _reconcile_item(version, known.get(version.item, []))
+        drafts += _reconcile_item(version, known.get(version.revision.item, []))
     return drafts
 
 
@@ -70,29 +71,36 @@ def _select_latest(versions: Iterable[ItemVersion]) -> list[ItemVersion]:
     """Keep one version per item. A file may hold duplicates, or a tweet and its edit."""
     best: dict[str, ItemVersion] = {}
     for version in versions:
-        other = best.get(version.item)
-        if other is None or version.rank.order > other.rank.order:
-            best[version.item] = version
+        other = best.get(version.revision.item)
+        if other is None or version.revision.rank > other.revision.rank:
+            best[version.revision.item] = version
     return list(best.values())
 
 
 def _reconcile_item(version: ItemVersion, stored: Sequence[Episode]) -> list[Draft]:
-    active = _filter_active(stored)
-    current = max(active, key=_get_rank, default=None)
-    if current is None and not any(event.kind in VERSIONED_KINDS for event in stored):
-        return list(version.drafts)
-    if current is not None and current.payload["revision"] == version.revision:
+    revision, drafts = version
+    active = _find_active(stored)
+    current = max(active.values(), key=lambda each: each.rank, default=None)
+    if current and current.digest == revision.digest:
         return []
-    if current is not None and _get_rank(current) > version.rank.order:
-        return [_mark_superseded(version)]
-    is_revert = any(event.payload.get("revision") == version.revision for event in stored)
-    drafts = [_rekey_revert(draft, version) for draft in version.drafts] if is_revert else list(version.drafts)
-    return [*_retract_superseded(version, active), *drafts]
+    first = drafts[0]
+    if current and current.rank > revision.rank:  # It is kept, but without its derived events.
+        late = first.event.replace(revision=revision.replace(arrived_late=True))
+        return [first.replace(event=late)]
+
+    times = [at.astimezone(UTC).isoformat() for at in revision.rank]
+    earlier = [get_revision(episode.event) for episode in stored]
+    if any(each and each.digest == revision.digest for each in earlier):  # A revert: its old keys were retracted.
+        drafts = [draft.replace(key=f"{draft.key}:{hash_parts(*times)[:8]}") for draft in drafts]
+    if not active:
+        return list(drafts)
+    cause = hash_parts(revision.digest, *times)
+    return [_build_retraction(first.stream, revision.item, active, cause, max(revision.rank)), *drafts]
 
 
 def find_settled(stored: Sequence[Episode]) -> set[tuple[str, str]]:
-    """Return (item, revision) of the current versions. Importing one again adds nothing."""
-    return {(str(event.payload["item"]), str(event.payload["revision"])) for event in _filter_active(stored)}
+    """Return (item, digest) of the current revisions. Importing one again adds nothing."""
+    return {(revision.item, revision.digest) for revision in _find_active(stored).values()}
 
 
 def find_private_items(stored: Sequence[Episode], extracted: Set[int] = frozenset()) -> set[tuple[str, str]]:
@@ -100,42 +108,33 @@ def find_private_items(stored: Sequence[Episode], extracted: Set[int] = frozense
 
     These are private, have a private statement, or were deferred and their version is not among the `extracted`.
     """
-    marked = {(each.payload["item"], each.payload["revision"]) for each in stored if each.payload.get("private")}
-    private = (
-        event
-        for event in _filter_active(stored)
-        if event.kind is EpisodeKind.ITEM
-        and (
-            (event.payload["item"], event.payload["revision"]) in marked
-            or (event.payload.get("deferred") and event.payload["own"] and event.version not in extracted)
-        )
-    )
-    return {(str(event.payload["item"]), str(event.payload["text"])) for event in private}
+    marked: set[tuple[str, str]] = set()
+    for event in select_events(stored, ItemImported, PreferenceStated):
+        is_private = event.private if isinstance(event, ItemImported) else event.statement.private
+        if is_private and event.revision:
+            marked.add((event.revision.item, event.revision.digest))
+    active, private = _find_active(stored), set[tuple[str, str]]()
+    for episode in select(stored, ItemImported):
+        item, revision = episode.event, episode.event.revision
+        is_unread = item.deferred and item.own and episode.version not in extracted
+        if str(episode.id) in active and (is_unread or (revision.item, revision.digest) in marked):
+            private.add((revision.item, item.text))
+    return private
 
 
-def _filter_active(stored: Sequence[Episode]) -> list[Episode]:
-    """Return the events that are neither retracted nor were superseded on arrival."""
-    retracted_ids = {id for event in stored if event.kind is EpisodeKind.RETRACTED for id in event.payload["ids"]}
-    events = (event for event in stored if event.kind in VERSIONED_KINDS and not event.payload.get("overtaken"))
-    return [event for event in events if not retracted_ids or str(event.id) not in retracted_ids]
+def _find_active(stored: Sequence[Episode]) -> dict[str, Revision]:
+    """Return the revision, by journal ID, of each event that was neither retracted nor superseded on arrival."""
+    retracted_ids, active = collect_retracted_ids(stored), dict[str, Revision]()
+    for episode in stored:
+        event_id, revision = str(episode.id), get_revision(episode.event)
+        if revision and not revision.arrived_late and event_id not in retracted_ids:
+            active[event_id] = revision
+    return active
 
 
-def _get_rank(episode: Episode) -> tuple[datetime, datetime]:
-    stated, read = episode.payload["rank"]
-    return (datetime.fromisoformat(stated), datetime.fromisoformat(read))
-
-
-def _retract_superseded(version: ItemVersion, active: Sequence[Episode]) -> list[Draft]:
-    if not active:
-        return []
-    first = version.drafts[0]
-    key = f"retracted:{hash_parts(version.item)}:{hash_parts(version.revision, *version.rank.encoded)}"
-    return [_build_retraction(first.stream, key, version.item, active, max(version.rank.order))]
-
-
-def _build_retraction(stream: str, key: str, item: str, active: Sequence[Episode], at: datetime) -> Draft:
-    payload = {"item": item, "ids": [str(event.id) for event in active]}
-    return Draft(stream=stream, kind=EpisodeKind.RETRACTED, key=key, occurred_at=at, payload=payload)
+def _build_retraction(stream: str, item: str, ids: Iterable[str], cause: str, at: datetime) -> Draft:
+    event = Retracted(item=item, ids=tuple(ids))
+    return Draft(stream=stream, key=f"retracted:{hash_parts(item)}:{cause}", occurred_at=at, event=event)
 
 
 def retract_missing(stream: str, stored: Sequence[Episode], present: set[str], at: datetime) -> list[Draft]:
@@ -146,26 +145,9 @@ def retract_missing(stream: str, stored: Sequence[Episode], present: set[str], a
         stored: The journal events of imported items, such as messages or calendar events.
         present: The IDs of the items that still exist at the source.
     """
-    active: dict[str, list[Episode]] = {}
-    for episode in _filter_active(stored):
-        item = str(episode.payload["item"])
-        if item not in present:
-            active.setdefault(item, []).append(episode)
-    return [
-        _build_retraction(
-            stream, f"retracted:{hash_parts(item)}:{hash_parts('gone', at.isoformat())}", item, events, at
-        )
-        for item, events in sorted(active.items())
-    ]
-
-
-def _mark_superseded(version: ItemVersion) -> Draft:
-    """Keep an older version that arrives late, without its derived events."""
-    draft = version.drafts[0]
-    return draft.model_copy(update={"payload": draft.payload | {"overtaken": True}})
-
-
-def _rekey_revert(draft: Draft, version: ItemVersion) -> Draft:
-    """Give reverted content a new key, since its original events were retracted."""
-    suffix = hash_parts(*version.rank.encoded)[:8]
-    return draft.model_copy(update={"key": f"{draft.key}:{suffix}"})
+    missing: dict[str, list[str]] = {}
+    for event_id, revision in _find_active(stored).items():
+        if revision.item not in present:
+            missing.setdefault(revision.item, []).append(event_id)
+    cause = hash_parts("gone", at.isoformat())
+    return [_build_retraction(stream, item, ids, cause, at) for item, ids in sorted(missing.items())]

@@ -9,6 +9,7 @@ from typing import Literal, Protocol, Self, override, runtime_checkable
 from pydantic import AwareDatetime, Field
 
 from parley.errors import RequestError
+from parley.events.imports import ItemKind
 from parley.profile.facts import PersonalFact
 from parley.profile.tastes import Preference
 from parley.profile.work import Skill
@@ -98,10 +99,6 @@ class ParseOptions(Value):
     def window(self) -> tuple[datetime, datetime]:
         """The (start, end) interval in which calendar events are expanded."""
         return self.now - timedelta(days=self.past_days), self.now + timedelta(days=self.future_days)
-
-
-ItemKind = Literal["message", "post", "reply", "repost", "page"]
-"""A `repost` (retweet or forwarded message) is never attributed to the person who shared it."""
 
 
 class Item(Value):

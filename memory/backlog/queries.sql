@@ -10,7 +10,7 @@ INSERT INTO import_backlog (person, version, upload, place, written_at, chars, t
 SELECT DISTINCT ON (e.version) u.person, e.version, f.upload, f.place, e.occurred_at,
        length(e.payload ->> 'text') + %(markup_chars)s, given.tier, given.outcome, f.transaction_id
 FROM unnest(%(keys)s::text[], %(tiers)s::text[], %(outcomes)s::text[]) AS given (key, tier, outcome)
-JOIN event e ON e.stream = 'twin/' || %(person)s AND e.key = given.key AND e.kind = 'item' AND e.payload ? 'deferred'
+JOIN event e ON e.stream = 'twin/' || %(person)s AND e.key = given.key AND e.kind = 'item_imported' AND e.payload -> 'deferred' = 'true'
 JOIN upload_file f ON f.sha256 = e.payload ->> 'sha256'
 JOIN upload u ON u.id = f.upload AND u.person = %(person)s
 ORDER BY e.version, f.number
@@ -47,7 +47,7 @@ WHERE total <= %(chars)s OR number = 1;
 -- name: backlog_keys
 SELECT key FROM event
 WHERE stream = 'twin/' || %(person)s AND version = ANY(%(versions)s::bigint[])
-  AND kind = 'item' AND payload ->> 'sha256' = %(sha256)s;
+  AND kind = 'item_imported' AND payload ->> 'sha256' = %(sha256)s;
 
 -- name: score_backlog
 UPDATE import_backlog b SET score = given.score

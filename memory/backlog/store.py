@@ -7,8 +7,9 @@ from memory.jobs import NewJob, enqueue
 from memory.journal.uploads import FileJob, FileKey
 from memory.llm.rereading import CONTEXT_ITEMS, QueuedFile
 from memory.postgres import SQL, Connection, Postgres, parse_row
+from parley.events.imports import ItemImported
 from parley.identity import twin_address
-from parley.journal import Episode
+from parley.journal import Episode, select
 from parley.records import Value
 
 BACKLOG_TASK = "extract_backlog"
@@ -68,11 +69,13 @@ class BacklogStore:
             sizes: Lengths in characters by item ID. Events whose item is not listed are not queued.
             events: The events that were just appended.
         """
-        waiting = [each for each in events if each.payload.get("deferred") and each.payload["item"] in sizes]
+        waiting = [
+            each for each in select(events, ItemImported) if each.event.deferred and each.event.revision.item in sizes
+        ]
         columns = {
             "versions": [each.version for each in waiting],
             "times": [each.occurred_at for each in waiting],
-            "chars": [sizes[each.payload["item"]] for each in waiting],
+            "chars": [sizes[each.event.revision.item] for each in waiting],
         }
         await connection.execute(SQL["add_to_backlog"], dict(file) | columns | {"tier": tier})
 
@@ -144,7 +147,7 @@ class BacklogStore:
 
     async def load_outcomes(self, person: str, events: Sequence[Episode]) -> dict[int, ReadingOutcome | None]:
         """Return the outcome, by version, of each event that was ever queued. It is None while the message waits."""
-        versions = [each.version for each in events if each.payload.get("deferred")]
+        versions = [each.version for each in select(events, ItemImported) if each.event.deferred]
         if not versions:
             return {}
         return dict(await self._postgres.fetch_all("backlog_outcomes", person=person, versions=versions))

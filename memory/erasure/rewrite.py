@@ -13,8 +13,10 @@ from memory.erasure.inventory import PERSONAL_TABLES
 from memory.jobs import enqueue
 from memory.journal.uploads import FileKey
 from memory.postgres import Connection, parse_statements
+from parley.events.base import Event
+from parley.events.chat import ChatTurn
 from parley.identity import new_transaction
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode
 
 STATEMENTS = parse_statements((Path(__file__).parent / "statements.sql").read_text())
 
@@ -92,19 +94,18 @@ class JournalRewrite:
             self.blanked.add(id)
             self.removed["journal"] += 1
 
-    async def replace(self, original: Episode, payload: dict[str, Any], key: str | None = None) -> None:
-        """Overwrite an event's payload, and its natural key if `key` is given, unless nothing changes."""
-        updated = original.model_copy(update={"payload": payload, "key": key or original.key})
+    async def replace(self, original: Episode, event: Event, key: str | None = None) -> None:
+        """Overwrite an event, and its natural key if `key` is given, unless nothing changes."""
+        updated = original.replace(event=event, key=key or original.key)
         if updated == original:
             return
-        stored = dict(payload)
-        content = stored.pop("content") if original.kind is EpisodeKind.CHAT_TURN else ""
+        content = event.content if isinstance(event, ChatTurn) else ""
         if await self.run(
             "replace",
             was=original.id,
             id=updated.id,
             key=updated.key,
-            payload=to_json(stored).decode(),
+            payload=to_json(updated.payload).decode(),
             content=content,
         ):
             self.touched[original.stream][str(original.id)] = original.kind

@@ -16,9 +16,8 @@ SELECT FROM stream WHERE address = ANY(%(addresses)s) ORDER BY address FOR UPDAT
 SELECT uid FROM person WHERE uid = %(person)s FOR UPDATE;
 
 -- name: episodes
-SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,
-       CASE WHEN c.id IS NULL THEN e.payload ELSE e.payload || jsonb_build_object('content', c.content) END AS payload
-FROM unnest(%(ids)s::uuid[]) AS wanted (id) JOIN event e USING (id) LEFT JOIN chat_message c USING (id)
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
+FROM unnest(%(ids)s::uuid[]) AS wanted (id) JOIN event e USING (id)
 ORDER BY e.stream, e.version;
 
 -- name: drop_messages
@@ -50,8 +49,8 @@ WITH owner AS (DELETE FROM lease WHERE address = %(stream)s)
 DELETE FROM stream WHERE address = %(stream)s;
 
 -- name: drop_from_audiences
-UPDATE event SET payload = jsonb_set(payload, '{audience}', (payload -> 'audience') - %(person)s::text)
-WHERE kind = 'disclosure' AND payload -> 'audience' ? %(person)s;
+UPDATE event SET payload = jsonb_set(payload, '{record,audience}', (payload #> '{record,audience}') - %(person)s::text)
+WHERE kind = 'disclosed' AND payload #> '{record,audience}' ? %(person)s;
 
 -- name: add_tombstones
 INSERT INTO tombstone SELECT mark_of(name), %(transaction_id)s FROM unnest(%(names)s::text[]) AS name
@@ -63,34 +62,36 @@ ON CONFLICT DO NOTHING;
 -- name: citing
 SELECT DISTINCT e.id
 FROM event e, regexp_matches(e.payload::text, '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}', 'g') AS cited
-WHERE e.kind NOT IN ('chunk', 'item', 'mentions', 'busy', 'context', 'erased') AND e.stream = ANY(%(streams)s)
+WHERE e.kind NOT IN ('chunk_imported', 'item_imported', 'entities_found', 'appointment_imported',
+                     'note_added', 'passage_shared', 'erased')
+  AND e.stream = ANY(%(streams)s)
   AND cited[1] IN (SELECT unnest(%(ids)s::text[]));
 
 -- name: containing
-SELECT e.id FROM event e LEFT JOIN chat_message c USING (id)
+SELECT e.id FROM event e
 WHERE (e.stream = 'twin/' || %(person)s OR e.stream = ANY(%(projects)s) AND e.payload ->> 'person' = %(person)s)
   AND EXISTS (
-      SELECT FROM unnest(%(words)s::text[]) AS word WHERE strpos(concat(e.payload::text, c.content), word) > 0);
+      SELECT FROM unnest(%(words)s::text[]) AS word WHERE strpos(e.payload::text, word) > 0);
 
 -- name: superseding
 SELECT id FROM event
-WHERE stream = %(stream)s AND kind IN ('preference', 'correction') AND payload @? '$.**.supersedes[0]';
+WHERE stream = %(stream)s AND kind IN ('preference_stated', 'corrected') AND payload @? '$.**.supersedes[0]';
 
 -- name: statements_of
-SELECT id FROM event WHERE stream = %(stream)s AND kind = 'preference';
+SELECT id FROM event WHERE stream = %(stream)s AND kind = 'preference_stated';
 
 -- name: file_events
 SELECT id FROM event
 WHERE (stream = 'twin/' || %(person)s OR stream = ANY(%(projects)s) AND payload ->> 'person' = %(person)s)
   AND (%(kind)s::text IS NULL OR kind = %(kind)s)
-  AND (coalesce(payload ->> 'sha256', payload -> 'span' ->> 'document', substring(key FROM '^calendar:(.*)'))
-       = ANY(%(files)s) OR kind = 'busy' AND transaction_id = ANY(%(transactions)s));
+  AND (coalesce(payload ->> 'sha256', payload #>> '{statement,span,document}', payload #>> '{busy,span,document}')
+       = ANY(%(files)s) OR kind = 'appointment_imported' AND transaction_id = ANY(%(transactions)s));
 
 -- name: project_contributions
 SELECT id FROM event WHERE stream = ANY(%(projects)s) AND %(person)s IN (payload ->> 'person', payload ->> 'by');
 
 -- name: notes_by
-SELECT id FROM event WHERE stream = ANY(%(projects)s) AND kind = 'context' AND payload ->> 'by' = %(person)s;
+SELECT id FROM event WHERE stream = ANY(%(projects)s) AND kind = 'note_added' AND payload ->> 'by' = %(person)s;
 
 -- name: messages_to_other_twins
 SELECT id FROM chat_message WHERE sender = %(person)s AND person <> %(person)s;
@@ -103,7 +104,7 @@ WHERE question.id = ANY(%(ids)s::uuid[]) AND answer.role = 'twin';
 -- name: notes_of_project
 WITH RECURSIVE note AS (
     SELECT id, payload -> 'replaces' AS replaces FROM event
-    WHERE stream = 'project/' || %(project)s AND kind = 'context' AND NOT payload ? 'sha256'
+    WHERE stream = 'project/' || %(project)s AND kind = 'note_added'
 ), erased AS (
     SELECT * FROM note WHERE %(id)s::text IS NULL OR id::text = %(id)s
     UNION SELECT note.* FROM note JOIN erased ON erased.replaces ? note.id::text
@@ -122,29 +123,31 @@ SELECT id FROM event WHERE stream = %(stream)s;
 -- A room's events in twins' streams: its verdicts and people's own votes.
 -- name: twin_events_of_room
 SELECT id FROM event
-WHERE stream = ANY(%(twins)s) AND kind NOT IN ('chunk', 'item', 'mentions', 'busy', 'chat_turn', 'retracted')
-  AND (payload ->> 'room' = %(room)s OR strpos(payload ->> 'subject', %(room)s) > 0);
+WHERE stream = ANY(%(twins)s) AND kind IN ('verdict_remembered', 'time_booked', 'disclosed', 'choice_made')
+  AND (%(room)s IN (payload ->> 'room', payload #>> '{booking,room}', payload #>> '{record,room}')
+       OR strpos(payload #>> '{decision,subject}', %(room)s) > 0);
 
 -- name: unretracted_events
 SELECT id FROM event WHERE stream = %(stream)s AND (%(all)s OR id IN (SELECT unnest(%(ids)s::uuid[])))
 EXCEPT
-SELECT jsonb_array_elements_text(payload -> 'ids')::uuid FROM event WHERE stream = %(stream)s AND kind = 'retracted';
+SELECT jsonb_array_elements_text(payload -> 'ids')::uuid FROM event
+WHERE stream = %(stream)s AND kind IN ('retracted', 'forgotten');
 
 -- name: undo_events
-SELECT id FROM event WHERE stream = %(stream)s AND kind = 'retracted' AND payload ->> 'undoes' = %(id)s;
+SELECT id FROM event WHERE stream = %(stream)s AND kind = 'forgotten' AND payload ->> 'undoes' = %(id)s;
 
 -- Requests to forget that can no longer be undone: the next message was answered, or a day has passed. An undone
 -- request waits for the projections, because erasing it removes the list of what they must restore.
 -- name: final_retractions
 SELECT e.id FROM event e
-WHERE e.payload ? 'undoable' AND e.kind = 'retracted' AND (e.recorded_at < %(now)s - interval '1 day' OR EXISTS (
+WHERE e.payload -> 'awaits_erasure' = 'true' AND (e.recorded_at < %(now)s - interval '1 day' OR EXISTS (
     SELECT FROM chat_message question JOIN chat_message answer USING (person, session_id, message_id)
     WHERE question.person = split_part(e.stream, '/', 2) AND question.role = 'person' AND answer.role = 'twin'
       AND answer.version > e.version))
   AND NOT EXISTS (
     SELECT FROM event undo JOIN lease ON lease.address = undo.stream
     WHERE undo.stream = e.stream AND undo.version > lease.position
-      AND undo.kind = 'retracted' AND undo.payload ->> 'undoes' = e.id::text);
+      AND undo.kind = 'forgotten' AND undo.payload ->> 'undoes' = e.id::text);
 
 -- ─────────────────────────────────────────────────────── projects and uploads ──
 
@@ -173,15 +176,8 @@ SELECT person FROM upload WHERE id = %(id)s;
 -- name: uploads_of
 SELECT id FROM upload WHERE person = %(person)s;
 
--- Old uploads have no `connection` and are recognised by their file names.
 -- name: uploads_of_source
-SELECT u.id FROM upload u
-WHERE u.person = %(person)s AND (u.connection = %(kind)s || '/' || %(name)s OR u.connection IS NULL AND EXISTS (
-    SELECT FROM upload_file f WHERE f.upload = u.id AND CASE %(kind)s::text
-        WHEN 'website' THEN f.own AND starts_with(
-            regexp_replace(f.name, '^https?://', ''), rtrim(regexp_replace(%(name)s, '^https?://', ''), '/') || '/')
-        WHEN 'twitter' THEN lower(f.name) = lower('x.com/' || ltrim(%(name)s, '@') || '.json')
-        ELSE f.name = replace(%(kind)s, '_', '-') || '/' || regexp_replace(%(name)s, '^-(100)?', '') || '.json' END));
+SELECT id FROM upload WHERE person = %(person)s AND connection = %(kind)s || '/' || %(name)s;
 
 -- name: drop_source
 WITH letters AS (DELETE FROM dead_letter WHERE person = %(person)s AND source = %(kind)s AND name = %(name)s),

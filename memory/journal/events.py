@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 from itertools import count
-from typing import Any
+from typing import Any, get_args
 
 from psycopg.errors import UniqueViolation
 from psycopg.rows import class_row
@@ -16,25 +16,24 @@ from pydantic_core import PydanticSerializationError, from_json, to_json
 
 from memory.postgres import SQL, Connection, Postgres
 from parley.batching import Batcher
-from parley.errors import Fenced, RequestError, SyncError
+from parley.errors import Fenced, RequestError
+from parley.events.base import Event
+from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
+from parley.events.imports import AppointmentImported
+from parley.events.project import ProjectEvent, SentencesWithheld
+from parley.events.twin import Disclosed, Recommended, TwinEvent
 from parley.identity import new_transaction
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, EpisodeKind, select, select_events
 from parley.ports import Clock
 from parley.records import Fence
 
 K = EpisodeKind
-PROJECTED_KINDS: dict[str, frozenset[EpisodeKind]] = {
-    "twin": frozenset(
-        {K.CHAT_TURN, K.DOCUMENT, K.CHUNK, K.PREFERENCE, K.BUSY, K.CALENDAR, K.MEMORY}
-        | {K.ITEM, K.MENTIONS, K.RETRACTED, K.SUMMARY, K.CHOICE, K.CORRECTION, K.RATING, K.EXTRACTION}
-        | {K.BOOKING, K.CONSENT}
-    ),
-    "project": frozenset({K.CONTEXT, K.DOCUMENT}),
-    "room": frozenset({K.CHARTER, K.POOL, K.BALLOT, K.UNSEALED, K.MOVE, K.REVISED, K.TALLY, K.VERDICT}),
-}
-"""The event kinds that get an outbox row, by type of stream."""
+_UNPROJECTED = (Recommended, Disclosed, SentencesWithheld)
+PROJECTED_KINDS: frozenset[str] = frozenset(
+    each.get_kind() for each in get_args(TwinEvent | ProjectEvent) if each not in _UNPROJECTED
+) | frozenset({K.CHARTER, K.POOL, K.BALLOT, K.UNSEALED, K.MOVE, K.REVISED, K.TALLY, K.VERDICT})
+"""The event kinds that get an outbox row."""
 
-_CONTENT = "content"
 _EVENT_COLUMNS = ("stream", "version", "kind", "key", "occurred_at", "recorded_at", "transaction_id", "payload")
 
 type AfterAppend = Callable[[Connection, Sequence[Episode]], Awaitable[None]]
@@ -45,10 +44,10 @@ type _EventKey = tuple[str, str]
 
 # An item is `event:<uid>:<recurrence>`: a day, an instant or nothing.
 _BUSY_OF_SERIES = r"""
-SELECT DISTINCT e.payload ->> 'item'
+SELECT DISTINCT item_of(e.payload)
 FROM event e
-WHERE e.stream = %(stream)s AND e.kind = 'busy' AND e.payload ? 'item'
-  AND regexp_replace(e.payload ->> 'item', ':(\d{4}-\d\d-\d\d(T[0-9:.+-]+)?)?$', '') = ANY(%(series)s::text[])
+WHERE e.stream = %(stream)s AND e.kind = 'appointment_imported'
+  AND regexp_replace(item_of(e.payload), ':(\d{4}-\d\d-\d\d(T[0-9:.+-]+)?)?$', '') = ANY(%(series)s::text[])
 """
 
 
@@ -163,7 +162,7 @@ class PostgresJournal:
     async def revise(
         self,
         stream: str,
-        kinds: Sequence[EpisodeKind],
+        kinds: Sequence[type[Event]],
         keys: Sequence[str],
         decide: Callable[[Sequence[Episode]], Sequence[Draft]],
         transaction_id: str,
@@ -186,7 +185,7 @@ class PostgresJournal:
 
         await self._postgres.run(work)
 
-    async def read_selection(self, stream: str, kinds: Sequence[EpisodeKind], keys: Sequence[str]) -> list[Episode]:
+    async def read_selection(self, stream: str, kinds: Sequence[type[Event]], keys: Sequence[str]) -> list[Episode]:
         """Return the events that have one of these kinds or keys, oldest first.
 
         Args:
@@ -203,13 +202,13 @@ class PostgresJournal:
         rows = await self._postgres.fetch_batched("events_after", stream=stream, after=after, limit=limit)
         return list(map(parse_event, rows))
 
-    async def read_kinds(self, stream: str, kinds: Sequence[EpisodeKind]) -> list[Episode]:
+    async def read_kinds(self, stream: str, kinds: Sequence[type[Event]]) -> list[Episode]:
         """Return all events of these kinds, oldest first.
 
         Args:
             stream: The address of a journal stream, such as "twin/ana".
         """
-        return await self._query_events("events_of_kinds", stream=stream, kinds=[kind.value for kind in kinds])
+        return await self._query_events("events_of_kinds", stream=stream, kinds=[kind.get_kind() for kind in kinds])
 
     async def read_items(self, stream: str, items: Sequence[str]) -> list[Episode]:
         """Return all events that belong to these items, oldest first.
@@ -234,10 +233,6 @@ class PostgresJournal:
         events = await self._query_events("events_by_key", streams=[stream], keys=[key])
         return events[0] if events else None
 
-    async def has_key_prefix(self, stream: str, prefix: str) -> bool:
-        """Return whether the stream has an event whose key starts with `prefix`."""
-        return await self._postgres.fetch_one("has_key", stream=stream, prefix=prefix) is not None
-
     async def find_by_id(self, id: str) -> Episode | None:
         """Return the event with this journal ID, as cited by `Evidence`, or None."""
         events = await self._query_events("event_by_id", id=id)
@@ -247,9 +242,10 @@ class PostgresJournal:
         """Return an event with its earlier equal statements, corrections and retractions, oldest first."""
         return await self._query_events("trail_of_entry", id=id)
 
-    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]:
+    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode[ChatTurn]]:
         """Return the last turns of a chat session with this person's twin, oldest first."""
-        return (await self._query_events("last_turns", person=person, session_id=session_id, last=last))[::-1]
+        turns = await self._query_events("last_turns", person=person, session_id=session_id, last=last)
+        return select(reversed(turns), MessageSent, MessageAnswered)
 
     async def get_last_turn(self, person: str, session_id: str) -> tuple[int, datetime | None]:
         """Return the session's last turn number (0 if none) and the time of the twin's last turn anywhere."""
@@ -389,9 +385,6 @@ class _EventWriter:
 
 
 def _build_row(draft: Draft, offset: int) -> dict[str, object]:
-    """Build an event's row. Chat content is stored only in `chat_message`."""
-    payload = dict(draft.payload)
-    content = payload.pop(_CONTENT) if draft.kind is EpisodeKind.CHAT_TURN else None
     return {
         "stream": draft.stream,
         "place": offset,
@@ -399,9 +392,8 @@ def _build_row(draft: Draft, offset: int) -> dict[str, object]:
         "kind": str(draft.kind),
         "key": draft.key,
         "occurred_at": draft.occurred_at.isoformat(),
-        "payload": to_json(payload).decode(),
-        "projected": draft.kind in PROJECTED_KINDS[draft.stream.split("/", 1)[0]],
-        "content": content,
+        "payload": to_json(draft.payload).decode(),
+        "projected": draft.kind in PROJECTED_KINDS,
     }
 
 
@@ -428,7 +420,7 @@ async def _find_busy_items(connection: Connection, stream: str, selection: ItemS
     items: set[str] = set()
     if selection.calendar is not None:
         busy = await _fetch_events(connection, "busy_of_calendar", {"stream": stream, "calendar": selection.calendar})
-        items |= {str(each.payload["item"]) for each in busy}
+        items |= {each.revision.item for each in select_events(busy, AppointmentImported)}
     if selection.series:
         rows = await connection.execute(_BUSY_OF_SERIES, {"stream": stream, "series": list(selection.series)})
         items |= {str(item) for (item,) in await rows.fetchall()}
@@ -436,9 +428,9 @@ async def _find_busy_items(connection: Connection, stream: str, selection: ItemS
 
 
 async def _fetch_selection(
-    stream: str, kinds: Sequence[EpisodeKind], keys: Sequence[str], connection: Connection
+    stream: str, kinds: Sequence[type[Event]], keys: Sequence[str], connection: Connection
 ) -> list[Episode]:
-    parameters = {"stream": stream, "kinds": [kind.value for kind in kinds], "keys": list(keys)}
+    parameters = {"stream": stream, "kinds": [kind.get_kind() for kind in kinds], "keys": list(keys)}
     return await _fetch_events(connection, "events_of_kinds_or_keys", parameters)
 
 
@@ -461,7 +453,4 @@ def _normalise_payload(draft: Draft) -> dict[str, Any]:
         payload = from_json(to_json(draft.payload))
     except (PydanticSerializationError, ValueError) as cause:
         raise RequestError(f"The payload of {draft.key} cannot be stored: {cause}", 422, "Send valid text.") from cause
-    required = {"session_id", "message_id", "sender", "role", _CONTENT}
-    if draft.kind is EpisodeKind.CHAT_TURN and not required <= payload.keys():
-        raise SyncError(f"chat turn {draft.key} lacks {sorted(required - payload.keys())}")
     return payload

@@ -28,7 +28,8 @@ _ACCESS_CONDITIONS: dict[ResourceType, LiteralString] = {
     "room": f"EXISTS ({_ROOM_CONFIGS} AND stream = 'room/' || resource_id)",
     "proposal": f"EXISTS ({_ROOM_CONFIGS} AND payload -> 'proposal' ->> 'id' = resource_id)",
     "recommendation": (
-        "EXISTS (SELECT FROM event WHERE stream = 'twin/' || %(person)s AND key = 'recommendation:' || resource_id)"
+        "EXISTS (SELECT FROM event WHERE stream = 'twin/' || %(person)s "
+        "AND kind = 'recommended' AND key = 'recommendation:' || resource_id)"
     ),
     "upload": "EXISTS (SELECT FROM upload WHERE person = %(person)s AND id = resource_id) "
     "OR EXISTS (SELECT FROM erasure WHERE person = %(person)s AND target = mark_of('upload//' || resource_id))",

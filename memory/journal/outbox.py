@@ -114,17 +114,7 @@ class Outbox:
 
         Pending rows are replaced too, to keep each stream in order.
         """
-        pairs = [
-            (stream_type, kind.value)
-            for stream_type, kinds in sorted(PROJECTED_KINDS.items())
-            for kind in sorted(kinds)
-        ]
-        parameters = {
-            "prefix": prefix,
-            "places": [stream_type for stream_type, _ in pairs],
-            "kinds": [kind for _, kind in pairs],
-            "transaction_id": str(new_transaction()),
-        }
+        parameters = {"prefix": prefix, "kinds": sorted(PROJECTED_KINDS), "transaction_id": new_transaction()}
 
         async def work(connection: Connection) -> int:
             await connection.execute(SQL["outbox_clear"], parameters)

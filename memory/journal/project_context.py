@@ -4,8 +4,11 @@ from typing import Any, NamedTuple
 
 from pydantic import Field
 
+from memory.journal.events import parse_event
 from memory.postgres import Postgres
 from parley.context import ContextValue
+from parley.events.project import NoteAdded
+from parley.journal import select
 from parley.records import Value
 
 
@@ -36,12 +39,14 @@ class ContextStore:
     async def list_entries(self, project: str, *, superseded: bool = False) -> list[ProjectNote]:
         """List the current entries, and optionally the superseded ones, oldest first."""
         rows = await self._postgres.fetch_all("list_notes", project=project)
-        successors = {old: id for id, payload in rows for old in payload.get("replaces", ())}
-        return [
-            ProjectNote(id=id, text=payload["text"], value=payload.get("value"), superseded_by=successors.get(id))
-            for id, payload in rows
-            if superseded or id not in successors
-        ]
+        notes = select(map(parse_event, rows), NoteAdded)
+        successors = {old: str(note.id) for note in notes for old in note.event.replaces}
+        entries: list[ProjectNote] = []
+        for note in notes:
+            id, event = str(note.id), note.event
+            if superseded or id not in successors:
+                entries.append(ProjectNote(id=id, text=event.text, value=event.value, superseded_by=successors.get(id)))
+        return entries
 
     async def list_decisions(self, project: str, before_room: str, limit: int) -> list[StoredVerdict]:
         """List the latest verdicts with a winner, oldest first, leaving out `before_room` and later rooms.

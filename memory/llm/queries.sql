@@ -17,7 +17,7 @@ WHERE upload = %(upload)s AND place = %(place)s AND version IS NULL;
 SELECT f.upload, f.place, f.reread_queued, f.reread_error,
        coalesce(sum(length(e.payload ->> 'text')) FILTER (WHERE e.version <= f.reread_version), 0),
        coalesce(sum(length(e.payload ->> 'text')) FILTER (WHERE e.version > f.reread_version), 0),
-       count(*) FILTER (WHERE e.version > f.reread_version AND e.kind = 'item')
+       count(*) FILTER (WHERE e.version > f.reread_version AND e.kind = 'item_imported')
 FROM upload u
 JOIN upload_file f ON f.upload = u.id
 JOIN event e ON e.transaction_id = f.transaction_id AND e.payload ->> 'sha256' = f.sha256
@@ -26,8 +26,9 @@ WHERE u.person = %(person)s AND e.stream = 'twin/' || %(person)s
   AND f.version IS NOT NULL AND (f.upload, f.place) NOT IN (
       SELECT upload, place FROM import_backlog WHERE person = %(person)s AND outcome IS NULL)
   AND coalesce(b.outcome <> 'llm' OR e.version <= f.reread_version, f.had_llm IS NOT TRUE OR f.fallbacks <> '[]')
-  AND (e.kind = 'item' AND e.payload -> 'own' = 'true'
-       OR e.kind = 'chunk' AND f.source NOT IN ('table', 'linkedin') AND f.own IS NOT FALSE AND NOT e.payload ? 'calendar')
+  AND (e.kind = 'item_imported' AND e.payload -> 'own' = 'true'
+       OR e.kind = 'chunk_imported' AND f.source NOT IN ('table', 'linkedin') AND f.own IS NOT FALSE
+          AND e.payload -> 'is_calendar' = 'false')
 GROUP BY f.upload, f.place;
 
 -- name: queue_rereading
@@ -48,9 +49,9 @@ ORDER BY f.number LIMIT 1;
 WITH texts AS NOT MATERIALIZED (
     SELECT key, kind, version FROM event
     WHERE stream = %(stream)s AND transaction_id = %(transaction_id)s AND payload ->> 'sha256' = %(sha256)s)
-(SELECT key FROM texts WHERE kind = 'item' AND version <= %(version)s ORDER BY version DESC LIMIT %(context)s)
-UNION ALL (SELECT key FROM texts WHERE kind = 'item' AND version > %(version)s ORDER BY version LIMIT %(limit)s)
-UNION ALL (SELECT key FROM texts WHERE kind = 'chunk' AND version > %(version)s);
+(SELECT key FROM texts WHERE kind = 'item_imported' AND version <= %(version)s ORDER BY version DESC LIMIT %(context)s)
+UNION ALL (SELECT key FROM texts WHERE kind = 'item_imported' AND version > %(version)s ORDER BY version LIMIT %(limit)s)
+UNION ALL (SELECT key FROM texts WHERE kind = 'chunk_imported' AND version > %(version)s);
 
 -- name: advance_rereading
 UPDATE upload_file

@@ -47,7 +47,7 @@ CREATE TABLE event (
     UNIQUE (stream, key)
 );
 
--- Chat content. A chat turn's event holds everything else; the two are joined on reading.
+-- The chat turns of the journal, by session. Written and erased in the transaction of their events.
 CREATE TABLE chat_message (
     id             uuid PRIMARY KEY REFERENCES event (id),
     person         text NOT NULL,
@@ -173,8 +173,10 @@ CREATE TABLE snapshot (
 -- Versioned items, dead letters and connected sources. Jobs are in procrastinate's tables: see memory/jobs.py.
 
 -- Finds an item's events when the item changes.
-CREATE INDEX event_item ON event (stream, (payload ->> 'item')) WHERE payload ? 'item';
-CREATE INDEX event_calendar ON event (stream, (payload ->> 'calendar')) WHERE kind = 'busy';
+CREATE FUNCTION item_of(payload jsonb) RETURNS text LANGUAGE sql IMMUTABLE
+RETURN coalesce(payload #>> '{revision,item}', payload ->> 'item');
+CREATE INDEX event_item ON event (stream, item_of(payload)) WHERE item_of(payload) IS NOT NULL;
+CREATE INDEX event_calendar ON event (stream, (payload ->> 'calendar')) WHERE kind = 'appointment_imported';
 
 -- Failed jobs, until they are redriven. The ID is derived from the job, so repeated failures leave one row.
 CREATE TABLE dead_letter (
@@ -331,9 +333,9 @@ CREATE TABLE model_answer (
 );
 
 -- Feedback is read across streams, without activating a twin.
-CREATE INDEX event_feedback ON event (kind, stream, version) WHERE kind IN ('recommendation', 'choice', 'correction', 'rating');
-CREATE INDEX event_recommendation ON event (key) WHERE kind = 'recommendation';
-CREATE INDEX event_shared_vote ON event ((payload ->> 'shared_in')) WHERE kind = 'choice';
+CREATE INDEX event_feedback ON event (kind, stream, version) WHERE kind IN ('recommended', 'choice_made', 'corrected', 'answer_rated');
+CREATE INDEX event_recommendation ON event (key) WHERE kind = 'recommended';
+CREATE INDEX event_shared_vote ON event ((payload #>> '{decision,shared_in}')) WHERE kind = 'choice_made';
 CREATE INDEX event_unsealed ON event (recorded_at) WHERE key = 'unsealed';
 
 -- Erasure receipts, pending work and tombstones.
@@ -352,7 +354,7 @@ CREATE TABLE erasure (
 CREATE INDEX erasure_target ON erasure (target);
 CREATE INDEX erasure_pending ON erasure (number) WHERE pending IS NOT NULL;
 
-CREATE INDEX event_undoable ON event (stream) WHERE payload ? 'undoable';
+CREATE INDEX event_awaiting_erasure ON event (stream) WHERE payload -> 'awaits_erasure' = 'true';
 
 -- Hashes of erased streams, transactions and sources. They reject writes that were in progress during the erasure.
 CREATE TABLE tombstone (
@@ -594,7 +596,7 @@ CREATE TABLE llm_connection (
 
 -- Bookings, and the cancellation of calendar events whose room is gone.
 
-CREATE INDEX event_booking ON event (stream, version) WHERE kind = 'booking';
+CREATE INDEX event_booking ON event (stream, version) WHERE kind = 'time_booked';
 
 CREATE FUNCTION booked_time(booking jsonb) RETURNS tstzmultirange LANGUAGE sql STABLE
 RETURN (
@@ -606,24 +608,26 @@ RETURN (
 -- booking whose room has had another verdict or action meanwhile. An exclusion constraint would also refuse an overlap
 -- that the person has chosen. The append holds the locks of both streams, so every rival has committed or must wait.
 CREATE FUNCTION refuse_stale_booking() RETURNS trigger LANGUAGE plpgsql AS $$
+DECLARE
+    wanted jsonb := NEW.payload -> 'booking';
 BEGIN
     IF EXISTS (
         SELECT FROM (
-            SELECT DISTINCT ON (payload ->> 'room') payload FROM event
-            WHERE stream = NEW.stream AND kind = 'booking' AND version > (NEW.payload ->> 'checked_version')::bigint
-            ORDER BY payload ->> 'room', version DESC
+            SELECT DISTINCT ON (payload #>> '{booking,room}') payload -> 'booking' AS booking FROM event
+            WHERE stream = NEW.stream AND kind = 'time_booked' AND version > (wanted ->> 'checked_version')::bigint
+            ORDER BY payload #>> '{booking,room}', version DESC
         ) AS latest
-        WHERE payload ->> 'room' <> NEW.payload ->> 'room' AND booked_time(payload) && booked_time(NEW.payload)
+        WHERE booking ->> 'room' <> wanted ->> 'room' AND booked_time(booking) && booked_time(wanted)
     ) OR 1 < (
         SELECT count(*) FROM event
-        WHERE stream = 'room/' || (NEW.payload ->> 'room') AND kind IN ('verdict', 'action')
-          AND version > (NEW.payload ->> 'room_version')::bigint
+        WHERE stream = 'room/' || (wanted ->> 'room') AND kind IN ('verdict', 'action')
+          AND version > (wanted ->> 'room_version')::bigint
     ) THEN
         RAISE exclusion_violation USING CONSTRAINT = 'refuse_stale_booking';
     END IF;
     RETURN NULL;
 END $$;
-CREATE TRIGGER refuse_stale_booking AFTER INSERT ON event FOR EACH ROW WHEN (NEW.kind = 'booking')
+CREATE TRIGGER refuse_stale_booking AFTER INSERT ON event FOR EACH ROW WHEN (NEW.kind = 'time_booked')
     EXECUTE FUNCTION refuse_stale_booking();
 
 -- The person's messages of large imports, which are journaled first and extracted afterwards.

@@ -9,8 +9,9 @@ from negotiation.history import RoomHistory, RoundRecord
 from negotiation.options.opinions import Opinions
 from negotiation.people.mandate import build_mandates
 from parley.ballots import SealedPosition
+from parley.events.twin import TimeBooked
 from parley.identity import is_pseudonym, sanitize_title, twin_address
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from parley.options import Candidate, Option
 from parley.pricing import MAX_FIXED_PERIOD
 from parley.profile.bookings import Booking, Slot, derive_event_uid
@@ -51,7 +52,7 @@ def _book_last_verdict(history: RoomHistory, status: str | None) -> dict[str, Bo
 
 
 def _build_changes(history: RoomHistory, now: dict[str, Booking], members: Collection[str], cause: str) -> list[Draft]:
-    """An unchanged booking keeps its ID, because answers cite it. Rooms of earlier releases have written none."""
+    """An unchanged booking keeps its ID, because answers cite it."""
     assert history.last is not None
     now = {person: each for person, each in now.items() if person in members}
     before = _book_last_verdict(history, history.status)
@@ -60,10 +61,9 @@ def _build_changes(history: RoomHistory, now: dict[str, Booking], members: Colle
     return [
         Draft(
             stream=twin_address(person),
-            kind=EpisodeKind.BOOKING,
             key=f"booking:{each.room}:{history.version}:{cause}",
             occurred_at=history.last.occurred_at,
-            payload=each.model_dump(mode="json"),
+            event=TimeBooked(booking=each),
         )
         for person, each in (released | now).items()
         if written.get(person) != (each.slots, each.uids)

@@ -5,8 +5,9 @@ from itertools import pairwise
 
 from negotiation.history import RoomHistory
 from negotiation.tally.explanation import state_outcome
+from parley.events.twin import Retracted, VerdictRemembered
 from parley.identity import is_pseudonym, twin_address
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from parley.text.quotation import quote_text
 from parley.verdicts import Verdict
 
@@ -21,17 +22,17 @@ def build_verdict_memories(history: RoomHistory, verdict: Verdict, members: Coll
     proposal, changes = config.proposal, _list_changes(history, verdict)
     stated = verdict.model_copy(update={"turnout": None}) if config.is_large else verdict  # it changes with each vote
     text = f"We were asked: {quote_text(proposal.question)} {state_outcome(history.get_config(), stated)}"
-    payload = {"text": text, "room": proposal.room, "proposal": proposal.id, "project": proposal.project}
+    event = VerdictRemembered(project=proposal.project, room=proposal.room, text=text)
     item = f"verdict:{proposal.room}"
 
     def remember(person: str, number: int) -> Draft:
         key, at = f"{item}:{number + 1}" if number else item, proposal.asked_at
-        return Draft(stream=twin_address(person), kind=EpisodeKind.MEMORY, key=key, occurred_at=at, payload=payload)
+        return Draft(stream=twin_address(person), key=key, occurred_at=at, event=event)
 
     def retract(person: str) -> Draft:
         old = remember(person, sum(changes[:-1]))
-        content = {"item": item, "ids": [str(old.id)]}
-        return old.model_copy(update={"kind": EpisodeKind.RETRACTED, "key": f"retracted:{old.key}", "payload": content})
+        retraction = Retracted(ids=(str(old.id),), room=proposal.room)
+        return Draft(stream=old.stream, key=f"retracted:{old.key}", occurred_at=old.occurred_at, event=retraction)
 
     before = set(history.get_config(earlier[-1]).proposal.participants if earlier else ())
     drafts = [retract(person) for person in sorted(before - {*proposal.participants}) if not is_pseudonym(person)]

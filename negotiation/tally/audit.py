@@ -12,12 +12,13 @@ from typing import NamedTuple, Protocol
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from negotiation.history import parse_payload
 from negotiation.validation import is_evidence_id
 from parley.ballots import IssueStance, Move, SealedBallot, SealedCandidates, SealedPosition, SealedStance
 from parley.debate import MoveRejected, Speech, Turn
+from parley.events.imports import AppointmentImported
+from parley.events.twin import ChoiceMade, Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked
 from parley.identity import twin_address
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, select, select_events
 from parley.moves import names_candidate, redact_fact
 from parley.night import AWAKE, NIGHT_EVIDENCE, list_outside, list_sittings
 from parley.options import Candidate, Choice, Option
@@ -217,37 +218,34 @@ def _is_about(fingerprint: str, choice: Choice, proposal: Proposal) -> bool:
 
 def _read_evidence(id: str, trail: Sequence[Episode]) -> _Evidence | None:
     """Return None if the event is missing or retracted. A repetition dates from its first time."""
-    event = next((each for each in trail if str(each.id) == id), None)
-    if event is None or _is_retracted(id, trail):
+    cited = next((each for each in trail if str(each.id) == id), None)
+    if cited is None or _is_retracted(id, trail):
         return None
-    if event.kind is EpisodeKind.BUSY:
-        return _Evidence(parse_payload(Busy, event.payload), event.recorded_at)
-    if event.kind is EpisodeKind.BOOKING:
-        return _Evidence(parse_payload(Booking, event.payload), event.recorded_at)
-    if event.kind is EpisodeKind.CHOICE:
-        decision = parse_payload(Decision, event.payload)
-        return _Evidence(decision, event.recorded_at) if decision.polarity < 0 else None
-    if event.kind is not EpisodeKind.PREFERENCE:
-        return None
-    statement = Statement.model_validate(event.payload, extra="ignore")
-    stated = (each for each in trail if each.kind is EpisodeKind.PREFERENCE)
-    since = min(
-        each.recorded_at
-        for each in stated
-        if Statement.model_validate(each.payload, extra="ignore").value == statement.value
-    )
-    return _Evidence(statement, since)
+    match cited.event:
+        case AppointmentImported(busy=entry) | TimeBooked(booking=entry):
+            return _Evidence(entry, cited.recorded_at)
+        case ChoiceMade(decision=decision) if decision.polarity < 0:
+            return _Evidence(decision, cited.recorded_at)
+        case PreferenceStated(statement=statement):
+            same = (each for each in select(trail, PreferenceStated) if each.event.statement.value == statement.value)
+            return _Evidence(statement, min(each.recorded_at for each in same))
+        case _:
+            return None
 
 
 def _is_retracted(id: str, trail: Sequence[Episode]) -> bool:
     """Forgetting can be undone, and a "not any more" by a "confirm"."""
     retracted = ended = False
-    for event in trail:
-        payload = event.payload
-        if event.kind is EpisodeKind.RETRACTED:
-            retracted = id in payload["ids"] or (retracted and id not in payload.get("restores", ()))
-        elif event.kind is EpisodeKind.CORRECTION and id in payload["evidence"]:
-            ended = payload["change"] == "not_any_more" or (ended and payload["change"] != "confirm")
+    for event in select_events(trail, Retracted, Forgotten, Corrected):
+        match event:
+            case Retracted() | Forgotten() if id in event.ids:
+                retracted = True
+            case Forgotten() if id in event.restores:
+                retracted = False
+            case Corrected(change="not_any_more" | "confirm") if id in event.ids:
+                ended = event.change == "not_any_more"
+            case _:
+                pass
     return retracted or ended
 
 

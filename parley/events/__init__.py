@@ -5,5 +5,7 @@ from typing import Annotated
 from pydantic import Field
 
 from parley.events.base import Erased
+from parley.events.project import ProjectEvent
+from parley.events.twin import TwinEvent
 
-type JournalEvent = Annotated[Erased, Field(discriminator="kind")]
+type JournalEvent = Annotated[TwinEvent | ProjectEvent | Erased, Field(discriminator="kind")]

@@ -1,12 +1,31 @@
 """The base class of journal events."""
 
-from typing import Literal
+from typing import Annotated, Literal
+
+from pydantic import Field
 
 from parley.records import Value
+
+EventId = Annotated[str, Field(pattern="^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$")]
+"""The journal ID of an event."""
+
+ByteRange = tuple[int, int]
+"""The UTF-8 bytes [start, end) of a text."""
 
 
 class Event(Value):
     """Something that happened. Each subclass has a `kind` field with one literal value, which is its tag."""
+
+    @classmethod
+    def get_kind(cls) -> str:
+        """Return the tag under which events of this class are stored."""
+        return cls.model_fields["kind"].default
+
+
+class ProjectScoped(Event):
+    """A twin's event that may belong to a `project`: it was shared with it, said about it or decided in it."""
+
+    project: str | None = None
 
 
 class Erased(Event):

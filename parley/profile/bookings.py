@@ -17,7 +17,7 @@ class Slot(Interval):
 
 
 class Booking(Value):
-    """The payload of a `booking` event in a twin's stream. It replaces the earlier ones of its room.
+    """What a decision takes of one person's time. It replaces the earlier ones of its room.
 
     Attributes:
         title: Shown only to the person.

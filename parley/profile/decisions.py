@@ -37,12 +37,11 @@ class ConstraintAnswer(Value):
 
 
 class Decision(Value):
-    """A choice or a vote: the payload of a `choice` event.
+    """A choice or a vote.
 
     Attributes:
         subject: A recommendation, a question or `room/<id>#<issue>`. The latest decision on a subject holds.
         why: The person's reason.
-        extract: The person's words from which the twin extracts statements.
         shared_in: The project in whose room the vote was cast. Only such votes help to predict other people.
         strength: Its weight from 0 to 1, which corrections change.
         answer: Set if it says whether an option is possible, not whether it is liked.
@@ -53,12 +52,11 @@ class Decision(Value):
     options: tuple[RatedOption, ...] = Field(min_length=1)
     at: AwareDatetime
     why: str = ""
-    extract: str = Field(default="", exclude_if=lambda text: not text)
     shared_in: str | None = None
     strength: float = 0.8
     private: bool = False
     valid_until: AwareDatetime | None = None
-    answer: ConstraintAnswer | None = Field(default=None, exclude_if=lambda answer: answer is None)
+    answer: ConstraintAnswer | None = None
 
     @property
     def best(self) -> RatedOption:

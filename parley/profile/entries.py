@@ -19,7 +19,7 @@ EntryOrigin = Literal["form", "llm", "offline"]
 
 
 class Statement(Value):
-    """One thing that a person stated about themselves: the payload of a `preference` event.
+    """One thing that a person stated about themselves.
 
     Attributes:
         value: What was stated.
@@ -86,15 +86,6 @@ class ProfileEntry(Statement):
         if not isinstance(self.value, Constraint):
             raise TypeError(f"{self.value.type} is not a constraint")
         return self.value
-
-
-class Correction(Value):
-    """The payload of a `correction` event: a change to the entries `evidence`, and their state after it."""
-
-    evidence: tuple[str, ...]
-    change: Change
-    preferences: dict[str, Statement] = Field(default_factory=dict)
-    decision: Decision | None = None
 
 
 class Profile(Value):

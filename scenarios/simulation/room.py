@@ -18,6 +18,8 @@ from negotiation.tally.audit import AuditedParticipant, AuditSource
 from negotiation.voting.registry import load_rule
 from parley.ballots import Move, SealedBallot
 from parley.clock import FixedClock
+from parley.events.imports import AppointmentImported, Revision
+from parley.events.twin import PreferenceStated
 from parley.identity import room_address, twin_address
 from parley.journal import Draft, Episode, EpisodeKind
 from parley.ports import Participant
@@ -44,9 +46,11 @@ def build_episode(draft: Draft, at: datetime, version: int = 1) -> Episode:
 
 def build_profile_draft(person: str, key: str, content: Statement | Busy) -> Draft:
     """Build a journal draft for a person's statement or appointment. `key` must be unique per person."""
-    kind = EpisodeKind.BUSY if isinstance(content, Busy) else EpisodeKind.PREFERENCE
-    payload = content.model_dump(mode="json")
-    return Draft(stream=twin_address(person), kind=kind, key=f"{kind}:{key}", occurred_at=NOW, payload=payload)
+    stream = twin_address(person)
+    if isinstance(content, Statement):
+        return Draft(stream=stream, key=f"preference:{key}", occurred_at=NOW, event=PreferenceStated(statement=content))
+    event = AppointmentImported(revision=Revision(item=key, digest="", read_at=NOW), calendar="", busy=content)
+    return Draft(stream=stream, key=f"busy:{key}", occurred_at=NOW, event=event)
 
 
 @dataclass(frozen=True)

@@ -13,8 +13,9 @@ from pydantic import ConfigDict, Field
 from pydantic.dataclasses import dataclass
 
 from ingestion.parsers.base import RejectedInputError
+from parley.events.imports import CalendarCovered
 from parley.identity import twin_address
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from parley.ports import ChatModel
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile, Statement
@@ -171,10 +172,9 @@ def _build_journal(profile: Profile) -> list[Draft]:
     spans = [
         Draft(
             stream=twin_address(profile.person),
-            kind=EpisodeKind.CALENDAR,
             key=f"calendar:{index}",
             occurred_at=span.start,
-            payload=span.model_dump(mode="json"),
+            event=CalendarCovered(start=span.start, end=span.end, live_id=span.live_id, is_stale=span.is_stale),
         )
         for index, span in enumerate(profile.calendars)
     ]

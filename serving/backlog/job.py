@@ -18,12 +18,13 @@ from ingestion.extraction.safeguards import IsolatedExtractor
 from ingestion.extraction.triage import score_messages, trim_context
 from memory.backlog.store import BacklogFile, BacklogStore, ReadingOutcome
 from parley.errors import SyncError
+from parley.events.twin import Forgotten, PreferenceStated
 from parley.extraction import Author, Extraction
 from parley.identity import twin_address
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, select
 from parley.log import bind_scope
 from parley.ports import ChatModel
-from parley.profile.entries import ProfileEntry, Statement
+from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy
 from serving.backlog.progress import MIN_LIKELY_CHARS, get_likely_share
 from serving.composition import Adapters
@@ -116,7 +117,7 @@ class _BacklogStep:
 
     def _rebuild(self, events: Sequence[Episode], versions: Set[int]) -> tuple[ProfileFold, list[StoredText]]:
         fold = ProfileFold(self._author.uid, self._author.name, self._author.timezone)
-        fold.read(each for each in events if each.kind in PROFILE_KINDS)
+        fold.read(select(events, *PROFILE_KINDS))
         texts = rebuild_texts(events, self._file, self._upload, fold)
         return fold, [text for text in texts if text.events[0].version in versions]
 
@@ -139,11 +140,12 @@ class _BacklogStep:
     def _list_forgotten_keys(self, events: Sequence[Episode]) -> set[str]:
         """What the person has removed since the upload must not come back from an older message."""
         ids: set[str] = set()
-        for each in events:
-            if each.payload.get("asked") and each.recorded_at >= self._file.uploaded_at:
-                ids = ids.union(each.payload["ids"]).difference(each.payload.get("restores", ()))
-        forgotten = (each for each in events if ids and each.kind is EpisodeKind.PREFERENCE and str(each.id) in ids)
-        return {Statement.model_validate(each.payload, extra="ignore").value.key for each in forgotten}
+        for each in select(events, Forgotten):
+            if each.recorded_at >= self._file.uploaded_at:
+                ids = ids.union(each.event.ids).difference(each.event.restores)
+        return {
+            each.event.statement.value.key for each in select(events, PreferenceStated) if ids and str(each.id) in ids
+        }
 
     def _build_drafts(
         self,
@@ -166,7 +168,7 @@ class _BacklogStep:
                 withheld.add(each.source)
             if statement.value.key not in forgotten:
                 place = f"{upload.sha256}:{statement.span.start}"
-                yield build_preference_draft(upload, statement, statement.span, place, text.version)
+                yield build_preference_draft(upload, statement, statement.span, place, text.revision)
         for index, text in enumerate(texts):
             if index not in withheld:
                 yield from text.build_project_copies(upload)

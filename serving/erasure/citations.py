@@ -4,7 +4,8 @@ from collections.abc import Collection, Sequence
 from copy import deepcopy
 
 from memory.erasure.rewrite import JournalRewrite
-from parley.journal import Episode, EpisodeKind
+from parley.events.twin import Recommended
+from parley.journal import Episode
 from serving.erasure.dependents import replace_room_event
 from serving.erasure.payloads import Payload, map_strings, walk_objects
 from serving.erasure.redaction import ERASED
@@ -22,7 +23,7 @@ async def erase_citations(rewrite: JournalRewrite, projects: list[str], sources:
     rooms = {each.stream for each in await rewrite.fetch_events("room_configs", person="", projects=projects)}
     streams = [*rooms, *await rewrite.fetch_ids("every_twin")]
     citing = await rewrite.fetch_events("citing", ids=list(sources), streams=streams)
-    groups = [[each] for each in citing if each.kind is EpisodeKind.RECOMMENDATION]
+    groups = [[each] for each in citing if isinstance(each.event, Recommended)]
     rooms &= {each.stream for each in citing}
     groups += [await rewrite.fetch_events("stream_events", stream=room) for room in rooms]
     for events in groups:

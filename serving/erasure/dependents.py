@@ -1,24 +1,26 @@
 """Erases what derives from erased events: answers, summaries and reasons given in rooms."""
 
 from collections.abc import Collection, Sequence
-from copy import deepcopy
 
 from memory.erasure.rewrite import JournalRewrite
 from negotiation.people.participation import list_all_participants
+from parley.answers import Answer
+from parley.events.base import Event
+from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
+from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.identity import new_pseudonym, parse_owner, twin_address
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode, EpisodeKind, parse_event, select, select_events
 from parley.profile.entries import Statement
-from serving.erasure.payloads import Payload, collect_strings, get_event_id, walk_objects
+from parley.records import Evidence
+from serving.erasure.payloads import Payload, collect_strings, dump_event, get_event_id
 from serving.erasure.redaction import RoomRedaction
 
-ERASED_ANSWER: Payload = {
-    "content": "(This answer was based on something that was erased.)",
-    "evidence": [],
-    "recorded": [],
-    "proposed": None,
-    "links": [],
-}
-"""Replaces an answer's content. Without its event, the message would be answered again."""
+ERASED_ANSWER = "(This answer was based on something that was erased.)"
+
+
+def blank_answer(event: MessageAnswered) -> MessageAnswered:
+    """Remove all that an answer says and cites. Without its event, the message would be answered again."""
+    return event.replace(answer=Answer(text=ERASED_ANSWER, kind=event.answer.kind, cost=event.answer.cost))
 
 
 async def erase_dependents(rewrite: JournalRewrite) -> None:
@@ -33,17 +35,17 @@ async def erase_dependents(rewrite: JournalRewrite) -> None:
             ids=list(pending),
             streams=[*twins, *(each for each in rewrite.touched if each.startswith("twin/"))],
         ):
-            if (payload := _strip_erased(episode, rewrite)) is None:
+            stripped = _strip_erased(episode.event, rewrite)
+            if stripped is None:
                 await rewrite.blank([str(episode.id)])
             else:
-                await rewrite.replace(episode, payload)
+                await rewrite.replace(episode, stripped)
 
 
 async def erase_answers(rewrite: JournalRewrite, twins: Sequence[str], cited: Sequence[str]) -> None:
     """Erase the chat answers in the streams `twins` that cite one of these event IDs."""
-    for episode in await rewrite.fetch_events("citing", ids=cited, streams=twins):
-        if episode.kind is EpisodeKind.CHAT_TURN and episode.payload["role"] == "twin":
-            await rewrite.replace(episode, episode.payload | ERASED_ANSWER)
+    for episode in select(await rewrite.fetch_events("citing", ids=cited, streams=twins), MessageAnswered):
+        await rewrite.replace(episode, blank_answer(episode.event))
 
 
 async def remove_erased_keys(rewrite: JournalRewrite, person: str) -> None:
@@ -52,42 +54,51 @@ async def remove_erased_keys(rewrite: JournalRewrite, person: str) -> None:
     superseding = await rewrite.fetch_events("superseding", stream=stream)
     if not superseding:
         return
-    statements = await rewrite.fetch_events("statements_of", stream=stream)
-    keys = {Statement.model_validate(event.payload, extra="ignore").value.key for event in statements}
-    for event in superseding:
-        payload = deepcopy(event.payload)
-        for statement in walk_objects(payload):
-            if "supersedes" in statement:
-                statement["supersedes"] = [key for key in statement["supersedes"] if key in keys]
-        await rewrite.replace(event, payload)
+    stated = select_events(await rewrite.fetch_events("statements_of", stream=stream), PreferenceStated)
+    keys = {each.statement.value.key for each in stated}
+
+    def prune(statement: Statement) -> Statement:
+        return statement.replace(supersedes=[key for key in statement.supersedes if key in keys])
+
+    for episode in select(superseding, PreferenceStated):
+        await rewrite.replace(episode, episode.event.replace(statement=prune(episode.event.statement)))
+    for episode in select(superseding, Corrected):
+        statements = {id: prune(each) for id, each in episode.event.statements.items()}
+        await rewrite.replace(episode, episode.event.replace(statements=statements))
 
 
-def _strip_erased(episode: Episode, rewrite: JournalRewrite) -> Payload | None:
-    """Return the payload without references to erased events, or None to erase all of it."""
-    payload, erased = episode.payload, rewrite.blanked
-    match episode.kind:
-        case EpisodeKind.CHAT_TURN:
-            is_stale = any(_is_stale_evidence(each, rewrite) for each in payload.get("evidence", ()))
-            return payload | ERASED_ANSWER if is_stale else payload
-        case EpisodeKind.RETRACTED:
-            ids = [id for id in payload["ids"] if id not in erased]
-            return payload | {"ids": ids} if ids or payload.get("left") or payload.get("silenced") else None
-        case EpisodeKind.CORRECTION:  # The remaining repetitions stay corrected.
-            ids = [id for id in payload["evidence"] if id not in erased]
-            preferences = {id: each for id, each in payload.get("preferences", {}).items() if id in ids}
-            return payload | {"evidence": ids, "preferences": preferences} if ids else None
-        case EpisodeKind.SUMMARY:  # The nightly job regenerates it.
+def _strip_erased(event: Event, rewrite: JournalRewrite) -> Event | None:
+    """Return the event without references to erased events, or None to erase all of it."""
+    erased = rewrite.blanked
+    match event:
+        case MessageSent():  # An ID that somebody typed is no citation.
+            return event
+        case MessageAnswered():
+            is_stale = any(_is_stale_evidence(each, rewrite) for each in event.answer.evidence)
+            return blank_answer(event) if is_stale else event
+        case Retracted() | Forgotten():
+            ids = [id for id in event.ids if id not in erased]
+            has_effect = isinstance(event, Forgotten) and (event.remainders or event.silenced)
+            return event.replace(ids=ids) if ids or has_effect else None
+        case Corrected():  # The remaining repetitions stay corrected.
+            ids = [id for id in event.ids if id not in erased]
+            statements = {id: each for id, each in event.statements.items() if id in ids}
+            return event.replace(ids=ids, statements=statements) if ids else None
+        case SessionSummarised():  # The nightly job regenerates it.
             return None
         case _:
-            return payload if erased.isdisjoint(map(get_event_id, collect_strings(payload))) else None
+            cited = map(get_event_id, collect_strings(dump_event(event)))
+            return event if erased.isdisjoint(cited) else None
 
 
-def _is_stale_evidence(evidence: Payload, rewrite: JournalRewrite) -> bool:
-    id = get_event_id(evidence["id"])
-    replacement = rewrite.replaced.get(id)
-    return id in rewrite.blanked or (
-        replacement is not None and not any(evidence["quote"] in t for t in collect_strings(replacement.payload))
-    )
+def _is_stale_evidence(evidence: Evidence, rewrite: JournalRewrite) -> bool:
+    id = get_event_id(evidence.id)
+    if id in rewrite.blanked:
+        return True
+    if id not in rewrite.replaced:
+        return False
+    texts = collect_strings(dump_event(rewrite.replaced[id].event))
+    return not any(evidence.quote in text for text in texts)
 
 
 async def redact_room(
@@ -110,7 +121,7 @@ async def redact_room(
         await replace_room_event(rewrite, episode, redaction.redact_payload(episode), redaction.redact_key(episode.key))
     twins = [twin_address(participant) for participant in list_all_participants(room)]
     for episode in await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins):
-        await rewrite.replace(episode, redaction.redact_payload(episode))
+        await replace_room_event(rewrite, episode, redaction.redact_payload(episode))
 
 
 async def redact_room_notes(rewrite: JournalRewrite, openings: Sequence[Episode], notes: Collection[str]) -> None:
@@ -137,4 +148,4 @@ async def replace_room_event(
     """
     if episode.kind is EpisodeKind.CHARTER and payload != episode.payload:
         payload = payload | {"redacted_from": episode.payload["hash"]}
-    await rewrite.replace(episode, payload, key)
+    await rewrite.replace(episode, parse_event(episode.kind, payload), key)

@@ -19,8 +19,8 @@ from graph.projection import build_personal_facts
 from memory.erasure.compaction import compact
 from memory.erasure.rewrite import JournalRewrite
 from parley.errors import RequestError, SyncError, TwinError, translate_errors
+from parley.events.imports import ChunkImported, ItemImported
 from parley.identity import parse_owner, person_group, twin_address
-from parley.journal import EpisodeKind
 from parley.ports import FactGraph, Recall
 from parley.processes import copy_environment
 from parley.settings import BASE_FOLDER, REPOSITORY
@@ -37,7 +37,7 @@ log = logging.getLogger(__name__)
 _TICK_S = 2.0
 _RETRY_DELAY_S = 10.0
 _ZERO_COUNTS = {"journal": 0, "mem0": 0, "graph": 0, "originals": 0}
-_KINDS_WITHOUT_FACTS = (EpisodeKind.CHUNK, EpisodeKind.ITEM)
+_KINDS_WITHOUT_FACTS = (ChunkImported.get_kind(), ItemImported.get_kind())
 _ONLY_COMPACTION = PendingErasure()
 _REMAINS_IN_NEO4J = "The graph's files, until it is emptied and rebuilt: see PARLEY_ERASURE__EMPTY_GRAPH."
 

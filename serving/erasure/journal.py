@@ -6,36 +6,35 @@ from collections.abc import Iterable
 from contextlib import suppress
 
 from actors.profile.memories import build_memories
+from ingestion.events.versions import get_item_id
 from memory.erasure.rewrite import JournalRewrite
 from memory.files.originals import OriginalStore
 from negotiation.people.participation import list_all_participants
 from parley.errors import RequestError
+from parley.events.base import Event
+from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
+from parley.events.imports import AppointmentImported, ChunkImported, EntitiesFound, FileEvent, ItemImported
+from parley.events.project import NoteAdded, PassageShared
+from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked, VerdictRemembered
 from parley.identity import project_address, room_address, twin_address
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode, EpisodeKind, select, select_events
 from serving.erasure.citations import erase_citations
 from serving.erasure.dependents import (
-    ERASED_ANSWER,
+    blank_answer,
     erase_answers,
     erase_dependents,
     redact_room,
     redact_room_notes,
     remove_erased_keys,
 )
-from serving.erasure.payloads import get_event_id
+from serving.erasure.payloads import dump_event, get_event_id
 from serving.erasure.receipts import ErasureTarget, PendingErasure
 from serving.erasure.sentences import SentenceRedactor
 
 _UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-_MULTI_SENTENCE_KINDS = (
-    EpisodeKind.CHUNK,
-    EpisodeKind.ITEM,
-    EpisodeKind.CONTEXT,
-    EpisodeKind.CHAT_TURN,
-    EpisodeKind.RETRACTED,
-)
-_WRITTEN_BY_ROOMS = (EpisodeKind.MEMORY, EpisodeKind.BOOKING)
-_TIMED_KINDS = (EpisodeKind.BUSY, EpisodeKind.BOOKING)
-_CITED_KINDS = (EpisodeKind.CONTEXT, EpisodeKind.VERDICT)
+_HAS_SEVERAL_SENTENCES = ChunkImported | ItemImported | PassageShared | Forgotten | Retracted
+_WRITTEN_BY_ROOMS = VerdictRemembered | TimeBooked
+_CITED_KINDS = (NoteAdded.get_kind(), PassageShared.get_kind(), EpisodeKind.VERDICT)
 _KEPT_IN_ROOMS = (
     "Scores and vetoes in earlier rooms, which are no longer shown to others, and any option that such a room chose."
 )
@@ -132,11 +131,11 @@ class JournalErasure:
         await rewrite.lock([*twins, stream])
         await rewrite.run("add_tombstones", names=[stream])
         twin_events = await rewrite.fetch_events("twin_events_of_room", room=room, twins=twins)
-        await rewrite.blank([str(event.id) for event in twin_events if event.kind in _WRITTEN_BY_ROOMS])
+        await rewrite.blank([str(each.id) for each in twin_events if isinstance(each.event, _WRITTEN_BY_ROOMS)])
         await erase_answers(rewrite, twins, [str(event.id) for event in events])
         rewrite.removed["journal"] += await rewrite.run("drop_room", stream=stream)
         await rewrite.run("drop_stream", stream=stream)
-        if any(event.kind not in _WRITTEN_BY_ROOMS for event in twin_events):
+        if any(not isinstance(each.event, _WRITTEN_BY_ROOMS) for each in twin_events):
             self.remains.append(_KEPT_BY_TWINS)
         self.remains.append(_DELIVERED)
         self._projects = [project_address(proposal["project"])]
@@ -151,7 +150,7 @@ class JournalErasure:
             await self._erase_notes(project)
         shared = await rewrite.fetch_ids("project_contributions", person=person, projects=self._projects)
         notes = await rewrite.fetch_events("notes_by", person=person, projects=self._projects)
-        self._notes |= {note.payload["text"] for note in notes}
+        self._notes |= {note.text for note in select_events(notes, NoteAdded)}
         await rewrite.blank([*shared, *await rewrite.fetch_ids("messages_to_other_twins", person=person)])
         await rewrite.run("add_tombstones", names=[twin_address(person)])
         await rewrite.run("disown_pending", person=person)
@@ -160,7 +159,7 @@ class JournalErasure:
 
     async def _erase_notes(self, project: str, id: str | None = None) -> None:
         notes = await self._rewrite.fetch_events("notes_of_project", project=project, id=id)
-        self._notes |= {note.payload["text"] for note in notes}
+        self._notes |= {note.text for note in select_events(notes, NoteAdded)}
         await self._rewrite.blank([str(note.id) for note in notes])
 
     async def _erase_source(self, kind: str, name: str) -> None:
@@ -201,10 +200,9 @@ class JournalErasure:
     async def _erase_memory(self, id: str) -> None:
         """Blank a memory's sentences wherever the person wrote them, keeping the surrounding text."""
         for origin in await self._load_own_events([id]):
-            if original := origin.payload.get(
-                "spared_from"
-            ):  # It has the whole sentence, and the copy is erased with it.
-                await self._erase_memory(original)
+            event = origin.event
+            if isinstance(event, PreferenceStated) and event.copy_of:
+                await self._erase_memory(event.copy_of)  # It has the whole sentence, and takes the copy with it.
                 continue
             part = id.partition(":")[2]
             quotes = [
@@ -212,26 +210,38 @@ class JournalErasure:
                 for memory in build_memories(self._person, [origin])
                 if part in ("", str(memory.extra.get("part")))
             ]
-            sentences = SentenceRedactor([*quotes, origin.payload.get("title", "")])
-            if origin.kind not in _MULTI_SENTENCE_KINDS or (origin.kind is EpisodeKind.CHAT_TURN and not part):
+            sentences = SentenceRedactor([*quotes, _get_title(event)])
+            is_part_of_turn = isinstance(event, ChatTurn) and part
+            if not (is_part_of_turn or isinstance(event, _HAS_SEVERAL_SENTENCES)):
                 await self._rewrite.blank([str(origin.id)])
             owner = {"person": self._person, "projects": self._projects}
             for episode in await self._rewrite.fetch_events("containing", **owner, words=sentences.words):
                 await self._redact_event(episode, sentences, near=_is_near(episode, origin))
-            await self._redact_files(sentences, _get_file_hash(origin))
+            await self._redact_files(sentences, _get_file_hash(event))
 
     async def _redact_event(self, episode: Episode, sentences: SentenceRedactor, *, near: bool) -> None:
-        rewrite, payload = self._rewrite, sentences.redact(episode.payload, near=near)
-        if payload == episode.payload or episode.kind is EpisodeKind.CORRECTION:  # Erased with its entries.
+        rewrite, event = self._rewrite, episode.event
+        original = dump_event(event)
+        redacted = sentences.redact(original, near=near)
+        if redacted == original or isinstance(event, Corrected):  # A correction is erased with its entries.
             return
-        if payload.get("role") == "twin":
-            await rewrite.replace(episode, payload | ERASED_ANSWER)
-        elif episode.kind in (*_MULTI_SENTENCE_KINDS, *_TIMED_KINDS) and payload.get("content", "more").strip():
-            await rewrite.replace(episode, payload)
-            for answer in await rewrite.fetch_events("answers_to", ids=[str(episode.id)]):
-                await rewrite.replace(answer, answer.payload | ERASED_ANSWER)
+        if isinstance(event, MessageAnswered):
+            await rewrite.replace(episode, blank_answer(event))
+        elif isinstance(event, MessageSent):
+            await self._replace_message(episode, MessageSent.model_validate(redacted))
+        elif isinstance(event, _HAS_SEVERAL_SENTENCES | AppointmentImported | TimeBooked):
+            await rewrite.replace(episode, event.model_validate(redacted))
         else:
             await rewrite.blank([str(episode.id)])
+
+    async def _replace_message(self, episode: Episode, redacted: MessageSent) -> None:
+        rewrite, ids = self._rewrite, [str(episode.id)]
+        if not redacted.content.strip():
+            await rewrite.blank(ids)
+            return
+        await rewrite.replace(episode, redacted)
+        for answer in select(await rewrite.fetch_events("answers_to", ids=ids), MessageAnswered):
+            await rewrite.replace(answer, blank_answer(answer.event))
 
     async def _redact_files(self, sentences: SentenceRedactor, origin: str | None) -> None:
         rewrite, holes = self._rewrite, self._pending.holes
@@ -240,36 +250,52 @@ class JournalErasure:
                 text = await self._originals.read_text(file)
                 if spans := await asyncio.to_thread(sentences.find_spans, text, near=file == origin):
                     holes[file] = spans
-        for episode in await rewrite.load_events(await self._list_file_events(list(holes), EpisodeKind.MENTIONS)):
-            spans, mentions = holes[episode.payload["sha256"]], episode.payload["mentions"]
-            kept = [mention for mention in mentions if not any(start <= mention["start"] < end for start, end in spans)]
-            await rewrite.replace(episode, episode.payload | {"mentions": kept})
+        tagged = await rewrite.load_events(await self._list_file_events(list(holes), EntitiesFound.get_kind()))
+        for episode in select(tagged, EntitiesFound):
+            spans, mentions = holes[episode.event.sha256], episode.event.mentions
+            kept = [mention for mention in mentions if not any(start <= mention.start < end for start, end in spans)]
+            await rewrite.replace(episode, episode.event.replace(mentions=kept))
 
     async def _erase_forgotten(self, id: str) -> None:
         """Make a "forget" request permanent. Events from files are kept, but stay hidden."""
-        for request in await self._load_own_events([id]):
-            payload = {name: value for name, value in request.payload.items() if name != "undoable"}
-            for undo in await self._rewrite.fetch_events("undo_events", stream=request.stream, id=id):
-                ids = [each for each in payload["ids"] if each not in undo.payload.get("restores", ())]
-                payload |= {"ids": ids, "left": [], "silenced": []}
-                await self._rewrite.replace(undo, undo.payload | {"restores": []})
-            await self._rewrite.replace(request, payload)
-            self._forgotten_ids += payload["ids"]
-            from_chat = [each for each in await self._load_own_events(payload["ids"]) if _get_file_hash(each) is None]
-            await self._rewrite.blank([str(each.id) for each in from_chat if each.kind is not EpisodeKind.RETRACTED])
-            for earlier in (
-                each for each in from_chat if each.kind is EpisodeKind.RETRACTED
-            ):  # what it silenced must stay silenced
-                await self._rewrite.replace(earlier, earlier.payload | {"left": []})
+        rewrite = self._rewrite
+        for request in select(await self._load_own_events([id]), Forgotten):
+            final = request.event.replace(awaits_erasure=False)
+            for undo in select(await rewrite.fetch_events("undo_events", stream=request.stream, id=id), Forgotten):
+                ids = [each for each in final.ids if each not in undo.event.restores]
+                final = final.replace(ids=ids, remainders=(), silenced=())
+                await rewrite.replace(undo, undo.event.replace(restores=()))
+            await rewrite.replace(request, final)
+            self._forgotten_ids += final.ids
+            from_chat = [each for each in await self._load_own_events(final.ids) if not _get_file_hash(each.event)]
+            await rewrite.blank([str(each.id) for each in from_chat if not isinstance(each.event, Forgotten)])
+            for earlier in select(from_chat, Forgotten):  # What it silenced must stay silenced.
+                await rewrite.replace(earlier, earlier.event.replace(remainders=()))
 
 
-def _get_file_hash(episode: Episode) -> str | None:
-    return episode.payload.get("sha256") or dict(episode.payload.get("span") or {}).get("document")
+def _get_title(event: Event) -> str:
+    match event:
+        case AppointmentImported(busy=titled) | TimeBooked(booking=titled):
+            return titled.title
+        case _:
+            return ""
+
+
+def _get_file_hash(event: Event) -> str | None:
+    match event:
+        case FileEvent():
+            return event.sha256
+        case PreferenceStated(statement=quoted) | AppointmentImported(busy=quoted):
+            return quoted.span.document if quoted.span else None
+        case _:
+            return None
 
 
 def _is_near(episode: Episode, origin: Episode) -> bool:
     """Check whether the event comes from the same message, post or document as `origin`."""
-    if origin.payload.get("origin") == "form":  # Its entries share a transaction, but no text.
-        return False
-    same_item = episode.payload.get("item") in (None, origin.payload.get("item"))
+    if isinstance(origin.event, PreferenceStated) and origin.event.statement.origin == "form":
+        return False  # A form's entries share a transaction, but no text.
+    if isinstance(episode.event, Forgotten):  # Its remainders come from other messages.
+        return episode.id == origin.id
+    same_item = get_item_id(episode.event) in (None, get_item_id(origin.event))
     return same_item and episode.transaction_id == origin.transaction_id

@@ -3,7 +3,14 @@
 from collections.abc import Callable, Iterator
 from typing import Any, cast
 
+from parley.events.base import Event
+
 type Payload = dict[str, Any]
+
+
+def dump_event(event: Event) -> Payload:
+    """Return a copy of an event as a JSON tree. `event.model_validate` turns the changed tree into an event again."""
+    return event.model_dump(mode="json")
 
 
 def walk_objects(value: object) -> Iterator[Payload]:

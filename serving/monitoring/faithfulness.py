@@ -8,8 +8,9 @@ from prometheus_client import CollectorRegistry, Gauge, generate_latest
 
 from actors.prediction.faithfulness import Faithfulness, measure_faithfulness
 from memory.feedback import FeedbackStore
+from parley.events.chat import AnswerRated
+from parley.events.twin import ChoiceMade
 from parley.identity import parse_owner
-from parley.journal import EpisodeKind
 from parley.profile.decisions import Decision
 from parley.profile.ratings import Rating
 
@@ -41,10 +42,10 @@ def render_twin_metrics(twins: Mapping[str, Faithfulness]) -> bytes:
 async def load_faithfulness(feedback: FeedbackStore, person: str | None = None) -> dict[str, Faithfulness]:
     """Compute faithfulness by UID, for `person` or for everybody with a choice, rating or ballot."""
     decisions, ratings = defaultdict[str, dict[str, Decision]](dict), defaultdict[str, dict[str, Rating]](dict)
-    for each in await feedback.list_events(EpisodeKind.CHOICE, person):
-        decisions[parse_owner(each.stream)][each.payload["subject"]] = Decision.model_validate(each.payload)
-    for each in await feedback.list_events(EpisodeKind.RATING, person):
-        ratings[parse_owner(each.stream)][each.payload["evidence"][0]] = Rating.model_validate(each.payload)
+    for each in await feedback.list_events(ChoiceMade, person):
+        decisions[parse_owner(each.stream)][each.event.decision.subject] = each.event.decision
+    for each in await feedback.list_events(AnswerRated, person):
+        ratings[parse_owner(each.stream)][each.event.rating.evidence[0]] = each.event.rating
     rooms = await feedback.list_twin_scores(person)
     people = [person] if person else sorted({*decisions, *ratings}.union(*rooms))
     return await asyncio.to_thread(

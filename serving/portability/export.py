@@ -15,7 +15,7 @@ from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.files.originals import OriginalStore
 from negotiation.publication import Reader
 from parley.identity import room_address, twin_address
-from parley.journal import Episode
+from parley.journal import Episode, select
 from serving.composition import Adapters
 from serving.portability import markdown
 from serving.portability.manifest import JOURNAL, MANIFEST, ExportedFile, ExportedUpload, Manifest
@@ -40,7 +40,7 @@ async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle]
         with archive.open(JOURNAL, "w", force_zip64=True) as journal:
             while episodes := await adapters.journal.read(twin_address(person.uid), after=after):
                 await asyncio.to_thread(journal.write, _to_jsonl(episodes).encode())
-                rendered += [episode for episode in episodes if episode.kind in markdown.RENDERED_KINDS]
+                rendered += select(episodes, *markdown.RENDERED_KINDS)
                 after = episodes[-1].version
         uploads = await _add_uploads(archive, tables, adapters.originals)
         backlog = {row["version"]: row["outcome"] or row["tier"] for row in tables["import_backlog"]}

@@ -11,38 +11,31 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import batched, groupby
 from typing import IO
-from uuid import UUID
 from zipfile import BadZipFile, ZipFile
 
-from pydantic import BaseModel, Field, StrictInt
 from pydantic_core import to_json
 
-from actors.chat.answer import Answer
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import build_memories
-from actors.profile.recording import ExtractionReport
-from actors.voting.recommendation import RecommendationRecord
 from graph.projection import build_personal_facts
-from ingestion.events.tiers import is_queued
 from memory.backlog.store import BacklogStore, ReadingOutcome, Tier
 from memory.erasure.rewrite import JournalRewrite
-from memory.journal.events import PROJECTED_KINDS
 from memory.journal.uploads import NewFile, NewUpload
 from parley.errors import RequestError
+from parley.events.base import Erased, Event, ProjectScoped
+from parley.events.chat import MessageSent
+from parley.events.imports import ItemImported
+from parley.events.twin import ChoiceMade, ConsentChanged, Disclosed, Forgotten, Recommended, TimeBooked, TwinEvent
 from parley.identity import derive_id, new_transaction, twin_address
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode, select
 from serving.composition import Adapters
-from serving.portability.manifest import JOURNAL, MANIFEST, ExportedUpload, Manifest
+from serving.portability.manifest import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
 
 _MB = 1024 * 1024
 _MAX_EVENT_BYTES = 4 * _MB
 _MAX_MANIFEST_BYTES = 64 * _MB
 _MAX_EVENTS = 1_000_000
 _BATCH_SIZE = 250
-_ALLOWED_KINDS = PROJECTED_KINDS["twin"] | {EpisodeKind.RECOMMENDATION, EpisodeKind.RATING, EpisodeKind.ERASED}
-# A project of that name here has other members and rooms.
-_PROJECT_KINDS = (EpisodeKind.CONSENT, EpisodeKind.DISCLOSURE, EpisodeKind.BOOKING)
-_NOT_IMPORTED = ("project", "shared_in", "extract")  # What was extracted from a message is in the archive.
 _ID = re.compile(r"[0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _ARCHIVE_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, LookupError, TypeError, AttributeError)
 
@@ -61,13 +54,13 @@ class ExportImporter:
         self._new_ids: dict[str, str] = {}
         try:
             self._archive = ZipFile(file)
-            self.manifest = Manifest.model_validate_json(self._read_member(MANIFEST, _MAX_MANIFEST_BYTES))
+            self.manifest = _parse_manifest(self._read_member(MANIFEST, _MAX_MANIFEST_BYTES))
             self._check_size()
             self._map_ids()
             for episodes in batched(self._convert_events(), _BATCH_SIZE):
                 _validate_events(uid, episodes)
         except (*_ARCHIVE_ERRORS, OverflowError) as cause:
-            advice = "Send the zip of GET /people/{uid}/export as it is, from this version of Parley or an older one."
+            advice = "Send the zip of GET /people/{uid}/export as it is."
             raise RequestError(
                 f"The file is not a valid Parley export ({type(cause).__name__}).", 422, advice
             ) from cause
@@ -100,7 +93,9 @@ class ExportImporter:
     async def _append_events(self, events: Sequence[Episode], transaction: str) -> None:
         """The manifest lacks the messages that were journaled while the export was written."""
         states: dict[str, Tier | ReadingOutcome] = {
-            each.key: self.manifest.backlog.get(each.version, "ranking") for each in events if is_queued(each)
+            each.key: self.manifest.backlog.get(each.version, "ranking")
+            for each in select(events, ItemImported)
+            if each.event.is_queued
         }
         if states:
             restore = partial(self._backlog.restore, self._uid, states)
@@ -153,13 +148,11 @@ class ExportImporter:
             self._new_ids[file.sha256], file.sha256 = digest, digest
             self._read_member(file.text or file.path)
         for episode in self._read_events():
-            if episode.kind is EpisodeKind.RECOMMENDATION:  # Its ID must be unique across all streams.
-                id = episode.key.removeprefix("recommendation:")
+            if isinstance(episode.event, Recommended):  # Its ID must be unique across all streams.
+                id = episode.event.recommendation.request.id
                 self._new_ids[id] = derive_id("recommendation", self._uid, id).hex
-            imported = episode.model_copy(
-                update={"stream": twin_address(self._uid), "key": self._replace_ids(episode.key)}
-            )
-            self._new_ids[str(episode.id)] = str(imported.id)
+            new_id = derive_id("episode", twin_address(self._uid), self._replace_ids(episode.key))
+            self._new_ids[str(episode.id)] = str(new_id)
 
     def _replace_ids(self, text: str) -> str:
         return _ID.sub(lambda id: self._new_ids.get(id[0], id[0]), text)
@@ -174,39 +167,46 @@ class ExportImporter:
                 yield Episode.model_validate_json(line)
 
     def _convert_events(self) -> Iterator[Episode]:
-        stream = twin_address(self._uid)
         for exported in self._read_events():
-            if exported.kind in _PROJECT_KINDS:
-                continue
+            if not isinstance(exported.event, TwinEvent | Erased):
+                raise ValueError("not a twin's event")
+            if isinstance(exported.event, ConsentChanged | Disclosed | TimeBooked):
+                continue  # A project of that name here has other members and rooms.
             episode = Episode.model_validate_json(self._replace_ids(exported.model_dump_json()))
-            payload = {name: value for name, value in episode.payload.items() if name not in _NOT_IMPORTED}
-            if episode.kind is EpisodeKind.CHAT_TURN:
-                payload["sender"] = {"person": self._uid, "twin": stream, "guest": "a guest"}[payload["role"]]
-            yield episode.model_copy(update={"stream": stream, "payload": payload})
+            yield episode.replace(stream=twin_address(self._uid), event=self._detach(episode.event))
+
+    def _detach(self, event: Event) -> Event:
+        """Remove the other server's projects and people. Nothing is extracted again: the archive has the results."""
+        match event:
+            case MessageSent():
+                sender = self._uid if event.role == "person" else "a guest"
+                return event.replace(project=None, sender=sender, needs_extraction=False)
+            case ChoiceMade():
+                return ChoiceMade(decision=event.decision.replace(shared_in=None))
+            case Forgotten():
+                return event.replace(projects=())
+            case ProjectScoped():
+                return event.replace(project=None)
+            case _:
+                return event
+
+
+def _parse_manifest(data: bytes) -> Manifest:
+    version = ManifestHeader.model_validate_json(data).format
+    if version != FORMAT:
+        raise RequestError(
+            f"The export has format {version}, and this version of Parley reads only format {FORMAT}.",
+            422,
+            "Unpack it and upload what is in `files/`. Its `profile.md` lists the entries from chats and forms.",
+        )
+    return Manifest.model_validate_json(data)
 
 
 def _validate_events(person: str, episodes: Sequence[Episode]) -> None:
     """Process the events as a twin would, so that a malformed one cannot break it permanently."""
     for episode in episodes:
-        payload = episode.payload
-        if episode.kind not in _ALLOWED_KINDS or episode.key == "charter":
-            raise ValueError("not a twin event")
-        if episode.kind is EpisodeKind.RECOMMENDATION:
-            RecommendationRecord.from_episode(episode)
-        if episode.kind is EpisodeKind.CHAT_TURN and payload["role"] == "twin":
-            Answer.from_turn(episode)
-        _QueriedFields.model_validate(payload)
-        if episode.kind is EpisodeKind.EXTRACTION:
-            ExtractionReport.model_validate(payload)
+        if isinstance(episode.event, Recommended) and episode.key != episode.event.recommendation.subject:
+            raise ValueError("a recommendation has the key of another")
         ProfileFold(person, person, "UTC").read([episode.model_copy(update={"version": 1})])
     build_memories(person, episodes)
     build_personal_facts(person, person, episodes)
-
-
-class _QueriedFields(BaseModel):
-    """Payload fields whose types the SQL queries across all streams rely on."""
-
-    ids: list[UUID] = []
-    restores: list[UUID] = []
-    up_to: StrictInt = Field(0, ge=0, lt=2**31)
-    turn: StrictInt = Field(0, ge=0, lt=2**30)

@@ -1,7 +1,6 @@
 """The manifest of an export archive."""
 
 from datetime import datetime
-from typing import Literal
 
 from pydantic import BaseModel, Field
 
@@ -10,6 +9,10 @@ from memory.journal.registry import Person
 from memory.journal.uploads import FileState
 
 MANIFEST, JOURNAL = "parley.json", "journal.jsonl"
+
+
+FORMAT = 2
+"""The version of the archive's layout and events. No other version can be imported."""
 
 
 class ExportedFile(BaseModel):
@@ -42,14 +45,19 @@ class ExportedUpload(BaseModel):
     files: list[ExportedFile]
 
 
-class Manifest(BaseModel):
+class ManifestHeader(BaseModel):
+    """The part of a manifest that all versions have."""
+
+    format: int = FORMAT
+
+
+class Manifest(ManifestHeader):
     """Whose export this is, when it was made and which files it contains.
 
     Attributes:
         backlog: By event version, how each message of a tiered import was read, or the tier in which it waits.
     """
 
-    format: Literal[1] = 1
     at: datetime
     person: Person
     uploads: list[ExportedUpload]

@@ -3,11 +3,13 @@
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 
-from parley.journal import Episode, EpisodeKind
+from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
+from parley.events.twin import VerdictRemembered
+from parley.journal import Episode, select
 from parley.profile.entries import Profile, ProfileEntry
 from serving.portability.manifest import JOURNAL, MANIFEST, Manifest
 
-RENDERED_KINDS = (EpisodeKind.CHAT_TURN, EpisodeKind.MEMORY)
+RENDERED_KINDS = (MessageSent, MessageAnswered, VerdictRemembered)
 """The event kinds that `render_pages` needs."""
 
 
@@ -16,8 +18,8 @@ def render_pages(manifest: Manifest, profile: Profile, episodes: list[Episode]) 
     rendered = {
         "README.md": _render_overview(manifest),
         "profile.md": _render_profile(profile),
-        "chats.md": _render_chats(episode for episode in episodes if episode.kind is EpisodeKind.CHAT_TURN),
-        "decisions.md": _render_decisions(profile, (each for each in episodes if each.kind is EpisodeKind.MEMORY)),
+        "chats.md": _render_chats(select(episodes, MessageSent, MessageAnswered)),
+        "decisions.md": _render_decisions(profile, select(episodes, VerdictRemembered)),
     }
     return {name: "\n".join(lines) + "\n" for name, lines in rendered.items()}
 
@@ -60,18 +62,20 @@ def _format_type(entry: ProfileEntry) -> str:
     return entry.value.type.replace("_", " ")
 
 
-def _render_chats(turns: Iterable[Episode]) -> Iterator[str]:
+def _render_chats(turns: Iterable[Episode[ChatTurn]]) -> Iterator[str]:
     yield "# Chats"
-    sessions: dict[tuple[str, str], list[Episode]] = {}
+    sessions: dict[tuple[str, str], list[Episode[ChatTurn]]] = {}
     for turn in turns:
-        sessions.setdefault((turn.stream, turn.payload["session_id"]), []).append(turn)
+        sessions.setdefault((turn.stream, turn.event.session_id), []).append(turn)
     for (twin, _), session in sessions.items():
         yield f"\n## With {twin}, {session[0].occurred_at:%d %B %Y, %H:%M %Z}"
-        yield from (f"\n**{turn.payload['sender']}:** {turn.payload['content']}" for turn in session)
+        for turn in session:
+            sender = turn.event.sender if isinstance(turn.event, MessageSent) else twin
+            yield f"\n**{sender}:** {turn.event.content}"
 
 
-def _render_decisions(profile: Profile, verdicts: Iterable[Episode]) -> Iterator[str]:
+def _render_decisions(profile: Profile, verdicts: Iterable[Episode[VerdictRemembered]]) -> Iterator[str]:
     yield "# Decisions\n"
-    decisions = [(verdict.occurred_at, verdict.payload["text"]) for verdict in verdicts]
+    decisions = [(verdict.occurred_at, verdict.event.text) for verdict in verdicts]
     decisions += [(each.at, each.description) for each in profile.decisions.values()]
     yield from (f"- {at:%Y-%m-%d}: {text}" for at, text in sorted(decisions))

@@ -19,6 +19,8 @@ from memory.journal.outbox import Outbox, OutboxBatch
 from memory.journal.registry import Registry
 from negotiation.people.participation import list_all_participants
 from parley.errors import SyncError, TwinError
+from parley.events.chat import ChatTurn
+from parley.events.twin import ExtractionFinished
 from parley.identity import parse_owner, project_address, project_group, twin_address
 from parley.journal import Episode, EpisodeKind
 from parley.ports import FactGraph, Observer
@@ -179,7 +181,7 @@ class Projector:
 
 
 def _is_chat_only(batch: OutboxBatch) -> bool:
-    return all(episode.kind in (EpisodeKind.CHAT_TURN, EpisodeKind.EXTRACTION) for episode in batch.episodes)
+    return all(isinstance(episode.event, ChatTurn | ExtractionFinished) for episode in batch.episodes)
 
 
 def _is_sealed_ballot(episode: Episode) -> bool:

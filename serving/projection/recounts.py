@@ -18,8 +18,11 @@ from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.batching import Batcher, share_calls
 from parley.clock import next_timestamp
 from parley.errors import VoteError
+from parley.events.base import Event
+from parley.events.imports import AppointmentImported, CalendarCovered
+from parley.events.twin import ChoiceMade, ConsentChanged, Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked
 from parley.identity import new_transaction, parse_owner, room_address
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, EpisodeKind, select_events
 from parley.ports import Clock, Embedder, Journal
 from parley.profile.conditions import Offer
 from parley.profile.entries import Profile, ProfileEntry
@@ -32,20 +35,8 @@ log = logging.getLogger(__name__)
 MAX_RECENT_ROOMS = 50
 """The rooms per person that are recounted automatically. Older ones are recounted on request."""
 
-_UNRELATED_KINDS = frozenset(
-    [
-        "chat_turn",
-        "document",
-        "chunk",
-        "item",
-        "mentions",
-        "summary",
-        "recommendation",
-        "rating",
-        "memory",
-        "extraction",
-        "disclosure",
-    ]
+_AFFECTS_ROOMS = (
+    PreferenceStated | AppointmentImported | CalendarCovered | TimeBooked | Corrected | Forgotten | ConsentChanged
 )
 _MIN_SIMILARITY = 0.25  # Cosine similarity at which a new preference may concern a room.
 
@@ -140,13 +131,14 @@ class RecountScheduler:
         if not (relevant := list(filter(_may_affect_rooms, learned))):
             return
         last, person = learned[-1], parse_owner(learned[-1].stream)
-        answered_in = {room_address(each.payload.get("answer", {}).get("room", "")) for each in relevant}
+        answered_in = {_find_asking_room(each.event) for each in relevant}
         rooms = [
             room for room in await self.journal.list_person_rooms(person, MAX_RECENT_ROOMS) if answered_in != {room}
         ]
-        if all(each.kind is EpisodeKind.BOOKING for each in relevant):
-            causes = {room_address(each.payload["room"]) for each in relevant}
-            is_release = any(not each.payload["slots"] for each in relevant)
+        bookings = [each.booking for each in select_events(relevant, TimeBooked)]
+        if len(bookings) == len(relevant):
+            causes = {room_address(each.room) for each in bookings}
+            is_release = any(not each.slots for each in bookings)
             rooms = [room for room in rooms if causes != {room} and await self._is_looking_for_time(room, is_release)]
         preferences = await self._load_soft_preferences(person, relevant) if rooms else None
         await self._request_recounts(rooms, person, last.id.hex, preferences)
@@ -286,8 +278,20 @@ class RecountScheduler:
 
 def _may_affect_rooms(learned: Episode) -> bool:
     """Check whether an event can trigger recounts. A vote in one room never reopens others."""
-    voted = learned.kind is EpisodeKind.CHOICE and learned.payload.get("subject", "").startswith("room/")
-    return not (voted or learned.kind in _UNRELATED_KINDS or learned.key.startswith(("retracted:verdict:", "erased:")))
+    match learned.event:
+        case ChoiceMade(decision=decision):
+            return not decision.subject.startswith("room/")
+        case Retracted(room=room):
+            return room is None
+        case event:
+            return isinstance(event, _AFFECTS_ROOMS)
+
+
+def _find_asking_room(event: Event) -> str | None:
+    """Return the address of the room whose question about a constraint an event answers."""
+    if isinstance(event, ChoiceMade) and event.decision.answer:
+        return room_address(event.decision.answer.room)
+    return None
 
 
 def _has_result(history: RoomHistory) -> bool:

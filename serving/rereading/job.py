@@ -11,9 +11,11 @@ from ingestion.extraction.job import build_extractor
 from memory.backlog.store import BacklogStore
 from memory.llm.rereading import QueuedFile, RereadingStore
 from parley.errors import LlmError, SyncError
+from parley.events.project import SentencesWithheld
+from parley.events.twin import Retracted
 from parley.extraction import Author, Extraction
 from parley.identity import project_address, twin_address
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, select
 from parley.log import bind_scope
 from parley.ports import ChatModel
 from parley.profile.entries import Statement
@@ -78,11 +80,11 @@ class _Step:
                 self._file.transaction_id,
                 partial(self._backlog.finish, self._author.uid, self._file, outcomes.keys(), "llm", 0),
             )
-        return max((each.version for each in events if each.kind not in PROFILE_KINDS), default=0)
+        return max((each.version for each in events if not isinstance(each.event, PROFILE_KINDS)), default=0)
 
     def _rebuild(self, events: Sequence[Episode]) -> tuple[ProfileFold, list[StoredText]]:
         fold = ProfileFold(self._author.uid, self._author.name, self._author.timezone)
-        fold.read(each for each in events if each.kind in PROFILE_KINDS)
+        fold.read(select(events, *PROFILE_KINDS))
         texts = rebuild_texts(events, self._file, self._upload, fold)
         return fold, [text for text in texts if text.events[0].version not in self._already_read]
 
@@ -104,21 +106,19 @@ class _Step:
             for statement in added:
                 yield from self._build_drafts(statement, text)
             if retracted:
-                item = f"reread:{hash_parts(*retracted)}"
-                payload = {"item": item, "ids": retracted}
-                yield build_draft(self._author, EpisodeKind.RETRACTED, f"retracted:{item}", self._now, payload)
+                key = f"retracted:reread:{hash_parts(*retracted)}"
+                yield build_draft(self._author, key, self._now, Retracted(ids=tuple(retracted)))
 
     def _build_drafts(self, statement: Statement, text: StoredText) -> Iterator[Draft]:
         assert statement.span is not None
         place = f"{self._file.sha256}:reread:{statement.span.start}"
-        draft = build_preference_draft(self._upload, statement, statement.span, place, text.version)
+        draft = build_preference_draft(self._upload, statement, statement.span, place, text.revision)
         yield draft
         if statement.private and self._file.project:  # The project has a copy of the sentence.
             withheld = sorted(fingerprint_statements([statement]))
             yield Draft(
                 stream=project_address(self._file.project),
-                kind=EpisodeKind.CORRECTION,
                 key=f"correction:{draft.id}",
                 occurred_at=self._now,
-                payload={"person": self._author.uid, "entry": str(draft.id), "withheld": withheld},
+                event=SentencesWithheld(person=self._author.uid, cause=str(draft.id), fingerprints=tuple(withheld)),
             )

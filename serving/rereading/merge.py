@@ -4,7 +4,8 @@ from collections.abc import Iterable, Sequence
 
 from actors.chat.evidence import spans_overlap
 from actors.profile.fold import ProfileFold
-from parley.journal import Episode, EpisodeKind
+from parley.events.twin import PreferenceStated
+from parley.journal import Episode, select
 from parley.profile.entries import Statement
 from serving.rereading.texts import StoredText
 
@@ -19,8 +20,7 @@ class StatementMerger:
 
     def __init__(self, fold: ProfileFold, events: Sequence[Episode]) -> None:
         self._fold = fold
-        payloads = {str(each.id): each.payload for each in events if each.kind is EpisodeKind.PREFERENCE}
-        stated = {id: Statement.model_validate(payload, extra="ignore") for id, payload in payloads.items()}
+        stated = {str(each.id): each.event.statement for each in select(events, PreferenceStated)}
         changed = {id for id, change in fold.state.corrected.items() if change != "confirm"}
         changed.update(fold.forgotten, *(each.entries for each in fold.state.disclosure.values()))
         decided = changed.union(fold.state.corrected, (id for id, each in stated.items() if each.origin == "form"))

@@ -8,22 +8,18 @@ from actors.profile.fold import ProfileFold
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
 from ingestion.events.shared_context import build_shared_drafts
-from ingestion.events.versions import hash_parts
+from ingestion.events.versions import collect_retracted_ids, get_revision
 from ingestion.parsers.base import Item, ParsedDocument
 from memory.llm.rereading import QueuedFile
+from parley.events.imports import ChunkImported, DocumentImported, ItemImported, Revision, TextImported
+from parley.events.twin import ConsentChanged, Corrected, Forgotten, PreferenceStated, Retracted
 from parley.extraction import ExtractedStatement, SourceText
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, select
 from parley.profile.entries import Statement
 from parley.records import Span
 from parley.text.quotation import split_quotable
 
-PROFILE_KINDS = (
-    EpisodeKind.DOCUMENT,
-    EpisodeKind.PREFERENCE,
-    EpisodeKind.CORRECTION,
-    EpisodeKind.RETRACTED,
-    EpisodeKind.CONSENT,
-)
+PROFILE_KINDS = (DocumentImported, PreferenceStated, Corrected, Retracted, Forgotten, ConsentChanged)
 
 
 @dataclass(frozen=True)
@@ -32,39 +28,39 @@ class StoredText:
 
     source: SourceText
     start: int
-    events: Sequence[Episode]
+    events: Sequence[Episode[TextImported]]
 
     @property
-    def version(self) -> dict[str, object]:
-        """The fields that tie a statement to an item, so that an edit of the item retracts it."""
-        return {key: value for key, value in self.events[0].payload.items() if key in ("item", "revision", "rank")}
+    def revision(self) -> Revision | None:
+        """What ties a statement to an item, so that an edit of the item retracts it. None for a document."""
+        return get_revision(self.events[0].event)
 
     def contains(self, statement: Statement) -> bool:
         """Return whether the statement was extracted from a part of this text that is still there."""
         span = statement.span
-        if span is None or span.document != self.events[0].payload["sha256"] or span.start < self.start:
+        if span is None or span.document != self.events[0].event.sha256 or span.start < self.start:
             return False
         return bool(self.source.text.encode()[span.start - self.start : span.end - self.start].strip())
 
     def build_project_copies(self, upload: UploadContext) -> list[Draft]:
         """Share a message that was held back until its extraction, unless part of it has been forgotten."""
-        payload = self.events[0].payload
-        if not (upload.project and payload.get("deferred") and payload["text"] == self.source.text):
+        stored = self.events[0].event
+        was_held_back = isinstance(stored, ItemImported) and stored.deferred
+        if not (upload.project and was_held_back and stored.text == self.source.text):
             return []
         return build_shared_drafts(upload.project, upload.person.uid, self.events)
 
     def locate(self, extracted: ExtractedStatement) -> Statement:
         """Give a statement its place in the file, and the privacy of its item."""
         start, end = self.start + extracted.start, self.start + extracted.end
-        payload = next((each for each in self.events if start < each.payload["end"]), self.events[-1]).payload
+        stored = next((each for each in self.events if start < each.event.end), self.events[-1]).event
         statement = extracted.statement
-        is_confided = payload.get("revision") == hash_parts(payload["text"], "hushed")
-        return statement.model_copy(
-            update={
-                "span": Span(document=payload["sha256"], start=start, end=end, page=payload.get("page")),
-                "private": statement.private or payload.get("private") is True,
-                "confided": statement.confided or is_confided,
-            }
+        if isinstance(stored, ChunkImported):
+            return statement.replace(span=Span(document=stored.sha256, start=start, end=end, page=stored.page))
+        return statement.replace(
+            span=Span(document=stored.sha256, start=start, end=end),
+            private=statement.private or stored.private,
+            confided=statement.confided or stored.confidential,
         )
 
 
@@ -76,38 +72,42 @@ def rebuild_texts(
     Args:
         fold: The person's folded journal.
     """
-    retracted = {id for each in events if each.kind is EpisodeKind.RETRACTED for id in each.payload["ids"]}
-    active = [
-        each for each in events if not (retracted and str(each.id) in retracted) and not each.payload.get("overtaken")
-    ]
-    if chunks := [each for each in active if each.kind is EpisodeKind.CHUNK]:
+    retracted = collect_retracted_ids(events)
+    active = [each for each in events if not (retracted and str(each.id) in retracted)]
+    if chunks := select(active, ChunkImported):
         return [_join_chunks(chunks, fold)]
-    items = _rebuild_items([each for each in active if each.kind is EpisodeKind.ITEM], file, upload, fold.silenced)
+    current = [each for each in select(active, ItemImported) if not each.event.revision.arrived_late]
+    items = _rebuild_items(current, file, upload, fold.silenced)
     return sorted(items, key=lambda text: text.source.written_at)
 
 
-def _join_chunks(chunks: Sequence[Episode], fold: ProfileFold) -> StoredText:
-    data = bytearray(b"\n" * chunks[-1].payload["end"])
+def _join_chunks(chunks: Sequence[Episode[ChunkImported]], fold: ProfileFold) -> StoredText:
+    data = bytearray(b"\n" * chunks[-1].event.end)
     for chunk in chunks:
-        data[chunk.payload["start"] : chunk.payload["end"]] = chunk.payload["text"].encode()
+        data[chunk.event.start : chunk.event.end] = chunk.event.text.encode()
     source = SourceText(
         text=_blank_silenced(data.decode(), fold.silenced),
         written_at=chunks[0].occurred_at,
-        dated_by="upload" if chunks[0].payload["sha256"] in fold.undated else "header",
+        dated_by="upload" if chunks[0].event.sha256 in fold.undated else "header",
     )
     return StoredText(source, 0, chunks)
 
 
 def _rebuild_items(
-    events: Sequence[Episode], file: QueuedFile, upload: UploadContext, silenced: Set[str]
+    events: Sequence[Episode[ItemImported]], file: QueuedFile, upload: UploadContext, silenced: Set[str]
 ) -> Iterator[StoredText]:
-    if any(each.payload.get("deferred") for each in events):  # The newest were journaled first.
-        events = sorted(events, key=lambda each: (each.payload["thread"], each.occurred_at))
+    if any(each.event.deferred for each in events):  # The newest were journaled first.
+        events = sorted(events, key=lambda each: (each.event.thread, each.occurred_at))
     items = tuple(
         Item(
-            text=_blank_silenced(each.payload["text"], silenced),
+            text=_blank_silenced(each.event.text, silenced),
             at=None if each.occurred_at == file.uploaded_at else each.occurred_at,
-            **{key: each.payload[key] for key in ("kind", "author", "own", "thread", "start", "end")},
+            kind=each.event.item_kind,
+            author=each.event.author,
+            own=each.event.own,
+            thread=each.event.thread,
+            start=each.event.start,
+            end=each.event.end,
         )
         for each in events
     )

@@ -5,10 +5,8 @@ from typing import Literal, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
-from actors.chat.answer import RecordedEntry
-from actors.chat.interface import AnswerKind, ProposedAction
 from actors.chat.tool_schemas import BUTTON_TOOLS
-from actors.chat.workspace import PageLink
+from parley.answers import AnswerKind, PageLink, ProposedAction, RecordedEntry
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, SessionId

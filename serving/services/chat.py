@@ -5,15 +5,17 @@ import uuid
 from collections.abc import AsyncGenerator, AsyncIterator, Sequence
 from contextlib import aclosing
 
-from actors.chat.answer import Answer
 from actors.chat.conversation import make_answer_channel
-from actors.chat.retraction import build_edit_drafts
+from actors.chat.retraction import build_edit_draft
 from actors.twin import Twin
 from ingestion.events.normalise import ChatTurnInput
+from parley.answers import Answer
 from parley.clock import next_timestamp
 from parley.errors import RequestError, TwinError
+from parley.events.chat import ButtonCall, MessageSent
 from parley.extraction import Author
 from parley.identity import derive_id, is_planner_id, make_chat_key, make_planner_id, new_transaction, twin_address
+from parley.journal import select_events
 from parley.log import bind_scope
 from serving.auth.access import Access
 from serving.auth.rules import can_ask_twin, if_present, in_project
@@ -123,13 +125,17 @@ async def _append_turn(
         content=body.message,
         said_at=await adapters.documents.next_timestamp(uid, next_timestamp(adapters.clock, at)),
         project=body.project,
+        is_edit=bool(replaces),
+        tool=_convert_tool(body),
     )
-    drafts = await replica.build_chat_drafts(turn)
-    if body.tool:
-        call = {"tool": body.tool.model_dump(), "extract": False}
-        drafts = [draft.model_copy(update={"payload": draft.payload | call}) for draft in drafts]
-    await adapters.journal.append_if_new(build_edit_drafts(drafts[0], replaces) if replaces else drafts, transaction)
+    message = await replica.build_message_draft(turn)
+    drafts = [message, build_edit_draft(message, replaces)] if replaces else [message]
+    await adapters.journal.append_if_new(drafts, transaction)
     await _check_message_id(uid, body, message_id, asker, replica)
+
+
+def _convert_tool(body: ChatIn) -> ButtonCall | None:
+    return ButtonCall(name=body.tool.name, arguments=body.tool.arguments) if body.tool else None
 
 
 async def _check_message_id(uid: str, body: ChatIn, message_id: str, sender: str, replica: Replica) -> None:
@@ -141,9 +147,8 @@ async def _check_message_id(uid: str, body: ChatIn, message_id: str, sender: str
         return
     keys = [make_chat_key(body.session_id, message_id, role) for role in ("person", "guest")]
     found = [await replica.adapters.journal.find(twin_address(uid), key) for key in keys]
-    stored = sorted((turn for turn in found if turn is not None), key=lambda turn: turn.version)
-    sent = {"content": body.message, "sender": sender, "tool": body.tool and body.tool.model_dump()}
-    if stored and any(stored[0].payload.get(name) != value for name, value in sent.items()):
+    stored = select_events(sorted(filter(None, found), key=lambda turn: turn.version), MessageSent)
+    if stored and (stored[0].content, stored[0].sender, stored[0].tool) != (body.message, sender, _convert_tool(body)):
         raise RequestError(
             f"message_id {message_id!r} is already used in this session", 409, "Give a new message its own id."
         )

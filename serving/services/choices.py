@@ -15,8 +15,10 @@ from negotiation.people.submissions import Submission
 from parley.ballots import SealedPosition, SealedStance
 from parley.clock import next_timestamp
 from parley.errors import VoteError
+from parley.events.chat import ChatTurn
+from parley.events.twin import ChoiceMade, Corrected, Retracted
 from parley.identity import derive_id, room_address, twin_address
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from parley.options import Candidate, Option
 from parley.outcomes import PendingReason
 from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
@@ -96,8 +98,10 @@ async def build_plan_answer_drafts(replica: Replica, answer: Submission, history
     if proposal.plan is None or answer.kind != "answer":
         return []
     if any(mark.says == "impossible" for mark in answer.marks):
-        choices = await replica.feedback.list_events(EpisodeKind.CHOICE, uid)
-        given = (each for each in choices if (each.payload.get("answer") or {}).get("room") == proposal.room)
+        choices = await replica.feedback.list_events(ChoiceMade, uid)
+        given = (
+            each for each in choices if each.event.decision.answer and each.event.decision.answer.room == proposal.room
+        )
         return [_build_withdrawal(each, replica) for each in given]
     cleared = {id for mark in answer.marks for id in mark.evidence}
     positions = filter(None, (each.read(SealedPosition, "position:").get(uid) for each in history.rounds))
@@ -127,18 +131,17 @@ async def build_withdrawal_drafts(
     }
     return [
         _build_withdrawal(choice, replica)
-        for choice in await replica.feedback.list_events(EpisodeKind.CHOICE, submission.person or "")
-        if choice.payload["subject"] in omitted
+        for choice in await replica.feedback.list_events(ChoiceMade, submission.person or "")
+        if choice.event.decision.subject in omitted
     ]
 
 
 def _build_withdrawal(choice: Draft, replica: Replica) -> Draft:
     return Draft(
         stream=choice.stream,
-        kind=EpisodeKind.RETRACTED,
         key=_withdrawal_key(choice),
         occurred_at=replica.adapters.clock.now(),
-        payload={"item": choice.key, "ids": [str(choice.id)]},
+        event=Retracted(ids=(str(choice.id),)),
     )
 
 
@@ -180,10 +183,10 @@ async def build_decision_drafts(replica: Replica, uid: str, decision: Decision, 
     The twin later extracts statements from the reason, and from `own_words` if the person described their choice.
     The same choice again gives the same event. A changed mind is measured against what the twin expected at first.
     """
-    choices = await replica.feedback.list_events(EpisodeKind.CHOICE, uid)
-    earlier = [choice for choice in choices if choice.payload["subject"] == decision.subject]
+    choices = await replica.feedback.list_events(ChoiceMade, uid)
+    earlier = [choice for choice in choices if choice.event.decision.subject == decision.subject]
     if earlier:
-        last = Decision.model_validate(earlier[-1].payload)
+        last = earlier[-1].event.decision
         before = {option.label: option for option in last.options}
         rated = tuple(
             before.get(option.label, option).model_copy(update={"score": option.score}) for option in decision.options
@@ -192,29 +195,27 @@ async def build_decision_drafts(replica: Replica, uid: str, decision: Decision, 
             return [earlier[-1]]
         decision = decision.model_copy(update={"options": rated})
     text = f"{own_words}\n\n{decision.why}".strip()
-    payload = decision.model_copy(update={"extract": text, "private": is_private(text)}).model_dump(mode="json")
+    event = ChoiceMade(decision=decision.replace(private=is_private(text)), own_words=text)
     key = f"choice:{derive_id('choice', decision.subject, len(earlier), decision.options, decision.why).hex}"
-    choice = Draft(stream=twin_address(uid), kind=EpisodeKind.CHOICE, key=key, occurred_at=decision.at, payload=payload)
-    drafts = [choice]
+    stream = twin_address(uid)
+    drafts: list[Draft] = [Draft(stream=stream, key=key, occurred_at=decision.at, event=event)]
     if earlier:
-        retraction = {"item": key, "ids": [str(each.id) for each in earlier]}
-        drafts.append(
-            choice.model_copy(update={"kind": EpisodeKind.RETRACTED, "key": f"retracted:{key}", "payload": retraction})
-        )
+        retraction = Retracted(ids=tuple(str(each.id) for each in earlier))
+        drafts.append(Draft(stream=stream, key=f"retracted:{key}", occurred_at=decision.at, event=retraction))
     return drafts
 
 
 async def _is_still_valid(replica: Replica, uid: str, choice: Draft) -> bool:
     if await replica.adapters.journal.find(choice.stream, _withdrawal_key(choice)):
         return False
-    corrections = await replica.feedback.list_events(EpisodeKind.CORRECTION, uid)
-    ended = (each.payload for each in corrections if each.payload["change"] in ("not_me", "not_any_more"))
-    return not any(str(choice.id) in each["evidence"] for each in ended)
+    corrections = await replica.feedback.list_events(Corrected, uid)
+    ended = (each.event for each in corrections if each.event.change in ("not_me", "not_any_more"))
+    return not any(str(choice.id) in each.ids for each in ended)
 
 
 async def next_event_time(replica: Replica, uid: str) -> datetime:
     """Return the current time, moved past the person's latest input even if the clock is frozen."""
     adapters, stream = replica.adapters, twin_address(uid)
     latest = await adapters.journal.read(stream, after=max(0, await adapters.journal.head(stream) - _RECENT_EVENTS))
-    times = (each.occurred_at for each in latest if each.kind in (EpisodeKind.CHAT_TURN, EpisodeKind.CHOICE))
+    times = (each.occurred_at for each in latest if isinstance(each.event, ChatTurn | ChoiceMade))
     return await adapters.documents.next_timestamp(uid, next_timestamp(adapters.clock, max(times, default=None)))

@@ -8,8 +8,9 @@ from pydantic import Field
 from memory.journal.project_context import ProjectNote
 from parley.context import ContextValue, ProjectBudget, ProjectDecision, ProjectShortlist, describe_context_value
 from parley.errors import RequestError
+from parley.events.project import NoteAdded
 from parley.identity import derive_id, new_transaction, project_address
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from serving.auth.access import Access
 from serving.auth.rules import in_project, is_member
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
@@ -34,19 +35,13 @@ async def add_context(replica: Replica, access: Access, id: Uid, body: ContextIn
     for copy in (each for each in copies if not each.superseded_by):
         if body.supersedes in (None, copy.id, *(each.id for each in entries if each.superseded_by == copy.id)):
             return ContextOut(id=copy.id)
-    payload = {
-        "text": text,
-        "value": body.value and body.value.model_dump(mode="json"),
-        "replaces": [*_list_replaced(body, entries), *(each.id for each in copies if not each.superseded_by)],
-        "by": access.caller.person,
-    }
+    replaces = (*_list_replaced(body, entries), *(each.id for each in copies if not each.superseded_by))
     change = derive_id("context", body.model_dump_json(), *(each.id for each in entries[-1:])).hex
     draft = Draft(
         stream=project_address(id),
-        kind=EpisodeKind.CONTEXT,
         key=f"context:{change}",
         occurred_at=replica.adapters.clock.now(),
-        payload={name: value for name, value in payload.items() if value},
+        event=NoteAdded(text=text, value=body.value, replaces=replaces, by=access.caller.person),
     )
     await _store_and_recount(id, replica, draft)
     return ContextOut(id=str(draft.id))

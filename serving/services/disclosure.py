@@ -11,7 +11,8 @@ from actors.voting.probing import PRICE_WINDOW
 from negotiation.config import read_config
 from negotiation.history import RoomHistory, RoundRecord
 from parley.ballots import SealedBallot, SealedPosition, SealedStance
-from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, collect_evidence
+from parley.disclosure import BRIEF_PREFIX, DisclosureChange, collect_evidence
+from parley.events.twin import Disclosed
 from parley.identity import new_transaction, room_address, sanitize_title, twin_address
 from parley.journal import Episode
 from parley.options import Option
@@ -87,9 +88,9 @@ async def list_disclosures(
 ) -> list[LoggedDisclosure]:
     """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
     await replica.adapters.registry.get_person(uid)
-    by_room: dict[str, list[Episode]] = {}
-    for event in await replica.feedback.list_disclosures(uid):
-        by_room.setdefault(event.payload["room"], []).append(event)
+    by_room: dict[str, list[Episode[Disclosed]]] = {}
+    for logged in await replica.feedback.list_disclosures(uid):
+        by_room.setdefault(logged.event.record.room, []).append(logged)
     descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     return [await _summarise_room(events, descriptions, replica) for events in [*by_room.values()][:limit]]
 
@@ -121,9 +122,9 @@ def _present_stance(issue: str, label: str, stance: SealedStance, reasons: Seque
 
 
 async def _summarise_room(
-    events: Sequence[Episode], descriptions: dict[str, str], replica: Replica
+    events: Sequence[Episode[Disclosed]], descriptions: dict[str, str], replica: Replica
 ) -> LoggedDisclosure:
-    records = [DisclosureRecord.model_validate(event.payload) for event in events]
+    records = [each.event.record for each in events]
     opening = await replica.adapters.journal.find(room_address(records[0].room), "charter")
 
     def describe(ids: Iterable[str]) -> list[str]:
@@ -146,8 +147,8 @@ async def _summarise_room(
 async def _list_probes(uid: str, descriptions: dict[str, str], replica: Replica) -> list[Notice]:
     """One notice per project and constraint, for the latest room."""
     notices, now = dict[tuple[str, str], Notice](), replica.adapters.clock.now()
-    for event in await replica.feedback.list_disclosures(uid):
-        record = DisclosureRecord.model_validate(event.payload)
+    for logged in await replica.feedback.list_disclosures(uid):
+        record = logged.event.record
         for use in record.limits:
             if (use.suspended or use.refused) and use.evidence_id in descriptions and now - use.at < PRICE_WINDOW:
                 cause = "Many rooms in one day have tested" if use.suspended else "Closely spaced prices have tested"

@@ -8,6 +8,7 @@ from pydantic import Field
 from memory.journal.listings import ChatSessionPreview, Listings, list_invitees
 from memory.journal.registry import Person
 from parley.errors import RequestError
+from parley.events.chat import ChatTurn, MessageSent
 from parley.identity import SessionId
 from parley.journal import Episode
 from serving.auth.access import Access
@@ -111,12 +112,23 @@ async def list_turns(
     """List the last turns of a chat session, oldest first. Guests' turns are excluded."""
     await replica.adapters.registry.get_person(uid)
     turns = await replica.adapters.journal.read_turns(uid, session_id, last)
-    own = {turn.payload["message_id"] for turn in turns if turn.payload["role"] == "person"}
-    return [
-        TurnOut.model_validate({**turn.payload, "at": turn.occurred_at}, extra="ignore")
-        for turn in turns
-        if turn.payload["message_id"] in own and turn.payload["role"] != "guest"
-    ]
+    own = {turn.event.message_id for turn in turns if turn.event.role == "person"}
+    return [_present_turn(turn) for turn in turns if turn.event.message_id in own and turn.event.role != "guest"]
+
+
+def _present_turn(turn: Episode[ChatTurn]) -> TurnOut:
+    event = turn.event
+    if isinstance(event, MessageSent):
+        return TurnOut(message_id=event.message_id, role="person", content=event.content, at=turn.occurred_at)
+    return TurnOut(
+        message_id=event.message_id,
+        role="twin",
+        content=event.content,
+        at=turn.occurred_at,
+        evidence=list(event.answer.evidence),
+        proposed=event.answer.proposed,
+        links=list(event.answer.links),
+    )
 
 
 @operation(in_project("id"))

@@ -15,8 +15,10 @@ from actors.twin import Twin
 from ingestion.extraction.privacy import find_sensitive_topic
 from memory.monitoring.metrics import MetricsStore
 from parley.errors import RequestError
+from parley.events.chat import AnswerRated, MessageAnswered, MessageSent
+from parley.events.imports import DocumentImported
 from parley.identity import make_chat_key, new_transaction, twin_address
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from parley.profile.entries import Statement
 from parley.profile.ratings import Rating
 from parley.schedule import Timestamp
@@ -59,8 +61,8 @@ async def get_profile(
     stats = ProfileStats(
         entries=len(entries),
         superseded=sum(entry.superseded for entry in entries),
-        documents=counts.get(EpisodeKind.DOCUMENT, 0),
-        chat_turns=counts.get(EpisodeKind.CHAT_TURN, 0),
+        documents=counts.get(DocumentImported.get_kind(), 0),
+        chat_turns=counts.get(MessageSent.get_kind(), 0) + counts.get(MessageAnswered.get_kind(), 0),
         busy_times=len(stored.busy),
         position=await replica.adapters.leases.get_position(stream),
         head=await replica.adapters.journal.head(stream),
@@ -151,16 +153,15 @@ async def rate_answer(replica: Replica, access: Access, uid: Uid, body: RatingIn
     adapters, stream, transaction = replica.adapters, twin_address(uid), new_transaction()
     await adapters.registry.get_person(uid)
     answer = await adapters.journal.find(stream, make_chat_key(body.session_id, body.message_id, "twin"))
-    if answer is None:
+    if answer is None or not isinstance(answer.event, MessageAnswered):
         raise RequestError("The twin gave no such answer.", 404, "Give the session_id and message_id of the chat.")
     ratings = body.model_dump(exclude={"session_id", "message_id"})
-    rating = Rating(evidence=(str(answer.id),), manner=measure_manner(answer.payload["content"]), **ratings)
+    rating = Rating(evidence=(str(answer.id),), manner=measure_manner(answer.event.content), **ratings)
     draft = Draft(
         stream=stream,
-        kind=EpisodeKind.RATING,
         key=f"rating:{transaction}",
         occurred_at=adapters.clock.now(),
-        payload=rating.model_dump(mode="json"),
+        event=AnswerRated(rating=rating),
     )
     await adapters.journal.append([draft], transaction)
     twin = replica.twin(uid)

@@ -3,14 +3,16 @@
 from actors.prediction.crowd import Proposition
 from actors.prediction.questions import MAX_QUESTIONS, Question
 from actors.twin import Twin
-from actors.voting.recommendation import RecommendationRecord, build_proposal
+from actors.voting.recommendation import build_proposal
 from ingestion.events.normalise import ChatTurnInput
 from negotiation.history import RoundRecord
 from negotiation.publication import Reader
 from parley.errors import RequestError
+from parley.events.chat import MessageSent
+from parley.events.twin import ChoiceMade, Recommended
 from parley.extraction import Author
 from parley.identity import derive_id, new_transaction
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft, select
 from parley.profile.decisions import Decision, RatedOption
 from parley.proposals import Proposal
 from serving.auth.access import Access
@@ -90,18 +92,16 @@ async def _build_turn(replica: Replica, uid: str, question: Question, text: str)
         content=text,
         question=question.text,
         said_at=await next_event_time(replica, uid),
+        is_blank=text.strip(" .!").lower() in _EMPTY_ANSWERS,
     )
-    (draft,) = await replica.build_chat_drafts(turn)
-    return draft.model_copy(
-        update={"payload": draft.payload | {"extract": text.strip(" .!").lower() not in _EMPTY_ANSWERS}}
-    )
+    return await replica.build_message_draft(turn)
 
 
 async def _is_answered(replica: Replica, uid: str, question: Question) -> bool:
     """Whether an open question was skipped, or got an answer from which something was recorded."""
-    for turn in await replica.adapters.journal.read_turns(uid, _build_subject(question.id)):
+    for turn in select(await replica.adapters.journal.read_turns(uid, _build_subject(question.id)), MessageSent):
         if (
-            not turn.payload.get("extract")
+            not turn.event.needs_extraction
             or (await replica.twin(uid).call(Twin.report_recorded, str(turn.id))).entries
         ):
             return True
@@ -116,22 +116,18 @@ async def _find_answered_question(uid: str, question: str, replica: Replica) -> 
     for each in (await replica.twin(uid).call(Twin.profile)).decisions.values():
         if each.subject == _build_subject(question):
             return Question(id=question, text=each.question, about=Proposition(each.question, each.best.label))
-    for turn in await replica.adapters.journal.read_turns(uid, _build_subject(question)):
-        if text := turn.payload.get("question"):
+    for turn in select(await replica.adapters.journal.read_turns(uid, _build_subject(question)), MessageSent):
+        if text := turn.event.question:
             return Question(id=question, text=text)
     raise RequestError(f"No question {question!r} is open.", 404, f"See GET /twin/{uid}/questions.")
 
 
 async def _list_open_questions(uid: str, replica: Replica) -> list[Question]:
     person = await replica.adapters.registry.get_person(uid)
-    decided = {
-        event.payload["subject"].partition("#")[0]
-        for event in await replica.feedback.list_events(EpisodeKind.CHOICE, uid)
-    }
-    records = map(
-        RecommendationRecord.from_episode,
-        (await replica.feedback.list_events(EpisodeKind.RECOMMENDATION, uid))[-_MAX_RECENT_DECISIONS:],
-    )
+    choices = await replica.feedback.list_events(ChoiceMade, uid)
+    decided = {each.event.decision.subject.partition("#")[0] for each in choices}
+    recommended = await replica.feedback.list_events(Recommended, uid)
+    records = [each.event.recommendation for each in recommended[-_MAX_RECENT_DECISIONS:]]
     unchosen = [build_proposal(each.request, uid, person.timezone) for each in records if each.subject not in decided]
     return [
         question

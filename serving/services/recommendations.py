@@ -5,16 +5,7 @@ from uuid import uuid4
 
 from actors.twin import Twin
 from actors.voting.answers import record_answer
-from actors.voting.recommendation import (
-    ISSUE_NAME,
-    Advice,
-    RecommendationRecord,
-    RecommendationRequest,
-    build_candidates,
-    build_proposal,
-    record_choice,
-    record_scores,
-)
+from actors.voting.recommendation import ISSUE_NAME, build_candidates, build_proposal, record_choice, record_scores
 from memory.journal.registry import Person
 from negotiation.context.scope import name_issue
 from parley.context import describe_checks
@@ -24,6 +15,7 @@ from parley.identity import new_transaction, parse_owner, twin_address
 from parley.log import bind_scope
 from parley.options import NO_OPINION
 from parley.questions.yes_no import YesNoIssue
+from parley.recommendations import Advice, RecommendationRecord, RecommendationRequest
 from parley.text.quotation import FIRST_PERSON
 from parley.text.words import collect_stems, split_words
 from serving.auth.access import Access
@@ -237,4 +229,4 @@ async def _load_record(id: str, replica: Replica) -> tuple[str, RecommendationRe
     """Return the owner's UID and the stored recommendation, or raise a 404."""
     if (episode := await replica.feedback.find_recommendation(id)) is None:
         raise RequestError(f"There is no recommendation {id!r}.", 404, "Ask for one: POST /recommendations/generate.")
-    return parse_owner(episode.stream), RecommendationRecord.from_episode(episode)
+    return parse_owner(episode.stream), episode.event.recommendation

@@ -4,6 +4,7 @@ import asyncio
 import uuid
 from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import aclosing, suppress
+from functools import partial
 from typing import Annotated
 
 from pydantic import BaseModel, Field
@@ -16,6 +17,8 @@ from negotiation.tally.audit import EventLookup, find_own_event
 from negotiation.understanding import Understanding, describe_understanding
 from negotiation.voting.registry import list_rules
 from parley.errors import RequestError
+from parley.events.imports import AppointmentImported
+from parley.events.twin import PreferenceStated, TimeBooked
 from parley.identity import PersonId, derive_id, new_transaction, room_address
 from parley.journal import Draft, Episode, EpisodeKind
 from parley.log import bind_scope
@@ -33,6 +36,7 @@ from serving.schemas.base import StreamEvent, Uid
 from serving.schemas.rooms import OwnCertificate, OwnVeto, RoomIn, RoomOut, RoomState
 from serving.services.operation import operation
 from serving.services.room_setup import configure_room, require_group
+from serving.views.profile_view import cite_statement
 from serving.views.room_view import RoomView, identify_caller, identify_reader
 
 _MAX_EVENT_DELAY_S = 10.0
@@ -271,16 +275,16 @@ async def _add_own_evidence(certificate: Certificate, person: str, look_up: Even
     return OwnCertificate(certificate=certificate, own_vetoes=vetoes)
 
 
-def _cite_veto(event: Draft | None) -> Evidence | None:
-    if event is None or event.kind is EpisodeKind.CHOICE:
+def _cite_veto(cited: Draft | None) -> Evidence | None:
+    if cited is None:
         return None
-    payload, busy = event.payload, event.kind in (EpisodeKind.BUSY, EpisodeKind.BOOKING)
-    return Evidence(
-        id=str(event.id),
-        source="calendar" if busy else "preference",
-        whose="record" if busy else "own",
-        quote=payload.get("title" if busy else "quote", ""),
-        source_file=payload.get("source_file"),
-        valid_from=payload.get("start" if busy else "valid_from"),
-        span=payload.get("span"),
-    )
+    cite_calendar = partial(Evidence, id=str(cited.id), source="calendar", whose="record")
+    match cited.event:
+        case PreferenceStated(statement=statement):
+            return cite_statement(str(cited.id), statement)
+        case AppointmentImported(busy=busy):
+            return cite_calendar(quote=busy.title, source_file=busy.source_file, valid_from=busy.start, span=busy.span)
+        case TimeBooked(booking=booking):
+            return cite_calendar(quote=booking.title)
+        case _:
+            return None

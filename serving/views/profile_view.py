@@ -3,19 +3,23 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
+from functools import partial
 from itertools import pairwise
 from zoneinfo import ZoneInfo
 
 from actors.chat.retrieval import as_stored
 from actors.profile.memories import build_memories, cite_memory
 from memory.journal.events import PostgresJournal
+from parley.events.chat import MessageAnswered, MessageSent
+from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported
+from parley.events.twin import ChoiceMade, PreferenceStated, TimeBooked
 from parley.identity import parse_owner
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode
 from parley.profile import entries as typed
-from parley.profile.calendars import Busy, KnownBusy
+from parley.profile.calendars import KnownBusy
 from parley.profile.claims import identify_claim
 from parley.profile.decisions import Decision
-from parley.profile.entries import Profile, Statement
+from parley.profile.entries import Profile
 from parley.records import Evidence
 from serving.schemas.profiles import EntryChoice, ProfileEntryOut
 
@@ -117,7 +121,7 @@ def present_entry(
         hard=entry.value.is_hard,
         superseded=entry.superseded_at is not None,
         superseded_at=entry.superseded_at,
-        evidence=_cite_statement(entry.id, entry),
+        evidence=cite_statement(entry.id, entry),
     )
 
 
@@ -134,45 +138,32 @@ async def load_evidence(journal: PostgresJournal, stream: str, ids: Iterable[str
 
 
 def _cite_event(episode: Episode) -> Evidence:
-    payload = {key: value for key, value in episode.payload.items() if key != "project"}
-    evidence_id = str(episode.id)
-    match episode.kind:
-        case EpisodeKind.PREFERENCE:
-            return _cite_statement(evidence_id, Statement.model_validate(payload, extra="ignore"))
-        case EpisodeKind.CHOICE:
-            return _cite_decision(evidence_id, Decision.model_validate(payload))
-        case EpisodeKind.BUSY:
-            busy = Busy.model_validate({key: value for key, value in payload.items() if key in Busy.model_fields})
-            return Evidence(
-                id=evidence_id,
-                source="calendar",
-                whose="record",
-                quote=f"{busy.title}: {busy.start:%Y-%m-%d %H:%M} to {busy.end:%Y-%m-%d %H:%M} {busy.start:%Z}",
-                source_file=busy.source_file,
-                valid_from=busy.start,
-                span=busy.span,
-            )
-        case EpisodeKind.BOOKING:
-            return Evidence(id=evidence_id, source="calendar", whose="record", quote=payload["title"])
-        case EpisodeKind.CALENDAR:
-            quote = f"calendar from {payload['start']} to {payload['end']}"
-            return Evidence(
-                id=evidence_id, source="calendar", whose="record", quote=quote, source_file=payload.get("name")
-            )
+    evidence_id, event = str(episode.id), episode.event
+    cite_calendar = partial(Evidence, id=evidence_id, source="calendar", whose="record")
+    cite_text = partial(Evidence, id=evidence_id, whose="unknown", valid_from=episode.occurred_at)
+    match event:
+        case PreferenceStated(statement=statement):
+            return cite_statement(evidence_id, statement)
+        case ChoiceMade(decision=decision):
+            return _cite_decision(evidence_id, decision)
+        case AppointmentImported(busy=busy):
+            quote = f"{busy.title}: {busy.start:%Y-%m-%d %H:%M} to {busy.end:%Y-%m-%d %H:%M} {busy.start:%Z}"
+            return cite_calendar(quote=quote, source_file=busy.source_file, valid_from=busy.start, span=busy.span)
+        case TimeBooked(booking=booking):
+            return cite_calendar(quote=booking.title)
+        case CalendarCovered():
+            quote = f"calendar from {event.start.isoformat()} to {event.end.isoformat()}"
+            return cite_calendar(quote=quote, source_file=event.name)
+        case MessageSent() | MessageAnswered():
+            return cite_text(source="chat", quote=event.content)
+        case ChunkImported() | ItemImported():
+            return cite_text(source="document", quote=event.text, source_file=event.name)
         case _:
-            quote = str(payload.get("content") or payload.get("text") or "")
-            source = "chat" if episode.kind is EpisodeKind.CHAT_TURN else "document"
-            return Evidence(
-                id=evidence_id,
-                source=source,
-                quote=quote,
-                whose="unknown",
-                source_file=payload.get("name"),
-                valid_from=episode.occurred_at,
-            )
+            return cite_text(source="document", quote="")
 
 
-def _cite_statement(evidence_id: str, statement: typed.Statement) -> Evidence:
+def cite_statement(evidence_id: str, statement: typed.Statement) -> Evidence:
+    """Cite a statement, which has this journal ID, by the person's own words."""
     return Evidence(
         id=evidence_id,
         source="preference",

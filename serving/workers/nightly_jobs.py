@@ -3,15 +3,16 @@
 from collections.abc import Sequence
 
 from actors.profile.summaries import summarise_session
-from ingestion.events.drafts import build_draft, shorten_key
-from ingestion.events.versions import ItemVersion, VersionRank, hash_parts, reconcile_versions
+from ingestion.events.drafts import shorten_key
+from ingestion.events.versions import ItemVersion, hash_parts, reconcile_versions
 from ingestion.extraction.privacy import find_private_spans
 from memory.journal.connections import POLL_TASK
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.events import ItemSelection
-from parley.extraction import Author
+from parley.events.chat import ChatTurn, SessionSummarised
+from parley.events.imports import Revision
 from parley.identity import twin_address
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Draft, Episode
 from parley.log import bind_scope
 from parley.text.quotation import sanitise_name
 from serving.composition import Adapters
@@ -42,7 +43,7 @@ class SessionSummariser:
         return written
 
     async def _summarise_session(
-        self, person: str, session: str, last: int, turns: Sequence[Episode], transaction_id: str
+        self, person: str, session: str, last: int, turns: Sequence[Episode[ChatTurn]], transaction_id: str
     ) -> bool:
         known = await self._registry.get_person(person)
         summary = await summarise_session(
@@ -51,21 +52,15 @@ class SessionSummariser:
         if summary is None:
             return False
         item = f"session:{session}"
-        rank = VersionRank(stated=max(turn.occurred_at for turn in turns), read=self._clock.now())
-        revision = hash_parts(summary.text)
-        payload = {
-            "item": item,
-            "revision": revision,
-            "rank": rank.encoded,
-            "text": summary.text,
-            "session_id": session,
-            "up_to": last,
-            "evidence": list(summary.evidence),
-        }
-        key = f"summary:{shorten_key(session)}:{last}"
-        author = Author(uid=known.uid, name=known.name, aliases=known.aliases)
-        draft = build_draft(author, EpisodeKind.SUMMARY, key, rank.stated, payload)
-        version = ItemVersion(item=item, revision=revision, rank=rank, drafts=(draft,))
+        at = max(turn.occurred_at for turn in turns)
+        revision = Revision(item=item, digest=hash_parts(summary.text), stated_at=at, read_at=self._clock.now())
+        event = SessionSummarised(
+            revision=revision, session_id=session, text=summary.text, up_to=last, evidence=summary.evidence
+        )
+        draft = Draft(
+            stream=twin_address(person), key=f"summary:{shorten_key(session)}:{last}", occurred_at=at, event=event
+        )
+        version = ItemVersion(revision, [draft])
         about = ItemSelection(items=[item])
         appended = await self._journal.reconcile(
             twin_address(person), about, lambda stored: reconcile_versions([version], stored), transaction_id

@@ -12,7 +12,7 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.twin import Twin
 from graph.graphiti_graph import GraphitiGraph
-from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
+from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.registry import Person as Registered
@@ -111,7 +111,7 @@ class TwinHarness:
             content=text,
             said_at=self.adapters.clock.now(),
         )
-        return await self.adapters.journal.append(build_chat_drafts(turn), new_transaction())
+        return await self.adapters.journal.append([build_message_draft(turn)], new_transaction())
 
     def projector(self) -> Projector:
         adapters = self.adapters

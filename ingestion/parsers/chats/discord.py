@@ -3,7 +3,7 @@
 import re
 from zoneinfo import ZoneInfo
 
-from ingestion.parsers.base import ItemKind, ParsedDocument, ParseOptions, SkipReason
+from ingestion.parsers.base import ParsedDocument, ParseOptions, SkipReason
 from ingestion.parsers.chats.messages import (
     ExportedMessage,
     MessageCollector,
@@ -13,6 +13,7 @@ from ingestion.parsers.chats.messages import (
     parse_iso_time,
 )
 from ingestion.parsers.json_fields import Record, get_int, get_record, get_str, iter_records, parse_json_object
+from parley.events.imports import ItemKind
 
 SIGNATURE = re.compile(rb'(?:\xef\xbb\xbf)?\s*\{\s*"guild"\s*:\s*\{')
 USER_MESSAGE_TYPES = frozenset({"Default", "Reply"})

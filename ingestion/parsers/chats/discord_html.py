@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from ingestion.parsers.base import ItemKind, ParsedDocument, ParseOptions, SkipReason
+from ingestion.parsers.base import ParsedDocument, ParseOptions, SkipReason
 from ingestion.parsers.chats.discord import DISCRIMINATOR, format_channel_name
 from ingestion.parsers.chats.html_blocks import HtmlBlock, decode_page, extract_text, split_blocks
 from ingestion.parsers.chats.messages import (
@@ -16,6 +16,7 @@ from ingestion.parsers.chats.messages import (
     from_unix_time,
 )
 from ingestion.parsers.chats.timestamps import parse_timestamps
+from parley.events.imports import ItemKind
 
 BLOCK_START = re.compile(
     r"<div\b(?=[^<>]{0,300}(?:\bdata-message-id=\"?(?P<id>\d{1,20})\b|\bchatlog__message-group\b|\bpreamble__entries))"

@@ -8,15 +8,8 @@ from functools import lru_cache
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
-from ingestion.parsers.base import (
-    Item,
-    ItemKind,
-    ParsedDocument,
-    ParseOptions,
-    RejectedInputError,
-    SkipReason,
-    describe_skipped,
-)
+from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError, SkipReason, describe_skipped
+from parley.events.imports import ItemKind
 
 MIN_TIMESTAMP = datetime(1990, 1, 1, tzinfo=UTC)  # No exportable chat is older.
 MAX_TIMESTAMP = datetime(2200, 1, 1, tzinfo=UTC)

@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Any, cast
 from zoneinfo import ZoneInfo
 
-from ingestion.parsers.base import ItemKind, ParsedDocument, ParseOptions, SkipReason
+from ingestion.parsers.base import ParsedDocument, ParseOptions, SkipReason
 from ingestion.parsers.chats.html_blocks import HtmlBlock, decode_page, extract_text, split_blocks
 from ingestion.parsers.chats.messages import (
     ExportedMessage,
@@ -28,6 +28,7 @@ from ingestion.parsers.json_fields import (
     iter_records,
     parse_json_object,
 )
+from parley.events.imports import ItemKind
 
 SIGNATURE = re.compile(rb"(?:\xef\xbb\xbf)?\s*\{")
 TELEGRAM_FIELDS = re.compile(

@@ -7,9 +7,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
-from ingestion.parsers.base import Item, ItemKind, ParsedDocument, ParseOptions, RejectedInputError, SkipReason
+from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError, SkipReason
 from ingestion.parsers.json_fields import as_list, as_records
 from ingestion.parsers.text_builder import TextBuilder, clean_text
+from parley.events.imports import ItemKind
 
 _EPOCH = datetime(2010, 11, 4, 1, 42, 54, 657000, tzinfo=UTC)
 """The epoch of Snowflake IDs. Earlier IDs were sequential and encode no time."""

@@ -8,8 +8,8 @@ from datetime import timedelta
 from pydantic import ValidationError
 
 from parley.errors import RequestError
+from parley.events.imports import EntitiesFound
 from parley.identity import GUEST_SUFFIX, SELF_SUFFIX, derive_id, twin_address
-from parley.journal import EpisodeKind
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, can_ask_model
 from serving.replica import Replica
@@ -112,9 +112,9 @@ async def _derive_message_id(uid: str, session_id: str, body: CompletionIn, repl
     journal = replica.adapters.journal
     digest = digest_user_messages(body.messages)
     for last in await journal.read_turns(uid, session_id, 1):
-        last_id = str(last.payload["message_id"])
+        last_id = last.event.message_id
         if last_id.startswith(digest) and replica.adapters.clock.now() - last.recorded_at < _RETRY_WINDOW:
             since = await journal.read(twin_address(uid), after=last.version)
-            if last.payload["role"] != "twin" or all(each.kind is EpisodeKind.MENTIONS for each in since):
+            if last.event.role != "twin" or all(isinstance(each.event, EntitiesFound) for each in since):
                 return last_id
     return f"{digest}-{digest_history(body.messages)}-{await journal.head(twin_address(uid))}"

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from actors.twin import Twin
+from parley.events.twin import PreferenceStated
 from parley.identity import derive_id, twin_address
-from parley.journal import EpisodeKind
 from serving.replica import Replica
 from serving.services.openai_compat.schemas import CompletionMessage
 
@@ -31,7 +31,7 @@ async def find_replaced_events(
     """
     journal = replica.adapters.journal
     turns = await journal.read_turns(uid, session_id, _SEARCHED_TURNS)
-    sent = {turn.payload["message_id"]: turn for turn in turns if turn.payload["role"] == "person"}
+    sent = {turn.event.message_id: turn for turn in turns if turn.event.role == "person"}
     previous, current = digest_user_messages(messages[:-1]), digest_user_messages(messages)
     if not any(message_id.startswith(previous) for message_id in sent):
         return []
@@ -43,5 +43,5 @@ async def find_replaced_events(
         if (await replica.twin(uid).call(Twin.reply, session_id, message_id)).kind
         != "command"  # also waits for its extraction
     }
-    entries = await journal.read_kinds(twin_address(uid), [EpisodeKind.PREFERENCE]) if replaced else []
+    entries = await journal.read_kinds(twin_address(uid), [PreferenceStated]) if replaced else []
     return [*replaced.values(), *(str(entry.id) for entry in entries if entry.transaction_id in replaced)]

@@ -11,7 +11,7 @@ from actors.matching.job import build_matcher
 from actors.twin import Twin
 from graph.projection import build_project_facts
 from ingestion.events.drafts import UploadContext
-from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
+from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from ingestion.events.shared_context import build_shared_drafts
 from ingestion.extraction.job import build_extractor
 from ingestion.parsers.registry import parse_file
@@ -21,6 +21,8 @@ from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from parley.clock import FixedClock
+from parley.events.chat import ChatTurn
+from parley.events.project import NoteAdded
 from parley.extraction import Author
 from parley.identity import project_address, project_group, twin_address
 from parley.journal import Draft, Episode, EpisodeKind
@@ -40,8 +42,8 @@ class FakeChatJournal(VolatileJournal):
     """An in-memory journal that can list a session's turns."""
 
     async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]:
-        turns = [each for each in await self.read(twin_address(person)) if each.kind is EpisodeKind.CHAT_TURN]
-        return [turn for turn in turns if turn.payload["session_id"] == session_id][-last:]
+        turns = [each for each in await self.read(twin_address(person)) if isinstance(each.event, ChatTurn)]
+        return [turn for turn in turns if turn.event.session_id == session_id][-last:]
 
 
 class ManualClock(FixedClock):
@@ -166,7 +168,7 @@ class TwinWorld:
     async def add_context(self, text: str) -> None:
         """Add project context, as `POST /projects/{id}/context` does."""
         stream = project_address(PROJECT)
-        draft = Draft(stream=stream, kind=EpisodeKind.CONTEXT, key="context:1", occurred_at=NOW, payload={"text": text})
+        draft = Draft(stream=stream, key="context:1", occurred_at=NOW, event=NoteAdded(text=text))
         await self.journal.append([draft], "t")
 
     async def ask(self, uid: str, question: str, message: str, asker: str) -> str:
@@ -181,7 +183,7 @@ class TwinWorld:
             content=question,
             said_at=NOW,
         )
-        await self.journal.append(build_chat_drafts(turn), f"{asker}:{message}")
+        await self.journal.append([build_message_draft(turn)], f"{asker}:{message}")
         self.streamed.clear()
         answer = await (await self.twin(uid)).reply(turn.session_id, message)
         return f"{answer.text}\n{''.join(self.streamed)}"
@@ -202,7 +204,7 @@ class TwinWorld:
                 content=message,
                 said_at=at,
             )
-            await self.journal.append(build_chat_drafts(turn), id)
+            await self.journal.append([build_message_draft(turn)], id)
             answers.append((await twin.reply(session, id)).text)
             await twin.observe([])
         return answers

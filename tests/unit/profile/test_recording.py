@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
+from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
 from parley.fallback import Fallback
 from parley.profile.entries import ProfileEntry, Statement
@@ -63,7 +63,7 @@ async def send(world: TwinWorld, text: str, role: str = "person") -> str:
     at = world.clock.advance(timedelta(minutes=1))
     fields = {"session_id": "s", "message_id": f"{at:%H%M}", "role": role, "sender": "ana", "turn": 1, "said_at": at}
     turn = ChatTurnInput.model_validate({"person": Author(uid="ana", name="Ana"), "content": text, **fields})
-    (event,) = await world.journal.append(build_chat_drafts(turn), turn.message_id)
+    (event,) = await world.journal.append([build_message_draft(turn)], turn.message_id)
     return str(event.id)
 
 

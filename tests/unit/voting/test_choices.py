@@ -5,9 +5,9 @@ from typing import Any, cast
 
 import pytest
 
-from actors.voting.recommendation import Advice, RecommendationRecord, RecommendationRequest
 from parley.ballots import Stance
 from parley.errors import RequestError
+from parley.recommendations import Advice, RecommendationRecord, RecommendationRequest
 from serving.services.recommendations import _interpret_words
 from tests.fakes.twin_handle import make_handle
 from tests.profiles import NOW

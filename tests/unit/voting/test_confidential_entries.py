@@ -8,7 +8,6 @@ from typing import Any, cast
 import pytest
 
 from actors.twin import Twin
-from actors.voting.recommendation import RecommendationRequest
 from actors.voting.voter import Voter
 from negotiation.validation import redact_ballot
 from parley.ballots import SealedBallot, SealedPosition
@@ -21,6 +20,7 @@ from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy
 from parley.profile.time import Availability
 from parley.questions.time import TimeIssue
+from parley.recommendations import RecommendationRequest
 from parley.schedule import Recurrence
 from scenarios.simulation.room import build_profile_draft
 from serving.schemas.rooms import RoomIn

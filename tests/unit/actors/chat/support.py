@@ -5,9 +5,9 @@ from collections.abc import AsyncIterator, Callable, Sequence
 from dataclasses import replace
 from typing import Any
 
-from actors.chat.answer import Answer
 from actors.chat.interface import AnswerRequest, ChatPassage
 from ingestion.extraction.offline.extractor import OfflineExtractor
+from parley.answers import Answer
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import Profile
 from parley.records import Evidence
@@ -70,7 +70,7 @@ def make_world(model: ChatModel | None = None) -> TwinWorld:
 async def send(world: TwinWorld, *messages: str) -> Answer:
     """Send Ana's messages and return the last answer as it was journaled."""
     await world.chat("ana", *messages)
-    return Answer.from_turn((await world.journal.read_turns("ana", "talk"))[-1])
+    return (await world.journal.read_turns("ana", "talk"))[-1].event.answer
 
 
 async def state(world: TwinWorld, text: str, source: str) -> None:

@@ -7,10 +7,10 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.chat.answer import Answer
 from actors.chat.tool_schemas import OpenRoom
 from actors.chat.toolbox import find_proposed
-from actors.chat.workspace import PageLink, ToolResult, Workspace
+from actors.chat.workspace import ToolResult, Workspace
+from parley.answers import Answer, PageLink
 from parley.errors import SyncError
 from parley.records import Evidence
 from tests.unit.actors.chat.support import Script, ScriptedModel, make_world, read_items, send

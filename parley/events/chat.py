@@ -1,0 +1,95 @@
+"""Events of a chat with a twin, in the stream `twin/<person>`."""
+
+from typing import Literal
+
+from pydantic import Field, JsonValue
+
+from parley.answers import Answer
+from parley.events.base import ByteRange, Event, EventId, ProjectScoped
+from parley.events.imports import Revision
+from parley.profile.ratings import Rating
+from parley.records import Value
+
+
+class _Turn(ProjectScoped):
+    """A message and its answer have the same `message_id`. `turn` counts both within their session."""
+
+    session_id: str
+    message_id: str
+    turn: int = Field(ge=0, lt=2**30)
+
+
+class ButtonCall(Value):
+    """The tool behind a button that the person pressed. The tool validates its `arguments`."""
+
+    name: str
+    arguments: dict[str, JsonValue]
+
+
+class MessageSent(_Turn):
+    """The twin's own person, or a guest, wrote to the twin.
+
+    Attributes:
+        sender: The author's ID.
+        question: The twin's question that the message answers, if any.
+        pasted: The parts of `content` that other people wrote.
+        needs_extraction: The twin extracts statements from it.
+        requests_secrecy: It asks to keep the previous message confidential or, if there is none, the next.
+        is_amendment: It corrects the previous message, and is as confidential as that.
+        is_edit: It replaces an earlier version of itself.
+        tool: Set if a button sent it. `content` is then the button's label.
+    """
+
+    kind: Literal["message_sent"] = "message_sent"
+    role: Literal["person", "guest"]
+    sender: str
+    content: str
+    question: str = ""
+    pasted: tuple[ByteRange, ...] = ()
+    needs_extraction: bool = False
+    requests_secrecy: bool = False
+    is_amendment: bool = False
+    is_edit: bool = False
+    tool: ButtonCall | None = None
+
+
+class MessageAnswered(_Turn):
+    """The twin answered a message."""
+
+    kind: Literal["message_answered"] = "message_answered"
+    role: Literal["twin"] = "twin"
+    answer: Answer
+
+    @property
+    def content(self) -> str:
+        """The text of the answer."""
+        return self.answer.text
+
+
+ChatTurn = MessageSent | MessageAnswered
+
+
+class AnswerRated(Event):
+    """The person rated one of their twin's answers."""
+
+    kind: Literal["answer_rated"] = "answer_rated"
+    rating: Rating
+
+
+class SessionSummarised(Event):
+    """A chat session was summarised. Its next summary is a new revision.
+
+    Attributes:
+        up_to: The stream version of the last turn that was read.
+        evidence: The turns that the summary rests on.
+    """
+
+    kind: Literal["session_summarised"] = "session_summarised"
+    revision: Revision
+    session_id: str
+    text: str
+    up_to: int = Field(ge=0, lt=2**31)
+    evidence: tuple[EventId, ...]
+
+
+ChatEvent = MessageSent | MessageAnswered | AnswerRated | SessionSummarised

@@ -1,0 +1,201 @@
+"""Events of imported files, in the stream `twin/<person>`. Offsets are UTF-8 bytes of the file's text."""
+
+from datetime import UTC, datetime
+from typing import Literal
+
+from pydantic import AwareDatetime
+
+from parley.events.base import ByteRange, Event, ProjectScoped
+from parley.profile.calendars import Busy
+from parley.records import Value
+
+NEVER = datetime(1, 1, 1, tzinfo=UTC)
+
+ItemKind = Literal["message", "post", "reply", "repost", "page"]
+"""A `repost` (retweet or forwarded message) is never attributed to the person who shared it."""
+
+
+class Revision(Value):
+    """One state of something that can change at its source, such as a post or an appointment.
+
+    Attributes:
+        item: The ID that all of its revisions share.
+        digest: A hash of the content.
+        stated_at: The source's own timestamp, or `NEVER` if it gives none.
+        read_at: When it was imported.
+        arrived_late: A later revision was already known, so this one has never been current.
+    """
+
+    item: str
+    digest: str
+    stated_at: AwareDatetime = NEVER
+    read_at: AwareDatetime
+    arrived_late: bool = False
+
+    @property
+    def rank(self) -> tuple[datetime, datetime]:
+        """The sort key. The greatest is the current revision."""
+        return self.stated_at, self.read_at
+
+
+class FileEvent(Event):
+    """An event about the uploaded file with this hash and name."""
+
+    sha256: str
+    name: str
+
+
+class AttributedPassage(Value):
+    """A text with one author and date that is short enough to embed.
+
+    Attributes:
+        own: Whether the person wrote it. None if that is unknown, as in a table.
+        written_at: Its own date, as in a diary. None if it has that of its event.
+    """
+
+    text: str
+    start: int
+    end: int
+    own: bool | None = None
+    written_at: AwareDatetime | None = None
+
+
+class DocumentImported(FileEvent, ProjectScoped):
+    """A file was parsed. The statements of a continuous text are in the same commit.
+
+    Attributes:
+        size: The file's size in bytes.
+        is_dated: The event has the file's own date. Otherwise it has that of the upload.
+        private_quotes: Where its private statements were found.
+    """
+
+    kind: Literal["document_imported"] = "document_imported"
+    media_type: str
+    size: int
+    is_dated: bool
+    private_quotes: tuple[ByteRange, ...] = ()
+
+
+class _TextImported(FileEvent, ProjectScoped):
+    text: str
+    start: int
+    end: int
+    passages: tuple[AttributedPassage, ...]
+
+
+class ChunkImported(_TextImported):
+    """A part of a continuous text was stored.
+
+    Attributes:
+        number: Its position in the file, from 0.
+        page: Its first page in a PDF, from 1.
+        private_ranges: The parts that are never shared.
+        is_calendar: The text was generated from a calendar.
+    """
+
+    kind: Literal["chunk_imported"] = "chunk_imported"
+    number: int
+    page: int | None = None
+    private_ranges: tuple[ByteRange, ...] = ()
+    is_calendar: bool = False
+
+
+class ItemImported(_TextImported):
+    """A message, post, mail or web page was stored.
+
+    Attributes:
+        author: The author's name at the source. Empty if it is unknown.
+        own: The person wrote or reposted it.
+        source: The file's format, such as "whatsapp".
+        thread: The title of its conversation.
+        private: It is never shared.
+        confidential: Its author asked for secrecy in a message next to it.
+        deferred: It was stored before its extraction, as part of a large import.
+    """
+
+    kind: Literal["item_imported"] = "item_imported"
+    revision: Revision
+    item_kind: ItemKind
+    author: str
+    own: bool
+    source: str
+    thread: str = ""
+    private: bool = False
+    confidential: bool = False
+    deferred: bool = False
+
+    @property
+    def is_own_writing(self) -> bool:
+        """Whether these are the person's words."""
+        return self.own and self.item_kind != "repost"
+
+    @property
+    def other_author(self) -> str | None:
+        """The name of whoever else wrote it, if that is known. A reposter is not the author."""
+        if self.own or self.item_kind == "repost":
+            return None
+        return self.author or None
+
+    @property
+    def is_queued(self) -> bool:
+        """Whether its extraction is left to the backlog."""
+        return self.deferred and self.is_own_writing
+
+
+TextImported = ChunkImported | ItemImported
+
+
+class LocatedEntity(Value):
+    """A named entity in a file. `type` is an OntoNotes label, such as "PERSON"."""
+
+    type: str
+    text: str
+    start: int
+    end: int
+
+
+class EntitiesFound(FileEvent):
+    """A chunk or item was searched for named entities.
+
+    Attributes:
+        item: The ID of that item. None for a chunk.
+        extractor: The backend that found them.
+        failed: Every backend failed.
+    """
+
+    kind: Literal["entities_found"] = "entities_found"
+    item: str | None = None
+    extractor: str
+    failed: bool = False
+    mentions: tuple[LocatedEntity, ...]
+
+
+class AppointmentImported(ProjectScoped):
+    """One occurrence of an event was read from the calendar with the ID `calendar`."""
+
+    kind: Literal["appointment_imported"] = "appointment_imported"
+    revision: Revision
+    calendar: str
+    busy: Busy
+
+
+class CalendarCovered(ProjectScoped):
+    """A calendar lists all of its appointments in [start, end). An empty period ends a connected one's coverage.
+
+    Attributes:
+        name: The calendar's name.
+        sha256: The hash of its file, if one was read.
+        live_id: Identifies a connected calendar, whose latest period replaces its earlier ones.
+        is_stale: That calendar is still connected, but cannot be read.
+    """
+
+    kind: Literal["calendar_covered"] = "calendar_covered"
+    start: AwareDatetime
+    end: AwareDatetime
+    name: str = ""
+    sha256: str | None = None
+    live_id: str | None = None
+    is_stale: bool = False
+
+
+ImportEvent = DocumentImported | ChunkImported | ItemImported | EntitiesFound | AppointmentImported | CalendarCovered

@@ -1,0 +1,70 @@
+"""Events of the stream `project/<project>`, which all of its members may read."""
+
+from typing import Literal
+
+from parley.context import ContextValue
+from parley.events.base import Event, EventId
+from parley.events.imports import FileEvent
+from parley.records import Span
+
+
+class NoteAdded(Event):
+    """A note or a typed entry was added to the project's context.
+
+    Attributes:
+        value: None for free text.
+        replaces: The notes that it supersedes.
+        by: The ID of the person who added it, if they were signed in.
+    """
+
+    kind: Literal["note_added"] = "note_added"
+    text: str
+    value: ContextValue | None = None
+    replaces: tuple[EventId, ...] = ()
+    by: str | None = None
+
+
+class DocumentShared(FileEvent):
+    """A `person` shared a file. The event has the file's own date if it `is_dated`, otherwise that of the upload."""
+
+    kind: Literal["document_shared"] = "document_shared"
+    person: str
+    is_dated: bool
+
+
+class PassageShared(FileEvent):
+    """A `person` shared the bytes [start, end) of a file, which have one author and date.
+
+    Attributes:
+        speaker: The person's ID for their own words. Otherwise the author's name, or None if that is unknown.
+    """
+
+    kind: Literal["passage_shared"] = "passage_shared"
+    person: str
+    speaker: str | None
+    text: str
+    start: int
+    end: int
+    page: int | None = None
+
+    @property
+    def span(self) -> Span:
+        """Its place in the file."""
+        return Span(document=self.sha256, start=self.start, end=self.end, page=self.page)
+
+
+class SentencesWithheld(Event):
+    """A `person` withdrew sentences that they had shared.
+
+    Attributes:
+        cause: The profile entry or the request to forget. A later event with the same cause replaces this one.
+        fingerprints: The hashes of the sentences. Empty if they may be read again.
+    """
+
+    kind: Literal["sentences_withheld"] = "sentences_withheld"
+    person: str
+    cause: EventId
+    fingerprints: tuple[str, ...]
+
+
+ProjectEvent = NoteAdded | DocumentShared | PassageShared | SentencesWithheld

@@ -1,0 +1,180 @@
+"""Events of the stream `twin/<person>`: those that change the profile, and the union with chats and imports."""
+
+from typing import Literal
+
+from pydantic import AwareDatetime, Field
+
+from parley.cost import Cost
+from parley.disclosure import DisclosureChange, DisclosureRecord
+from parley.events.base import Event, EventId, ProjectScoped
+from parley.events.chat import ChatEvent
+from parley.events.imports import ImportEvent, Revision
+from parley.fallback import Fallback
+from parley.profile.bookings import Booking
+from parley.profile.decisions import Decision
+from parley.profile.entries import Change, Statement
+from parley.recommendations import RecommendationRecord
+from parley.records import Value
+
+
+class PreferenceStated(ProjectScoped):
+    """The person stated something about themselves. The event's ID is that of the profile entry.
+
+    Attributes:
+        revision: The imported item that states it. A new revision retracts the statement.
+        choice: The choice whose reason states it. It is erased with that choice.
+        copy_of: The entry from a file that it repeats without forgotten words. It is erased with that entry.
+    """
+
+    kind: Literal["preference_stated"] = "preference_stated"
+    statement: Statement
+    revision: Revision | None = None
+    choice: EventId | None = None
+    copy_of: EventId | None = None
+
+
+class ExtractionFinished(Event):
+    """The statements of a message or a choice were extracted. They are in the same commit.
+
+    Attributes:
+        source: That message or choice.
+        statements: Their number. If they were cited, erasing one would erase this event and repeat the extraction.
+        rejected: The number of LLM results that failed a check, by reason.
+    """
+
+    kind: Literal["extraction_finished"] = "extraction_finished"
+    source: EventId
+    statements: int = Field(ge=0, le=10_000)
+    rejected: dict[str, int] = Field(default_factory=dict)
+    fallback: Fallback | None = None
+    cost: Cost = Cost()
+
+
+class ChoiceMade(Event):
+    """The person chose, voted or answered themselves. The twin extracts statements from their `own_words`."""
+
+    kind: Literal["choice_made"] = "choice_made"
+    decision: Decision
+    own_words: str = ""
+
+
+class Corrected(Event):
+    """The person corrected an entry with its repetitions, or a choice.
+
+    Attributes:
+        ids: What was corrected.
+        statements: The entries afterwards, by ID.
+        decision: The choice afterwards.
+    """
+
+    kind: Literal["corrected"] = "corrected"
+    ids: tuple[EventId, ...]
+    change: Change
+    statements: dict[EventId, Statement] = Field(default_factory=dict)
+    decision: Decision | None = None
+
+
+class Retracted(Event):
+    """Earlier events were replaced, or removed at their source. The journal keeps them; projections do not.
+
+    Attributes:
+        item: Set if they were a revision of this imported item.
+        room: Set if they were a verdict of this room.
+    """
+
+    kind: Literal["retracted"] = "retracted"
+    ids: tuple[EventId, ...]
+    item: str | None = None
+    room: str | None = None
+
+
+class Remainder(Value):
+    """What is left of a message after part of it was forgotten."""
+
+    text: str
+    said_at: AwareDatetime
+
+
+class Forgotten(Event):
+    """The person took something back. An undo takes back an earlier request to forget.
+
+    Attributes:
+        ids: The events that go.
+        remainders: The parts of those events that stay.
+        silenced: Fingerprints of sentences that stay in a file but are no longer used.
+        projects: The projects that may hold copies of those sentences.
+        restorable: The `ids` that an undo brings back.
+        copies: Entries that were written again without the forgotten words. An undo removes them.
+        undoes: The request that this one undoes.
+        restores: The events that this one brings back.
+        awaits_erasure: A background job erases the `ids` once it is too late for an undo.
+    """
+
+    kind: Literal["forgotten"] = "forgotten"
+    ids: tuple[EventId, ...] = ()
+    remainders: tuple[Remainder, ...] = ()
+    silenced: tuple[str, ...] = ()
+    projects: tuple[str, ...] = ()
+    restorable: tuple[EventId, ...] = ()
+    copies: tuple[EventId, ...] = ()
+    undoes: EventId | None = None
+    restores: tuple[EventId, ...] = ()
+    awaits_erasure: bool = False
+
+    @property
+    def is_undoable(self) -> bool:
+        """Whether an undo would bring anything back."""
+        return self.awaits_erasure and bool(self.restorable or self.silenced)
+
+
+class Recommended(Event):
+    """The twin ranked options for its person."""
+
+    kind: Literal["recommended"] = "recommended"
+    recommendation: RecommendationRecord
+
+
+class ConsentChanged(Event):
+    """The person changed what their twin may disclose in a project."""
+
+    kind: Literal["consent_changed"] = "consent_changed"
+    change: DisclosureChange
+
+
+class Disclosed(Event):
+    """The twin disclosed something to a room or a planner. This is written before it is sent."""
+
+    kind: Literal["disclosed"] = "disclosed"
+    record: DisclosureRecord
+
+
+class TimeBooked(Event):
+    """A room's decision took, moved or released some of the person's time."""
+
+    kind: Literal["time_booked"] = "time_booked"
+    booking: Booking
+
+
+class VerdictRemembered(ProjectScoped):
+    """One of the person's rooms reached a verdict. `text` has its question and result, without anybody's reasons."""
+
+    kind: Literal["verdict_remembered"] = "verdict_remembered"
+    room: str
+    text: str
+
+
+TwinEvent = (
+    ChatEvent
+    | ImportEvent
+    | PreferenceStated
+    | ExtractionFinished
+    | ChoiceMade
+    | Corrected
+    | Retracted
+    | Forgotten
+    | Recommended
+    | ConsentChanged
+    | Disclosed
+    | TimeBooked
+    | VerdictRemembered
+)

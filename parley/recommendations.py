@@ -1,0 +1,66 @@
+"""A person's question to their own twin, and its advice."""
+
+from pydantic import AwareDatetime, Field
+
+from parley.attributes import ConstraintCheck
+from parley.ballots import Stance
+from parley.context import ContextCheck, ProjectContext
+from parley.fallback import Fallback
+from parley.options import Candidate
+from parley.records import Value
+
+
+class RecommendationRequest(Value):
+    """A person's question to their own twin.
+
+    Attributes:
+        options: The labels to choose among. None asks the twin to suggest some.
+        candidates: The same options with their times, prices and attributes, if they were parsed.
+        plan: What "yes" means, if the options are yes and no.
+        fallbacks: Set if they were parsed offline although an LLM is configured.
+        rejected: The LLM parser's discarded results, by reason.
+        project_context: What the project has settled. Only the checks against it are stored.
+        is_preview: The result is not stored.
+    """
+
+    id: str
+    context: str
+    options: tuple[str, ...] | None
+    project: str | None
+    asked_at: AwareDatetime
+    candidates: tuple[Candidate, ...] = ()
+    plan: Candidate | None = None
+    fallbacks: tuple[Fallback, ...] = ()
+    rejected: dict[str, int] = Field(default_factory=dict)
+    project_context: ProjectContext = Field(default=ProjectContext(), exclude=True)
+    is_preview: bool = Field(default=False, exclude=True)
+
+
+class Advice(Value):
+    """One option, the twin's stance on it, and its check against each hard constraint."""
+
+    label: str
+    stance: Stance
+    checks: tuple[ConstraintCheck, ...] = ()
+    candidate: Candidate | None = None
+    context: tuple[ContextCheck, ...] = ()
+
+    @property
+    def is_ruled_out(self) -> bool:
+        """Whether the person's constraints or the project's context make it impossible."""
+        return self.stance.veto is not None or any(each.status == "violated" for each in self.context)
+
+
+class RecommendationRecord(Value):
+    """A recommendation as it was given, best option first. `importing`: some files had not been read yet."""
+
+    request: RecommendationRequest
+    advice: tuple[Advice, ...]
+    fallbacks: tuple[Fallback, ...] = ()
+    rejected: dict[str, int] = Field(default_factory=dict)
+    importing: bool = False
+
+    @property
+    def subject(self) -> str:
+        """The key of its journal event, which is also the subject of a decision about it."""
+        return f"recommendation:{self.request.id}"
