@@ -129,9 +129,7 @@ class CalendarAgent:
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Score each schedule by its cost to the agent, and veto double bookings."""
         own_issues = {issue.name for issue in proposal.issues if issue.concerns(self._person)}
-        return SealedBallot(
-            person=self._person, round="sealed", stances=tuple(self._vote_on(option, own_issues) for option in options)
-        )
+        return SealedBallot(person=self._person, stances=tuple(self._vote_on(option, own_issues) for option in options))
 
     async def speak(self, turn: Turn) -> Speech:
         """Pass, since the benchmark has no debate."""

@@ -9,9 +9,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from graph.ontology import Label, Relation, proposal, twin
 from parley.ballots import Move, ProposalVersion
 from parley.debate import MEDIATOR
+from parley.events.room import MoveMade, PoolBuilt, ProposalAmended, RoomOpened, RoundStarted
 from parley.identity import project_group
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode, select
 from parley.records import Attribute, Entity, Fact
+from parley.rooms.pool import Pool
 
 
 def build_debate_facts(episodes: Sequence[Episode], names: Mapping[str, str], since: int = 0) -> list[Fact]:
@@ -22,10 +24,11 @@ def build_debate_facts(episodes: Sequence[Episode], names: Mapping[str, str], si
         names: Display names by person ID.
         since: Omit the facts of events before this stream version.
     """
-    opening = next((each for each in episodes if each.kind is EpisodeKind.CHARTER), None)
-    if opening is None:
+    openings = select(episodes, RoomOpened)
+    if not openings:
         return []
-    fold = _DebateFold(opening.payload["proposal"]["project"], opening.payload["proposal"]["id"], names)
+    asked = openings[0].event.config.proposal
+    fold = _DebateFold(asked.project, asked.id, names)
     return [fact for episode in episodes for fact in fold.apply(episode) if episode.version >= since]
 
 
@@ -37,23 +40,23 @@ class _DebateFold:
         self._moves: list[tuple[Move, Entity]] = []
 
     def apply(self, episode: Episode) -> Iterator[Fact]:
-        match episode.kind:
-            case EpisodeKind.COUNT if episode.payload.get("incremental"):
-                self._round = episode.payload["number"]
-            case EpisodeKind.COUNT:
-                self._round, self._version = episode.payload["number"], ProposalVersion(number=1, changes=())
+        match episode.event:
+            case RoundStarted(number=number, incremental=True):
+                self._round = number
+            case RoundStarted(number=number):
+                self._round, self._version = number, ProposalVersion(number=1, changes=())
                 self._moves.clear()
-            case EpisodeKind.VERSION:
-                self._version = ProposalVersion(number=episode.payload["number"], changes=episode.payload["changes"])
-            case EpisodeKind.POOL:
-                yield from self._add_version(episode)
-            case EpisodeKind.MOVE:
-                yield from self._add_move(episode)
+            case ProposalAmended(version=version):
+                self._version = version
+            case PoolBuilt(pool=pool):
+                yield from self._add_version(episode, pool)
+            case MoveMade(move=move):
+                yield from self._add_move(episode, move)
             case _:
                 pass
 
-    def _add_version(self, episode: Episode) -> Iterator[Fact]:
-        number, options = self._version.number, tuple(str(each["id"]) for each in episode.payload["options"])
+    def _add_version(self, episode: Episode, pool: Pool) -> Iterator[Fact]:
+        number, options = self._version.number, tuple(option.id for option in pool.options)
         self._version_node = node = Entity(
             label=Label.PROPOSAL_VERSION,
             key=f"{self._proposal.key}:{self._round}:{number}",
@@ -68,8 +71,7 @@ class _DebateFold:
             if _identify_move(move) in causes:
                 yield self._link(episode, cause, Relation.LED_TO, node, f"{cause.name} led to {node.name}")
 
-    def _add_move(self, episode: Episode) -> Iterator[Fact]:
-        move = Move.model_validate(episode.payload, extra="ignore")
+    def _add_move(self, episode: Episode, move: Move) -> Iterator[Fact]:
         is_named = not (move.secret or move.need or move.commitment)
         attributes: dict[str, Attribute] = {"proposal": self._proposal.key, "kind": move.kind}
         if is_named:

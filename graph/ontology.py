@@ -4,7 +4,6 @@ import re
 from collections.abc import Mapping, Sequence
 from enum import StrEnum
 
-from parley.ballots import BallotRound
 from parley.records import Attribute, Entity, Fact
 
 
@@ -156,27 +155,27 @@ def proposal(proposal_id: str, question: str = "", **attributes: Attribute) -> E
 def vote(
     person: str,
     proposal_id: str,
-    round: BallotRound,
+    number: int,
     *,
     choice: str = "",
     confidence: float = 0.0,
     scores: Sequence[tuple[str, float]] = (),
 ) -> Entity:
-    """Build the node of one twin's ballot in one round.
+    """Build the node of one twin's ballot.
 
     Args:
         person: The voter's ID.
         proposal_id: The proposal voted on.
-        round: The ballot round.
+        number: Tells the person's ballots on this proposal apart.
         choice: The ID of the preferred option, or empty for none.
         confidence: From 0 to 1.
         scores: Pairs of option ID and score from 0 to 5, stored as two parallel lists.
     """
-    attributes: dict[str, Attribute] = {"person": person, "proposal": proposal_id, "round": round, "choice": choice}
+    attributes: dict[str, Attribute] = {"person": person, "proposal": proposal_id, "choice": choice}
     attributes["confidence"] = float(confidence)
     attributes["options"] = tuple(option for option, _ in scores)
     attributes["scores"] = tuple(float(score) for _, score in scores)
-    key = f"{person}:{proposal_id}:{round}"
+    key = f"{person}:{proposal_id}:{number}"
     return Entity(label=Label.VOTE, key=key, name=f"{person}'s {round} vote", attributes=attributes)
 
 

@@ -12,15 +12,15 @@ from graph.debates import build_debate_facts
 from graph.mentions import build_mention_facts
 from graph.ontology import Relation, document, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
-from parley.ballots import BallotRound, SealedBallot
+from parley.ballots import SealedBallot
 from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported, EntitiesFound, FileEvent
 from parley.events.project import DocumentShared
+from parley.events.room import BallotCast, BallotsUnsealed, PoolBuilt, RoomOpened, VerdictReached
 from parley.events.twin import Corrected, Disclosed, PreferenceStated, Retracted, TimeBooked, VerdictRemembered
 from parley.identity import derive_id, person_group, project_group, twin_address
-from parley.journal import Episode, EpisodeKind, select
-from parley.options import Option
+from parley.journal import Episode, select
 from parley.profile.base import Edge, EdgeKind
 from parley.profile.calendars import Busy
 from parley.profile.conditions import TextConstraint
@@ -29,7 +29,6 @@ from parley.profile.tastes import Preference
 from parley.proposals import Proposal
 from parley.records import Attribute, Entity, Fact, Value
 from parley.text.quotation import escape_label
-from parley.verdicts import Verdict
 
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 """The start of `HAS_TWIN` facts, which are always valid."""
@@ -260,52 +259,51 @@ def build_project_facts(
         since: Omit ballots that were already unsealed before this stream version.
     """
     episodes = list(episodes)
-    shared = {each.id for each in _select_unsealed_ballots([each for each in episodes if each.version < since])}
-    ballots = [each for each in _select_unsealed_ballots(episodes) if each.id not in shared]
-    labels = {room: _read_option_labels(room, episodes) for room in {each.stream for each in ballots}}
     return [
-        *(fact for each in episodes if each.version >= since for fact in _build_revision_facts(project, each)),
         *(
             _build_authored_fact(
                 project_group(project), _build_twin_node(episode.event.person, names), episode, episode.event
             )
             for episode in select(episodes, DocumentShared)
         ),
-        *(fact for ballot in ballots for fact in _build_vote_facts(project, ballot, labels[ballot.stream], names)),
+        *_build_room_facts(episodes, names, since),
         *build_debate_facts(episodes, names or {}, since),
     ]
 
 
-def build_project_entities(project: str, episodes: Iterable[Episode]) -> list[Entity]:
-    """Build a `Proposal` node for each event that opens a room or records its verdict."""
-    entities: list[Entity] = []
-    for episode in episodes:
-        if episode.kind is EpisodeKind.CHARTER:
-            submitted = Proposal.model_validate(episode.payload["proposal"])
-            people = tuple(submitted.participants)
-            entities.append(
-                _build_proposal_node(
-                    submitted.id, submitted.question, episode, room=submitted.room, status="open", people=people
-                )
-            )
-        elif episode.kind is EpisodeKind.VERDICT:
-            verdict = _parse_payload(Verdict, episode.payload)
+def build_proposal_nodes(episodes: Sequence[Episode]) -> list[Entity]:
+    """Build a `Proposal` node for a room's opening and for each of its verdicts. `episodes` is one whole stream."""
+    nodes = []
+    for opening in select(episodes, RoomOpened):
+        asked = opening.event.config.proposal
+        nodes.append(_build_proposal_node(asked, opening, room=asked.room, status="open", people=asked.participants))
+        for episode in select(episodes, VerdictReached):
+            verdict = episode.event.verdict
             winner = verdict.winner.label if verdict.winner else ""
-            outcome = {"status": verdict.outcome, "winner": winner}
-            question = str(episode.payload.get("question", ""))
-            entities.append(_build_proposal_node(str(episode.payload["proposal"]), question, episode, **outcome))
-    return entities
+            nodes.append(_build_proposal_node(asked, episode, status=verdict.outcome, winner=winner))
+    return nodes
 
 
-def _build_revision_facts(project: str, episode: Episode) -> list[Fact]:
+def _build_room_facts(episodes: Sequence[Episode], names: Mapping[str, str] | None, since: int) -> list[Fact]:
+    labels: dict[str, str] = {}
+    for episode in select(episodes, PoolBuilt):
+        labels |= {option.id: option.label for option in episode.event.pool.options}
+    facts = []
+    for opening in select(episodes, RoomOpened):
+        if opening.version >= since:
+            facts += _build_revision_facts(opening)
+        for ballot in _select_unsealed_ballots(episodes, since):
+            facts += _build_vote_facts(opening.event.config.proposal, ballot, labels, names)
+    return facts
+
+
+def _build_revision_facts(episode: Episode[RoomOpened]) -> list[Fact]:
     """Link a plan to its previous version, if the event opens the room of a revision."""
-    if episode.kind is not EpisodeKind.CHARTER or not episode.payload["proposal"].get("issues"):
-        return []
-    submitted = Proposal.model_validate(episode.payload["proposal"])
+    submitted = episode.event.config.proposal
     if submitted.plan is None or submitted.plan.revises is None:
         return []
     link = Fact(
-        group=project_group(project),
+        group=project_group(submitted.project),
         source=proposal(submitted.id),
         relation=Relation.REVISES,
         target=proposal(derive_id("proposal", submitted.plan.revises).hex),
@@ -317,46 +315,40 @@ def _build_revision_facts(project: str, episode: Episode) -> list[Fact]:
     return [link]
 
 
-def _build_proposal_node(name: str, question: str, episode: Episode, **attributes: Attribute) -> Entity:
-    return proposal(name, question, **{AS_OF: episode.occurred_at.astimezone(UTC).isoformat()}, **attributes)
+def _build_proposal_node(asked: Proposal, episode: Episode, **attributes: Attribute) -> Entity:
+    return proposal(asked.id, asked.question, **{AS_OF: episode.occurred_at.astimezone(UTC).isoformat()}, **attributes)
 
 
 def _build_twin_node(person: str, names: Mapping[str, str] | None) -> Entity:
     return twin(person, (names or {}).get(person, person))
 
 
-def _select_unsealed_ballots(episodes: Sequence[Episode]) -> list[Episode]:
-    unsealed = {episode.stream: episode.version for episode in episodes if episode.kind is EpisodeKind.UNSEALED}
-    return [
-        episode
-        for episode in episodes
-        if episode.kind is EpisodeKind.BALLOT
-        and (episode.payload["round"] != "sealed" or episode.version < unsealed.get(episode.stream, 0))
-    ]
+def _select_unsealed_ballots(episodes: Sequence[Episode], since: int) -> list[Episode[BallotCast]]:
+    """Return the ballots that were unsealed at the stream version `since` or later."""
+    unsealings = [each.version for each in select(episodes, BallotsUnsealed)]
+    known_until = max((version for version in unsealings if version < since), default=0)
+    open_until = max(unsealings, default=0)
+    return [each for each in select(episodes, BallotCast) if known_until < each.version < open_until]
 
 
 def _build_vote_facts(
-    project: str, episode: Episode, labels: Mapping[str, str], names: Mapping[str, str] | None
+    asked: Proposal, episode: Episode[BallotCast], labels: Mapping[str, str], names: Mapping[str, str] | None
 ) -> list[Fact]:
-    ballot = _parse_payload(SealedBallot, episode.payload)
-    proposal_id = str(episode.payload["proposal"])
-    node = _build_vote_node(ballot, proposal_id)
-    if count := episode.key.rpartition("/")[0]:  # each later round and version gets its own node
-        node = node.model_copy(update={"key": f"{node.key}:{count}"})
+    ballot, proposal_id = episode.event.ballot, asked.id
+    node = _build_vote_node(ballot, proposal_id, episode.version)
     choice = labels.get(ballot.choice, ballot.choice) or "none of the options"
-    when: dict[BallotRound, str] = {"sealed": "in the sealed ballot", "revision": "after the debate"}
     voter = _build_twin_node(ballot.person, names)
-    group, evidence = project_group(project), str(episode.id)
+    group, evidence = project_group(asked.project), str(episode.id)
     voted = Fact(
         group=group,
         source=voter,
         relation=Relation.VOTED,
         target=node,
-        text=f"{voter.name} voted for {escape_label(choice)} {when[ballot.round]}",
+        text=f"{voter.name} voted for {escape_label(choice)} in the sealed ballot",
         slot=proposal_id,
         valid_at=episode.occurred_at,
         evidence_id=evidence,
-        attributes={"round": ballot.round, "choice": ballot.choice, "predicted": ballot.predicted},
+        attributes={"choice": ballot.choice, "predicted": ballot.predicted},
     )
     on = Fact(
         group=group,
@@ -371,23 +363,13 @@ def _build_vote_facts(
     return [voted, on]
 
 
-def _build_vote_node(ballot: SealedBallot, proposal_id: str) -> Entity:
+def _build_vote_node(ballot: SealedBallot, proposal_id: str, number: int) -> Entity:
     """Use the confidence in the chosen option, or the mean over all options if none was chosen."""
     chosen = ballot.find_stance(ballot.choice)
     considered = [chosen] if chosen else list(ballot.stances)
     confidence = sum(stance.confidence for stance in considered) / max(1, len(considered))
     scores = [(stance.option, stance.score) for stance in ballot.stances]
-    return vote(ballot.person, proposal_id, ballot.round, choice=ballot.choice, confidence=confidence, scores=scores)
-
-
-def _read_option_labels(room: str, episodes: Sequence[Episode]) -> dict[str, str]:
-    """Return the labels of a room's options by ID."""
-    return {
-        option.id: option.label
-        for episode in episodes
-        if episode.stream == room and episode.kind is EpisodeKind.POOL
-        for option in (_parse_payload(Option, payload) for payload in episode.payload["options"])
-    }
+    return vote(ballot.person, proposal_id, number, choice=ballot.choice, confidence=confidence, scores=scores)
 
 
 def _parse_payload[Read: Value](kind: type[Read], payload: Mapping[str, Any]) -> Read:

@@ -128,24 +128,24 @@ SELECT kind, count(*) FROM event WHERE stream = %(stream)s GROUP BY kind;
 -- name: room_configs
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e
-WHERE e.key = 'charter' AND starts_with(e.stream, 'room/')
-  AND (NOT %(undecided)s OR NOT EXISTS (SELECT FROM event v WHERE v.stream = e.stream AND v.key = 'verdict'))
-  AND (%(proposal)s::text IS NULL OR e.payload -> 'proposal' ->> 'id' = %(proposal)s)
+WHERE e.kind = 'opened'
+  AND (NOT %(undecided)s OR NOT EXISTS (SELECT FROM event v WHERE v.stream = e.stream AND v.kind = 'verdict'))
+  AND (%(proposal)s::text IS NULL OR e.payload -> 'config' -> 'proposal' ->> 'id' = %(proposal)s)
 ORDER BY e.recorded_at, e.stream;
 
 -- name: positions_awaiting_import
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM event e JOIN person p ON p.uid = e.payload ->> 'person'
-WHERE e.kind = 'position' AND e.payload ? 'importing' AND NOT EXISTS (
+FROM event e JOIN person p ON p.uid = coalesce(e.payload -> 'proposed', e.payload -> 'position') ->> 'person'
+WHERE e.kind IN ('candidates', 'position') AND e.payload @@ '$.*.importing == true' AND NOT EXISTS (
     SELECT FROM event later
-    WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('submission', 'count'));
+    WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('submission', 'round'));
 
 -- name: rooms_of_person
 SELECT n, (array_agg(e.stream ORDER BY e.recorded_at DESC, e.stream))[:most]
 FROM unnest(%(person)s::text[], %(limit)s::int[]) WITH ORDINALITY AS call (person, most, n)
 JOIN (SELECT * FROM room_participant WHERE person = ANY(%(person)s) AND is_current) seat USING (person)
-JOIN event e ON e.stream = seat.stream AND e.key = 'charter'
-JOIN project_member m ON m.person = call.person AND m.project = e.payload -> 'proposal' ->> 'project'
+JOIN event e ON e.stream = seat.stream AND e.kind = 'opened'
+JOIN project_member m ON m.person = call.person AND m.project = e.payload -> 'config' -> 'proposal' ->> 'project'
 GROUP BY n, most;
 
 -- name: feedback_events
@@ -173,7 +173,7 @@ SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.trans
 FROM event e
 WHERE e.kind = 'choice_made' AND e.payload #>> '{decision,shared_in}' = %(project)s
   AND (split_part(e.payload #>> '{decision,subject}', '#', 1) = 'room/' || %(room)s::text
-       OR EXISTS (SELECT FROM event u WHERE u.stream = split_part(e.payload #>> '{decision,subject}', '#', 1) AND u.key = 'unsealed'))
+       OR EXISTS (SELECT FROM event u WHERE u.stream = split_part(e.payload #>> '{decision,subject}', '#', 1) AND u.kind = 'unsealed'))
   AND NOT EXISTS (
     SELECT FROM event later
     WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('choice_made', 'corrected')
@@ -185,14 +185,18 @@ ORDER BY e.recorded_at DESC, e.version DESC, e.stream
 LIMIT %(most)s;
 
 -- name: twin_scores
-SELECT b.stream, b.payload ->> 'person',
-       (SELECT jsonb_object_agg(s ->> 'option', s -> 'score') FROM jsonb_array_elements(b.payload -> 'stances') s)
-FROM (SELECT u.stream FROM event u
-      WHERE u.key = 'unsealed' AND (%(person)s::text IS NULL OR EXISTS (
-        SELECT FROM event own WHERE own.stream = u.stream AND own.key = 'ballot:sealed:' || %(person)s::text))
-      ORDER BY u.recorded_at DESC, u.stream LIMIT %(most)s) room
-JOIN event b ON b.stream = room.stream AND b.kind = 'ballot' AND starts_with(b.key, 'ballot:sealed:')
-WHERE b.payload -> 'own' IS DISTINCT FROM 'true';
+SELECT b.stream, ballot ->> 'person',
+       (SELECT jsonb_object_agg(s ->> 'option', s -> 'score') FROM jsonb_array_elements(ballot -> 'stances') s)
+FROM (SELECT u.stream, u.version
+      FROM (SELECT DISTINCT ON (stream) stream, version, recorded_at FROM event
+            WHERE kind = 'unsealed' ORDER BY stream, version) u
+      WHERE %(person)s::text IS NULL OR EXISTS (
+        SELECT FROM event own WHERE own.stream = u.stream AND own.version < u.version
+          AND own.kind = 'ballot' AND own.payload -> 'ballot' ->> 'person' = %(person)s)
+      ORDER BY u.recorded_at DESC, u.stream LIMIT %(most)s) first_count
+JOIN event b ON b.stream = first_count.stream AND b.kind = 'ballot' AND b.version < first_count.version,
+     jsonb_extract_path(b.payload, 'ballot') AS ballot
+WHERE ballot -> 'own' IS DISTINCT FROM 'true';
 
 -- ──────────────────────────────────────────────────────────────── listings ──
 
@@ -206,8 +210,8 @@ SELECT u.id FROM upload u JOIN upload_file f ON f.upload = u.id WHERE u.person =
 GROUP BY u.id ORDER BY max(f.number) DESC LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: list_rooms
-SELECT e.stream FROM stream s JOIN event e ON e.stream = s.address AND e.key = 'charter'
-WHERE starts_with(s.address, 'room/') AND e.payload -> 'proposal' ->> 'project' = %(project)s
+SELECT e.stream FROM stream s JOIN event e ON e.stream = s.address AND e.kind = 'opened'
+WHERE starts_with(s.address, 'room/') AND e.payload -> 'config' -> 'proposal' ->> 'project' = %(project)s
 ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: list_invited
@@ -219,27 +223,29 @@ WHERE stream = 'project/' || %(project)s AND kind = 'note_added'
 ORDER BY version;
 
 -- name: list_decisions
-SELECT v.id::text, v.payload,
-       ARRAY(SELECT DISTINCT b.payload ->> 'person' FROM event b
-             WHERE b.stream = e.stream AND b.kind = 'ballot' AND b.payload ? 'secret'),
-       jsonb_path_query_array(e.payload, '$.proposal.issues[0].plan.items[*].label')
+SELECT v.id::text, v.verdict, e.payload -> 'config' -> 'proposal' ->> 'question',
+       ARRAY(SELECT DISTINCT b.payload -> 'ballot' ->> 'person' FROM event b
+             WHERE b.stream = e.stream AND b.kind = 'ballot' AND b.payload -> 'ballot' -> 'secret' = 'true'),
+       jsonb_path_query_array(e.payload, '$.config.proposal.issues[0].plan.items[*].label')
 FROM event e,
-     LATERAL (SELECT id, payload FROM event WHERE stream = e.stream AND kind = 'verdict' ORDER BY version DESC LIMIT 1) v
-WHERE e.key = 'charter' AND e.payload -> 'proposal' ->> 'project' = %(project)s AND e.stream <> 'room/' || %(room)s
-  AND v.payload ->> 'winner' IS NOT NULL
-  AND (e.payload #> '{proposal,issues,0,plan}' IS NULL OR v.payload #>> '{winner,choices,0,candidates,0,id}' = 'yes')
-  AND e.recorded_at <= ALL(SELECT recorded_at FROM event WHERE stream = 'room/' || %(room)s AND key = 'charter')
+     LATERAL (SELECT id, payload -> 'verdict' AS verdict FROM event
+              WHERE stream = e.stream AND kind = 'verdict' ORDER BY version DESC LIMIT 1) v
+WHERE e.kind = 'opened' AND e.payload -> 'config' -> 'proposal' ->> 'project' = %(project)s AND e.stream <> 'room/' || %(room)s
+  AND v.verdict ->> 'winner' IS NOT NULL
+  AND (e.payload #>> '{config,proposal,issues,0,plan}' IS NULL OR v.verdict #>> '{winner,choices,0,candidates,0,id}' = 'yes')
+  AND e.recorded_at <= ALL(SELECT recorded_at FROM event WHERE stream = 'room/' || %(room)s AND kind = 'opened')
 ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s;
 
 -- name: list_open_rooms
 SELECT e.stream
 FROM event e
 LEFT JOIN LATERAL (
-    SELECT payload FROM event WHERE stream = e.stream AND kind IN ('verdict', 'count') ORDER BY version DESC LIMIT 1
+    SELECT payload -> 'verdict' AS verdict FROM event
+    WHERE stream = e.stream AND kind IN ('verdict', 'round') ORDER BY version DESC LIMIT 1
 ) latest ON true
-WHERE e.key = 'charter' AND e.payload -> 'proposal' ->> 'project' = %(project)s
-  AND (latest.payload @> '{"provisional": true}'
-       OR latest.payload ->> 'winner' IS NULL AND latest.payload ->> 'outcome' IS DISTINCT FROM 'split')
+WHERE e.kind = 'opened' AND e.payload -> 'config' -> 'proposal' ->> 'project' = %(project)s
+  AND (latest.verdict @> '{"provisional": true}'
+       OR latest.verdict ->> 'winner' IS NULL AND latest.verdict ->> 'outcome' IS DISTINCT FROM 'split')
 ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s;
 
 -- ────────────────────────────────────────────────────────────────── outbox ──
@@ -382,7 +388,7 @@ WHERE starts_with(s.address, %(prefix)s) AND s.head > 0
        OR l.released AND s.head > l.position
           AND EXISTS (SELECT FROM event e WHERE e.stream = s.address AND e.version > l.position AND e.kind = 'submission')
        OR l.released AND l.alarm_at <= clock_timestamp()
-          AND NOT EXISTS (SELECT FROM event e WHERE e.stream = s.address AND e.key = 'verdict')
+          AND NOT EXISTS (SELECT FROM event e WHERE e.stream = s.address AND e.kind = 'verdict')
        OR NOT l.released AND l.beat_at <= clock_timestamp() - make_interval(secs => %(within_s)s * 2 ^ (
           SELECT least(count(*), 5) FROM event e WHERE e.stream = s.address AND e.kind = 'failure')))
 ORDER BY s.address;

@@ -6,9 +6,9 @@ from collections.abc import Coroutine
 from typing import Any
 
 from negotiation.journal import RoomJournal
-from parley.ballots import Absence
+from parley.ballots import Absence, TwinPhase
 from parley.errors import ErrorCode, TwinError, VoteError
-from parley.journal import EpisodeKind
+from parley.events.room import TwinAbsent
 
 log = logging.getLogger(__name__)
 
@@ -75,11 +75,7 @@ def _log_late_failure[Answer](task: asyncio.Task[Answer]) -> None:
         log.info("twin call failed after its timeout: %s", type(task.exception()).__name__)
 
 
-async def record_absence(journal: RoomJournal, person: str, phase: str, cause: VoteError) -> None:
-    """Journal that a person's twin gave no valid answer in a phase.
-
-    Args:
-        phase: The phase of the round: "positions", "ballots" or "talk" (the debate).
-    """
+async def record_absence(journal: RoomJournal, person: str, phase: TwinPhase, cause: VoteError) -> None:
+    """Journal that a person's twin gave no valid answer in a phase."""
     absence = Absence(person=person, phase=phase, code=ErrorCode.VOTE_ERROR, reason=str(cause)[:_MAX_REASON_LENGTH])
-    await journal.write(EpisodeKind.ABSENCE, f"absence:{phase}:{person}", absence.model_dump(mode="json"))
+    await journal.write(TwinAbsent(absence=absence))

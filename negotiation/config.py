@@ -4,10 +4,9 @@ import re
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from math import ceil
-from typing import Any
 from zoneinfo import ZoneInfo
 
-from pydantic import Field, ValidationError
+from pydantic import Field
 
 from negotiation.parsing.budget import apply_budget
 from negotiation.parsing.given import check_issues
@@ -31,15 +30,6 @@ MAX_QUESTION_LENGTH = 2000
 MAX_NAME_LENGTH = 60
 _NAME = re.compile(r"(?:\w{1,2}\.|[\w'\u2019-]+)(?:,? (?:\w{1,2}\.|[\w'\u2019-]+)){0,4}")
 """Up to five words; a dot only after an initial or a title: "Dr. Ana M. de Sousa"."""
-_PLACEHOLDERS = {
-    "rule": "star",
-    "quorum": 1,
-    "answer_s": 1,
-    "deadline_s": 1,
-    "seed": 0,
-    "disclosure": "scores",
-    "speeches": 0,
-}
 _CALLS_PER_TWIN = 4  # that may need an LLM: candidates, and positions on the first versions
 
 
@@ -108,8 +98,6 @@ def build_room_config(
         names=parse_request.participants,
         read_by="planner" if request.issues else parsed.parsed_by,
         title=parsed.title,
-        typed_options=True,
-        negotiates=True,
         open_to_members=environment.names.keys() <= set(request.participants),
         has_fixed_quorum=request.quorum is not None,
         debate_tokens=environment.debate_tokens,
@@ -242,24 +230,6 @@ def sanitize_name(name: str) -> str:
     if len(line) <= MAX_NAME_LENGTH and _NAME.fullmatch(line):
         return line
     return f"“{re.sub(r'[“”„«»\"]', '', line)[:MAX_NAME_LENGTH].strip()}”"
-
-
-def parse_config(payload: Mapping[str, Any]) -> RoomConfig:
-    """Parse the payload of a room's first event strictly, to run the room. Raises ValidationError."""
-    return RoomConfig.model_validate({name: value for name, value in payload.items() if name != "hash"})
-
-
-def read_config(payload: Mapping[str, Any]) -> RoomConfig:
-    """Parse the payload of a room's first event for display, replacing invalid fields with defaults."""
-    try:
-        return parse_config(payload)
-    except ValidationError as failure:
-        invalid = {error["loc"][: 2 if "proposal" in error["loc"][:1] else 1] for error in failure.errors()}
-    terms = {name: value for name, value in payload.items() if (name,) not in invalid}
-    proposal = {name: value for name, value in payload["proposal"].items() if ("proposal", name) not in invalid}
-    return parse_config(
-        {**_PLACEHOLDERS, **terms, "proposal": {"issues": (), **proposal}, "redacted_from": payload["hash"]}
-    )
 
 
 def _resolve_quorum(request: RoomRequest) -> int:

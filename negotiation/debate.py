@@ -6,7 +6,7 @@ next speaker is selected, so a new team continues where a killed one stopped.
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
-from typing import Literal, Protocol, override
+from typing import Protocol, override
 
 from autogen_agentchat.agents import BaseChatAgent
 from autogen_agentchat.base import Response
@@ -22,9 +22,7 @@ from autogen_core import CancellationToken
 from autogen_core.models import RequestUsage
 from autogen_ext.models.replay import ReplayChatCompletionClient
 
-from parley.debate import Speech
-
-StopReason = Literal["agreement", "no_new_move", "token_budget", "deadline"]
+from parley.debate import Speech, StopReason
 
 
 class Debate(Protocol):

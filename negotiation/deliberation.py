@@ -10,7 +10,6 @@ from typing import override
 
 from negotiation.calls import RoundDeadline, call_twin, record_absence
 from negotiation.debate import DebateRunner
-from negotiation.history import RoundRecord, TurnRecord
 from negotiation.journal import RoomJournal
 from negotiation.mediation.interface import MediationRequest, Mediator
 from negotiation.mediation.rules import MoveRules
@@ -21,12 +20,13 @@ from negotiation.options.opinions import Opinions
 from negotiation.options.pool import resolve_package
 from negotiation.people.approvals import Approvals
 from negotiation.people.mandate import Mandate
+from negotiation.state import RoundRecord
 from negotiation.tally.bargain import BargainingTable, is_legal_move, prepare_bargain
 from parley.ballots import Move, ProposalVersion, SealedBallot, SealedPosition
 from parley.cost import Cost, collect_costs
 from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected, Speech, Turn
 from parley.errors import VoteError
-from parley.journal import EpisodeKind
+from parley.events.room import DebateEnded, MoveMade, ProposalAmended, TurnTaken
 from parley.moves import describe_move
 from parley.options import make_option
 from parley.ports import Participant
@@ -55,7 +55,7 @@ class Deliberation:
     async def run(self, runner: DebateRunner) -> bool:
         """Debate unless all agree, and return whether a new version now needs another ballot."""
         version = self._record.version
-        if not (self.config.negotiates and self.config.speeches and self._ballots) or version >= MAX_VERSIONS:
+        if not (self.config.speeches and self._ballots) or version >= MAX_VERSIONS:
             return False
         await self._restate()
         has_news = any(each.has_news for each in self.positions.values())
@@ -65,7 +65,7 @@ class Deliberation:
             return False
         leader = format_option(self.standing.leader, self.proposal.issues) if self.standing.leader else None
         amended = ProposalVersion(number=version + 1, changes=tuple(changes), previous_leader=leader)
-        await self.journal.write(EpisodeKind.VERSION, f"version:{amended.number}", amended.model_dump(mode="json"))
+        await self.journal.write(ProposalAmended(version=amended))
         return True
 
     @cached_property
@@ -103,7 +103,7 @@ class Deliberation:
 
     def select_speaker(self) -> str | None:
         """Return who speaks next. If the ballots agree, twins only share their news and the mediator is not needed."""
-        present = [each for each in self.speakers if f"absence:talk:{each}" not in self.journal]
+        present = [each for each in self.speakers if ("talk", each) not in self._record.absences]
         turns = self._list_turns()
         if self.standing.is_agreed:
             is_asked = any(move.kind == "ask" for turn in turns for move in turn.moves)
@@ -121,7 +121,7 @@ class Deliberation:
                 moves.append(checked.model_copy(update={"version": view.version}))
             except MoveRejected as error:
                 rejected[error.reason] += 1
-        turn = TurnRecord(
+        turn = TurnTaken(
             speaker=speaker,
             version=view.version,
             moves=tuple(range(len(earlier) + 1, len(earlier) + len(moves) + 1)),
@@ -130,8 +130,7 @@ class Deliberation:
             fallback=speech.fallback,
             rejected=dict(rejected),
         )
-        events = [(EpisodeKind.MOVE, f"move:{at}", move) for at, move in zip(turn.moves, moves, strict=True)]
-        await self.journal.write_all([*events, (EpisodeKind.TURN, f"turn:{len(self._record.turns) + 1}", turn)])
+        await self.journal.write(*(MoveMade(move=move) for move in moves), turn)
         return speech.model_copy(update={"moves": tuple(moves)})
 
     @property
@@ -153,8 +152,8 @@ class Deliberation:
         return Approvals(self.journal.history.get_submissions(self._record).values())
 
     async def _debate(self, runner: DebateRunner) -> None:
-        if (key := f"debated:{self._record.version}") not in self.journal:
-            await self.journal.write(EpisodeKind.DEBATED, key, {"ended_by": await runner(self)})
+        if not self._record.is_debated:
+            await self.journal.write(DebateEnded(ended_by=await runner(self)))
 
     async def _restate(self) -> None:
         """Let speakers repeat the proposals and terms of the last round, so that no LLM is needed to keep them."""
@@ -195,23 +194,23 @@ class Deliberation:
     async def _call(self, speaker: str, view: DebateView, restate: Sequence[Move]) -> Speech:
         if speaker == MEDIATOR:
             return Speech(moves=tuple(restate)) if restate else await self._call_mediator(view)
-        if speaker in self.participants and f"absence:talk:{speaker}" not in self.journal:
+        if speaker in self.participants and ("talk", speaker) not in self._record.absences:
             stances = self.positions[speaker].stances if speaker in self.positions else ()
             turn = Turn(**dict(view), ballot=self.standing.ballots[speaker], stances=stances, restate=tuple(restate))
             try:
                 return await call_twin(speaker, self.participants[speaker].speak(turn), self.deadline)
             except VoteError as cause:
-                if "groups" in self.journal:  # An absence is public, and would name a representative.
+                if self._record.grouping:  # An absence is public, and would name a representative.
                     log.warning("a representative missed a turn: %s", cause)
                 else:
                     await record_absence(self.journal, speaker, "talk", cause)
         return Speech()
 
     async def _call_mediator(self, view: DebateView) -> Speech:
-        heard = self._ballots if "groups" in self.journal else self.positions
+        speakers = self._ballots if self._record.grouping else self.positions
         request = MediationRequest(
             **dict(view),
-            positions={person: self.positions[person] for person in heard},
+            positions={person: self.positions[person] for person in speakers},
             timeout_s=0.8 * self.deadline.timeout_s,
         )
         with collect_costs(costs := list[Cost]()):
@@ -263,8 +262,7 @@ class Bargaining(Deliberation):
 
     @override
     async def run(self, runner: DebateRunner) -> bool:
-        is_from_earlier_release = self._record.moves and not self._record.turns
-        if self._table and not is_from_earlier_release:
+        if self._table:
             await self._debate(runner)
         return False
 

@@ -4,19 +4,20 @@ import asyncio
 import logging
 from collections.abc import Sequence
 from datetime import timedelta
-from typing import Any
 
-from negotiation.history import BALLOT_KEYS, RoomHistory, Waiting, WaitKind, parse_payload
+from negotiation.state import RoomHistory, apply_event
 from parley.batching import Batcher
 from parley.clock import next_timestamp
 from parley.errors import Fenced, SyncError
+from parley.events.room import RoomEvent, RoomOpened, RoundStarted, WaitExpired, WaitStarted
 from parley.identity import new_transaction, room_address
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, select
 from parley.outcomes import Question
 from parley.ports import Clock, Journal, Leases
-from parley.records import Fence, Value
+from parley.records import Fence
 from parley.resilience.backoff import Backoff
 from parley.rooms.config import RoomConfig
+from parley.rooms.waiting import WaitKind
 
 log = logging.getLogger(__name__)
 
@@ -36,17 +37,17 @@ class RoomSuspended(Exception):
 
 def build_opening(config: RoomConfig) -> Draft:
     """Build a room's first event. Its key is fixed, so both the API and the room may append it."""
-    return Draft(
-        stream=room_address(config.proposal.room),
-        kind=EpisodeKind.CHARTER,
-        key="charter",
-        occurred_at=config.proposal.asked_at,
-        payload={**config.model_dump(mode="json"), "hash": config.hash},
-    )
+    proposal, event = config.proposal, RoomOpened(config=config)
+    return Draft(stream=room_address(proposal.room), key=event.kind, occurred_at=proposal.asked_at, event=event)
+
+
+async def find_opening(journal: Journal, stream: str) -> Episode[RoomOpened] | None:
+    """Return the event that opened the room at this address, or None if there is no such room."""
+    return next(iter(select(await journal.read(stream, limit=1), RoomOpened)), None)
 
 
 class RoomJournal:
-    """One room's stream, written under its lease. `journal[key]` is a payload of the current round."""
+    """One room's stream, written under its lease. `history` is its state after the events read so far."""
 
     def __init__(self, room: str, journal: Journal, leases: Leases, clock: Clock, owner: str) -> None:
         self._address = room_address(room)
@@ -59,7 +60,7 @@ class RoomJournal:
         self.history = RoomHistory()
         self._write_lock = asyncio.Lock()
         self._transaction = new_transaction()
-        self._batches = Batcher(self._write_new)
+        self._batches = Batcher(self._write)
 
     async def open(self) -> None:
         """Claim the lease, which fences any previous owner, and replay the stream."""
@@ -71,7 +72,7 @@ class RoomJournal:
         """Read the events appended since the last read, such as submissions from the API."""
         while batch := await self._journal.read(self._address, after=self.history.version):
             for episode in batch:
-                self.history.add(episode)
+                apply_event(self.history, episode)
 
     async def close(self) -> None:
         """Save the position and release the lease, so that only a later submission or alarm wakes the room."""
@@ -82,73 +83,27 @@ class RoomJournal:
             except SyncError as cause:
                 log.warning("the room could not be released: %s", cause, extra={"room": self._address})
 
-    def __getitem__(self, key: str) -> dict[str, Any]:
-        return self.history.current.events[key].payload
-
-    def __contains__(self, key: str) -> bool:
-        return key in self.history.current.events
-
-    def keys(self, prefix: str = "") -> list[str]:
-        """Return the current round's event keys that start with `prefix`, oldest first."""
-        return [key for key in self.history.current.events if key.startswith(prefix)]
-
-    async def write(self, kind: EpisodeKind, key: str, payload: dict[str, Any], *related: Draft) -> None:
-        """Append an event to the current round, unless the round already has its key.
-
-        Args:
-            kind: The event type.
-            key: The key without the round prefix. A room's first verdict is never prefixed, because queries find
-                decided rooms by that key.
-            payload: The event's JSON data.
-            *related: Events of other streams to append in the same transaction.
+    async def write(self, *events: RoomEvent, related: Sequence[Draft] = ()) -> None:
+        """Append events in one transaction, together with `related` events of other streams.
 
         Raises:
             SyncError: The lease was lost (`Fenced`), or the journal stayed unavailable.
         """
-        async with self._write_lock:
-            if key in self:
-                return
-            event = self._build_draft(kind, key, payload)
-            others = [draft.model_copy(update={"occurred_at": event.occurred_at}) for draft in related]
-            await self._apply((await self._append([event, *others]))[0])
+        await self._write(events, related)
 
-    async def write_all(self, events: Sequence[tuple[EpisodeKind, str, Value]]) -> None:
-        """Append new events, each a kind, a key and a payload, in one transaction. Raises like `write`."""
-        await self._write_new([(kind, key, value.model_dump(mode="json")) for kind, key, value in events])
+    async def write_batched(self, event: RoomEvent) -> None:
+        """Append an event, in one transaction with those of concurrent callers. Raises like `write`."""
+        await self._batches(event)
 
-    async def write_batched(self, kind: EpisodeKind, key: str, payload: dict[str, Any]) -> None:
-        """Append a new event, in one transaction with those of concurrent callers. Raises like `write`."""
-        await self._batches((kind, key, payload))
-
-    async def _write_new(self, events: Sequence[tuple[EpisodeKind, str, dict[str, Any]]]) -> list[Episode]:
-        async with self._write_lock:
-            drafts: list[Draft] = []
-            for kind, key, payload in events:
-                drafts.append(self._build_draft(kind, key, payload, *drafts[-1:]))
-            for each in (written := await self._append(drafts)):
-                await self._apply(each)
-            return written
-
-    def _build_draft(self, kind: EpisodeKind, key: str, payload: dict[str, Any], after: Draft | None = None) -> Draft:
-        history, after = self.history, after or self.history.last
-        if history.current.version > 1 and key.startswith(BALLOT_KEYS):
-            key = f"v{history.current.version}/{key}"
-        unprefixed = history.current.number == 1 or (kind is EpisodeKind.VERDICT and not history.completed_rounds)
-        key = key if unprefixed else f"{history.current.number}/{key}"
-        at = next_timestamp(self.clock, after.occurred_at if after else None)
-        return Draft(stream=self._address, kind=kind, key=key, occurred_at=at, payload=payload)
-
-    async def write_config(self, draft: Draft) -> None:
+    async def write_config(self, config: RoomConfig) -> None:
         """Append the room's configuration event if the stream is still empty."""
         if self.history.last is None:
-            await self._apply((await self._append([draft]))[0])
+            await self._apply((await self._append([build_opening(config)]))[0])
 
     async def begin_round(self, *, incremental: bool = False) -> None:
         """Start a new round that includes all submissions so far. An `incremental` one keeps the other answers."""
-        payload = {"number": self.history.current.number + 1, "heard": self.history.version}
-        if incremental:
-            payload["incremental"] = True
-        await self.write(EpisodeKind.COUNT, "recount", payload)
+        number = self.history.current.number + 1
+        await self.write(RoundStarted(number=number, input_version=self.history.version, incremental=incremental))
 
     async def wait(self, what: WaitKind, wait_s: float, questions: Sequence[Question] = ()) -> None:
         """Wait for people, and return only if the wait has timed out or is not needed.
@@ -164,14 +119,12 @@ class RoomJournal:
             RoundSuperseded: A submission has arrived.
             RoomSuspended: Time remains. The lease is released and an alarm is set.
         """
-        events = {key: event for record in self.history.rounds for key, event in record.events.items()}
-        if "verdict" in events or f"waited:{what}" in events:
+        if self.history.completed_rounds or what in self.history.expired_waits:
             return
-        now, started = self.clock.now(), events.get(f"waiting:{what}")
-        until = parse_payload(Waiting, started.payload).until if started else now + timedelta(seconds=wait_s)
-        waiting = Waiting(what=what, people=tuple(sorted({each.person for each in questions})), until=until)
-        payload = waiting.model_dump(mode="json") | {"questions": [each.model_dump(mode="json") for each in questions]}
-        await self.write(EpisodeKind.WAITING, f"waiting:{what}", payload)
+        now, first = self.clock.now(), self.history.first_waits.get(what)
+        until = first.event.until if first else now + timedelta(seconds=wait_s)
+        if self.history.current.waiting is None:
+            await self.write(WaitStarted(what=what, until=until, questions=tuple(questions)))
         assert self._fence is not None
         left_s = (until - now).total_seconds()
         left_s = min(left_s, await self._leases.alarm(self._fence, what, left_s))  # The clock may be fixed.
@@ -183,7 +136,7 @@ class RoomJournal:
         if left_s > _MAX_SLEEP_S:
             await self.close()
             raise RoomSuspended
-        await self.write(EpisodeKind.WAITED, f"waited:{what}", {"what": what})
+        await self.write(WaitExpired(what=what))
 
     async def send_heartbeats(self) -> None:
         """Renew the lease until cancelled or fenced. Failures are only logged, as appends are fenced anyway."""
@@ -195,6 +148,20 @@ class RoomJournal:
                 return
             except SyncError as cause:
                 log.warning("the room's heartbeat is late: %s", cause, extra={"room": self._address})
+
+    async def _write(self, events: Sequence[RoomEvent], related: Sequence[Draft] = ()) -> list[Episode]:
+        """A key is the event's expected place in the stream, so repeating an unconfirmed append adds nothing."""
+        async with self._write_lock:
+            at = self.history.last.occurred_at if self.history.last else None
+            drafts: list[Draft] = []
+            for place, event in enumerate(events, self.history.version + 1):
+                at = next_timestamp(self.clock, at)
+                drafts.append(Draft(stream=self._address, key=f"{event.kind}:{place}", occurred_at=at, event=event))
+            drafts += [draft.replace(occurred_at=at) for draft in related]
+            written = (await self._append(drafts))[: len(events)]
+            for episode in written:
+                await self._apply(episode)
+            return written
 
     async def _append(self, drafts: Sequence[Draft]) -> list[Episode]:
         for attempt in range(_BACKOFF.retries + 1):
@@ -209,6 +176,6 @@ class RoomJournal:
 
     async def _apply(self, written: Episode) -> None:
         if written.version == self.history.version + 1:
-            self.history.add(written)
+            apply_event(self.history, written)
         elif written.version > self.history.version:
             await self.catch_up()

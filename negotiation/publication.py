@@ -4,7 +4,7 @@ A ballot is visible to its owner. Other participants and the opener see it if it
 other ballots, a reader learns which options they rule out, and coarse totals in larger rooms.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import islice
@@ -12,8 +12,8 @@ from math import ceil
 from statistics import fmean
 
 from negotiation.groups.opinion_map import OpinionMap, build_opinion_map
-from negotiation.history import RoomHistory, RoundRecord, Waiting
 from negotiation.outcomes.changes import describe_recount
+from negotiation.state import RoomHistory, RoundRecord
 from negotiation.tally.explanation import explain_published
 from negotiation.tally.inputs import TallyInput
 from negotiation.tally.summary import summarise_verdict
@@ -29,12 +29,12 @@ from parley.ballots import (
 )
 from parley.debate import MEDIATOR
 from parley.disclosure import Permissions, collect_evidence, collect_named, disclose, list_stances
-from parley.journal import Episode
 from parley.moves import HELP_PHRASES, describe_move, redact_fact
 from parley.options import NO_OPINION
 from parley.outcomes import PendingCheck, Question
 from parley.proposals import MAX_SMALL_ROOM, Proposal, format_option
 from parley.records import Value
+from parley.rooms.waiting import Waiting
 from parley.terms import Claim, Commitment, Term
 from parley.verdicts import Certificate, Verdict, Winners
 
@@ -44,7 +44,6 @@ type RoomPermissions = Mapping[int, Mapping[str, Permissions]]
 UNDISCLOSED = "undisclosed"
 """Stands in for an evidence ID that may not be named."""
 
-_ANSWER_KEYS = ("candidates:", "position:", "ballot:sealed:")
 _OVERRULED_STEP = 10
 _TOTAL_STEPS = ((10, 0.1), (3, 1.0))
 """From this many secret ballots, mean scores are published in these steps. With fewer, they are not published."""
@@ -79,9 +78,9 @@ def list_cited_evidence(record: RoundRecord, person: str, moves: Iterable[Move] 
 
     Pass the round's `moves` when asking about many people.
     """
-    proposed = [record.parse(SealedCandidates, each) for each in _find_events(record, person, "candidates")]
-    parts = [record.parse(SealedPosition, each) for each in _find_events(record, person, "position")]
-    parts += [record.parse(SealedBallot, each) for each in _find_events(record, person, "ballot:sealed")]
+    answers = record.list_answers(person)
+    proposed = [each for each in answers if isinstance(each, SealedCandidates)]
+    parts = [each for each in answers if not isinstance(each, SealedCandidates)]
     sources = [id for each in proposed for one in each.sources for id in one.evidence]
     sources += (
         id for move in (record.moves if moves is None else moves) if move.speaker == person for id in move.evidence
@@ -118,18 +117,14 @@ class PublishedRound:
         """Return a stored position or ballot without the words that its person no longer allows."""
         return disclose(item, self._permissions.get(item.person, Permissions()))
 
-    def list_ballots(self, prefix: str = "ballot:") -> list[SealedBallot]:
-        """Return the visible ballots in the order in which they were cast, once all sealed ones are in.
-
-        Args:
-            prefix: The start of the event keys to read. "ballot:sealed:" selects only the sealed ballots.
-        """
-        stored = self._record.read(SealedBallot, prefix).values() if "unsealed" in self._record.events else ()
+    def list_ballots(self) -> list[SealedBallot]:
+        """Return the visible ballots in the order in which they were cast, once all sealed ones are in."""
+        stored = self._sealed.values() if self._record.is_unsealed else ()
         return [self.publish_ballot(each) for each in stored if self.is_visible(each.person)]
 
     def sample_ballots(self) -> list[SealedBallot]:
         """Like `list_ballots`, but in a large room only the reader's own ballot and the first 24 open ones."""
-        if not self._config.is_large or "unsealed" not in self._record.events:
+        if not self._config.is_large or not self._record.is_unsealed:
             return self.list_ballots()
         people = {self._reader.person, *islice(filter(self._is_open, self._sealed), MAX_SMALL_ROOM)}
         return [self.publish_ballot(each) for person, each in self._sealed.items() if person in people]
@@ -137,13 +132,12 @@ class PublishedRound:
     def publish_ballot(self, ballot: SealedBallot) -> SealedBallot:
         """Return a visible ballot without the words and the evidence that may not be named."""
         ballot = self.disclose(ballot)
-        changes = (each.model_copy(update={"because": self._mask(each.because)}) for each in ballot.changes)
         members = (
             IssueStance(issue=each.issue, stances=tuple(map(self._mask_stance, each.stances)))
             for each in ballot.members
         )
         stances = tuple(map(self._mask_stance, ballot.stances))
-        return ballot.model_copy(update={"stances": stances, "members": tuple(members), "changes": tuple(changes)})
+        return ballot.model_copy(update={"stances": stances, "members": tuple(members)})
 
     def list_moves(self) -> list[Move]:
         """Return the visible part of the debate."""
@@ -215,17 +209,17 @@ class PublishedRound:
     @cached_property
     def _has_withdrawn_words(self) -> bool:
         """Whether a move rests on an entry that may no longer be named. Older moves also cite unnamed evidence."""
-        moves = (move for move in self._record.moves if self._config.negotiates and move.speaker != MEDIATOR)
+        moves = (move for move in self._record.moves if move.speaker != MEDIATOR)
         return any(not self._permissions.get(x.speaker, Permissions()).named.issuperset(x.evidence) for x in moves)
 
     def list_totals(self) -> list[OptionTotal]:
         """Return one total per option, once all sealed ballots are in."""
-        if "unsealed" not in self._record.events:
+        if not self._record.is_unsealed:
             return []
         totals, step = list[OptionTotal](), self._total_step
         for option in self._record.options:
             stances = {
-                person: each for person, ballot in self._final.items() if (each := ballot.find_stance(option.id))
+                person: each for person, ballot in self._sealed.items() if (each := ballot.find_stance(option.id))
             }
             scores = [each.score for person, each in stances.items() if self._config.is_elector(person)]
             is_vetoed = any(each.veto for each in stances.values())
@@ -281,7 +275,7 @@ class PublishedRound:
                 "ruled_out": tuple(sorted(set(vetoed))),
             }
         )
-        outlasted_failure = verdict.alternative is not None and "tally" not in self._record.events
+        outlasted_failure = verdict.alternative is not None and self._record.tally is None
         if outlasted_failure or verdict.outcome in ("set_aside", "cancelled"):  # its events may be why it failed
             inputs = TallyInput(self._config, self._config.proposal, {}, (), ())
         else:
@@ -302,26 +296,21 @@ class PublishedRound:
     @cached_property
     def _positions(self) -> dict[str, SealedPosition]:
         """Only the visible ones."""
-        return self._record.read(SealedPosition, "position:", self.is_visible)
+        return {who: each for who, each in self._record.positions.items() if self.is_visible(who)}
 
     @cached_property
     def _sealed(self) -> dict[str, SealedBallot]:
-        return self._record.read(SealedBallot, "ballot:sealed:")
-
-    @cached_property
-    def _final(self) -> dict[str, SealedBallot]:
-        return self._sealed | self._record.read(SealedBallot, "ballot:revision:")
+        return self._record.sealed_ballots
 
     def _is_open(self, person: str) -> bool:
         if not (self._reader.insider and person in self._permissions and self._permissions[person].open_ballot):
             return False
-        parts = _find_events(self._record, person, "candidates", "position", "ballot:sealed")
-        return not any(each.payload.get("secret") for each in parts)
+        return not any(each.secret for each in self._record.list_answers(person))
 
     @cached_property
     def _hidden(self) -> frozenset[str]:
         """The participants whose part the reader may not see. One whose twin never answered has none."""
-        involved = (x.payload["person"] for key, x in self._record.events.items() if key.startswith(_ANSWER_KEYS))
+        involved = (*self._record.candidates, *self._record.positions, *self._sealed)
         return frozenset(person for person in involved if not self.is_visible(person))
 
     @cached_property
@@ -398,7 +387,7 @@ class PublishedRound:
                 if each.person not in self._hidden
             )
         if self._hidden:
-            visible = [each for each in self._final.values() if each.person not in self._hidden]
+            visible = [each for each in self._sealed.values() if each.person not in self._hidden]
             changes |= {
                 "winners": Winners(star=None, schulze=None, approval=None, condorcet=None),
                 "contested": False,
@@ -428,7 +417,7 @@ class PublishedRound:
             self._history.build_proposal(self._record),
             {person: self.disclose(each) for person, each in self._positions.items()},
             self._record.options,
-            [self.publish_ballot(each) for each in self._final.values() if self.is_visible(each.person)],
+            [self.publish_ballot(each) for each in self._sealed.values() if self.is_visible(each.person)],
             [each for each in published.certificate.absences if each.person not in self._sealed],
             moves=self.list_moves(),
         )
@@ -438,11 +427,6 @@ def label_options(history: RoomHistory, record: RoundRecord) -> dict[str, str]:
     """Return each option of a round in words, by ID."""
     issues = history.get_config(record).proposal.issues
     return {option.id: format_option(option, issues) for option in record.options}
-
-
-def _find_events(record: RoundRecord, person: str, *phases: str) -> Iterator[Episode]:
-    versions = (*record.earlier, record)
-    return (each.events[key] for each in versions for phase in phases if (key := f"{phase}:{person}") in each.events)
 
 
 def _round_score(score: float, step: float) -> float:

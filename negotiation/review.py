@@ -6,9 +6,9 @@ from typing import Literal
 
 from pydantic import Field
 
-from negotiation.history import RoomHistory, RoundRecord
 from negotiation.publication import PublishedRound
-from parley.ballots import Objection, ObjectionKind, SealedBallot, SealedPosition, SealedStance
+from negotiation.state import RoomHistory, RoundRecord
+from parley.ballots import Objection, ObjectionKind, SealedBallot, SealedStance
 from parley.context import describe_checks
 from parley.options import NO_OPINION
 from parley.questions.plan import Plan
@@ -60,13 +60,9 @@ def build_review(history: RoomHistory, record: RoundRecord, published: Published
     if record.verdict is None:
         return review.model_copy(update={"status": "awaiting_people" if record.waiting else "in_review"})
     verdict = published.publish_verdict(record.verdict)
-    positions = {
-        person: x
-        for each in history.rounds[: record.number]
-        for person, x in each.read(SealedPosition, "position:").items()
-    }
+    positions = {person: x for each in history.rounds[: record.number] for person, x in each.positions.items()}
     ballots, yes = (
-        record.read(SealedBallot, "ballot:sealed:"),
+        record.sealed_ballots,
         next((x.id for x in record.options if x.label == "yes"), ""),
     )
     asked = {each.person for each in verdict.questions}

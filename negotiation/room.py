@@ -11,48 +11,33 @@ import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
-from typing import Self, override
+from typing import override
 
-from negotiation.config import read_config
 from negotiation.context.round_context import ProjectRecords, RoundContext
 from negotiation.debate import DebateRunner, run_group_chat
-from negotiation.history import parse_payload
-from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded, build_opening
+from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded
 from negotiation.mediation.interface import Mediator
 from negotiation.mediation.offline import OfflineMediator
 from negotiation.outcomes.acceptance import keep_accepted
 from negotiation.outcomes.bookings import book_verdict
 from negotiation.outcomes.changes import can_recount_incrementally, describe_recount
 from negotiation.outcomes.memories import build_verdict_memories
-from negotiation.people.submissions import Submission
 from negotiation.round import VotingRound
 from negotiation.tally.certificate import build_blank_certificate
 from parley.ballots import Absence
 from parley.errors import BookingConflict, Fenced, RequestError, TwinError
-from parley.journal import Draft, EpisodeKind
+from parley.events.room import RoundFailed, Submitted, VerdictReached
+from parley.journal import Draft
 from parley.ports import Participant
 from parley.processes import ServerFailed
-from parley.records import Value
 from parley.rooms.config import RoomConfig
+from parley.rooms.submissions import BookingRefused, IssuesReviewed
 from parley.verdicts import Verdict
 
 log = logging.getLogger(__name__)
 
 MAX_FAILURES = 3
 _PAUSE_PER_PERSON_S = 0.01
-
-
-class RoomFailure(Value):
-    """A failure as it is journalled: the error code and exception type, but no message or user text."""
-
-    code: str
-    error: str
-
-    @classmethod
-    def from_exception(cls, error: Exception) -> Self:
-        """Classify an exception with the error code that the API would report."""
-        other = "REQUEST_ERROR" if isinstance(error, RequestError) else "INTERNAL"
-        return cls(code=error.code if isinstance(error, TwinError) else other, error=type(error).__name__)
 
 
 def is_transient(error: Exception) -> bool:
@@ -113,7 +98,9 @@ class Room:
                 with suppress(RoundSuperseded):
                     await self._decide_or_abort()
             await self._journal.close()
-            return parse_payload(Verdict, self._journal["verdict"])
+            verdict = self._journal.history.current.verdict
+            assert verdict is not None
+            return verdict
         finally:
             heartbeat.cancel()
 
@@ -133,20 +120,18 @@ class Room:
         except Exception as error:
             if is_transient(error):
                 raise
-            failure = RoomFailure.from_exception(error)
-            number = len(self._journal.keys("failure:")) + 1
-            await self._journal.write(EpisodeKind.FAILURE, f"failure:{number}", failure.model_dump(mode="json"))
-            failures = [RoomFailure.model_validate(self._journal[key]) for key in self._journal.keys("failure:")]
-            if failures.count(failure) < MAX_FAILURES:
+            failure = _describe_failure(error)
+            await self._journal.write(failure)
+            if self._journal.history.current.failures.count(failure) < MAX_FAILURES:
                 raise
             log.exception("room aborted after repeated failures")
             await self._abort(failure)
 
-    async def _abort(self, failure: RoomFailure) -> None:
+    async def _abort(self, failure: RoundFailed) -> None:
         """Record a `set_aside` verdict, without the twins' memories if building those is what fails."""
-        voted = len(self._journal.keys("ballot:sealed:"))
+        voted = len(self._journal.history.current.sealed_ballots)
         try:
-            absences = list(self._journal.history.current.read(Absence, "absence:").values())
+            absences = list(self._journal.history.current.absences.values())
             await self._commit_verdict(_build_aborted_verdict(self._config, failure, absences, voted))
         except Exception as error:
             if is_transient(error) or isinstance(error, RoundSuperseded):
@@ -165,9 +150,7 @@ class Room:
             await self._commit_verdict(_build_cancellation(config))
             return
         await self._context.load()
-        if self._config.confirm and not any(
-            each.kind == "understanding" for each in history.get_submissions().values()
-        ):
+        if self._config.confirm and not history.get_submissions().select(IssuesReviewed):
             await self._journal.wait("understanding", self._config.wait_s)
         if history.has_new_submissions and not history.completed_rounds and self._config.confirm:
             raise RoundSuperseded  # such as a confirmation that arrived as the round began; no twin is asked in vain
@@ -181,8 +164,8 @@ class Room:
         await self._commit_verdict(verdict)
 
     async def _open(self) -> None:
-        await self._journal.write_config(build_opening(self._config))
-        if read_config(self._journal.history.rounds[0].events["charter"].payload) != self._config:
+        await self._journal.write_config(self._config)
+        if self._journal.history.opening != self._config:
             raise RequestError(
                 f"room {self._config.proposal.room} was opened with a different configuration",
                 409,
@@ -203,16 +186,14 @@ class Room:
 
     async def _write(self, verdict: Verdict, *memories: Draft) -> None:
         """Write the verdict with its bookings. If another room took the time first, start a new round instead."""
-        proposal = self._config.proposal
-        verdict = verdict.model_copy(update={"count": self._journal.history.current.number})
-        metadata = {"proposal": proposal.id, "project": proposal.project, "question": proposal.question}
         history = self._journal.history
+        verdict = verdict.replace(count=history.current.number)
         members = self._participants or history.get_config().proposal.participants  # a FailingRoom has no twins
-        payload, bookings = verdict.model_dump(mode="json") | metadata, book_verdict(history, verdict, members)
+        bookings = book_verdict(history, verdict, members)
         try:
-            await self._journal.write(EpisodeKind.VERDICT, "verdict", payload, *bookings, *memories)
+            await self._journal.write(VerdictReached(verdict=verdict), related=[*bookings, *memories])
         except BookingConflict as conflict:
-            await self._journal.write_all([(EpisodeKind.SUBMISSION, "submission:retry", Submission(kind="retry"))])
+            await self._journal.write(Submitted(submission=BookingRefused()))
             raise RoundSuperseded from conflict
 
 
@@ -228,8 +209,14 @@ class FailingRoom(Room):
         raise self._error
 
 
+def _describe_failure(error: Exception) -> RoundFailed:
+    """Classify an exception with the error code that the API would report."""
+    other = "REQUEST_ERROR" if isinstance(error, RequestError) else "INTERNAL"
+    return RoundFailed(code=error.code if isinstance(error, TwinError) else other, error=type(error).__name__)
+
+
 def _build_aborted_verdict(
-    config: RoomConfig, failure: RoomFailure, absences: Sequence[Absence], present: int
+    config: RoomConfig, failure: RoundFailed, absences: Sequence[Absence], present: int
 ) -> Verdict:
     explanation = (
         f"Nothing was decided: the room failed {MAX_FAILURES} times in the same way ({failure.code}, {failure.error}) "

@@ -9,12 +9,10 @@ lost to a timeout.
 
 import asyncio
 from collections import Counter
-from collections.abc import Callable, Coroutine, Mapping, Sequence
+from collections.abc import Callable, Container, Coroutine, Mapping, Sequence
 from dataclasses import replace
 from itertools import chain
 from typing import Any
-
-from pydantic import BaseModel
 
 from negotiation.calls import RoundDeadline, call_twin, record_absence
 from negotiation.context.round_context import RoundContext
@@ -22,7 +20,6 @@ from negotiation.debate import DebateRunner
 from negotiation.deliberation import Bargaining, Deliberation
 from negotiation.groups.grouping import form_clusters
 from negotiation.groups.representatives import Nominee, select_representatives
-from negotiation.history import RoundRecord, parse_payload
 from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.mediation.interface import Mediator
 from negotiation.mediation.standing import Standing
@@ -32,8 +29,10 @@ from negotiation.outcomes.changes import can_recount_incrementally
 from negotiation.outcomes.conclusion import build_verdict
 from negotiation.outcomes.questions import build_approval_question
 from negotiation.outcomes.terms import ask_about_terms
+from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.approvals import Approvals
 from negotiation.people.mandate import build_mandates, infer_ballot
+from negotiation.state import RoundRecord
 from negotiation.tally.inputs import TallyInput
 from negotiation.validation import (
     list_labels,
@@ -44,12 +43,22 @@ from negotiation.validation import (
     validate_position,
 )
 from negotiation.vetoes import list_overruled_options, overrule_positions
-from parley.ballots import Absence, SealedBallot, SealedCandidates, SealedPosition
+from parley.ballots import SealedBallot, SealedCandidates, SealedPosition, TwinPhase
 from parley.batching import BATCH_SIZE
 from parley.context_checks import fill_shortlists
 from parley.debate import Speech, Turn
 from parley.errors import VoteError
-from parley.journal import EpisodeKind
+from parley.events.room import (
+    BallotCast,
+    BallotsUnsealed,
+    CandidatesParsed,
+    CandidatesProposed,
+    GroupsFormed,
+    PoolBuilt,
+    PositionTaken,
+    RoomEvent,
+    VotesTallied,
+)
 from parley.options import Option, make_option
 from parley.ports import Participant
 from parley.proposals import MAX_SMALL_ROOM, Proposal, format_option
@@ -85,33 +94,31 @@ class _FormerMember:
 
     def __init__(self, person: str, earlier: RoundRecord) -> None:
         self.person = person
-        self._events = earlier
+        self._earlier = earlier
 
     async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
         """Of the candidates that they proposed, only those that the room chose stay in the vote."""
-        proposed = self._events.read(SealedCandidates, "candidates:").get(
-            self.person, SealedCandidates(person=self.person)
-        )
-        verdict = self._events.verdict
+        proposed = self._earlier.candidates.get(self.person, SealedCandidates(person=self.person))
+        verdict = self._earlier.verdict
         choices = verdict.winner.choices if verdict and verdict.winner else ()
         chosen = {each.id for choice in choices for each in choice.candidates}
         kept = {name: tuple(each for each in own if each.id in chosen) for name, own in proposed.candidates.items()}
         return proposed.replace(candidates=kept, secret=True)
 
     async def take_position(self, proposal: Proposal) -> SealedPosition:
-        position = self._events.read(SealedPosition, "position:").get(self.person, SealedPosition(person=self.person))
+        position = self._earlier.positions.get(self.person, SealedPosition(person=self.person))
         return position.replace(secret=True, booking_version=None)
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         opinions = Opinions(proposal, {self.person: await self.take_position(proposal)})
         inferred = infer_ballot(self.person, opinions, options)
-        last = self._events.read(SealedBallot, "ballot:sealed:")[self.person]
+        last = self._earlier.sealed_ballots[self.person]
         stances = tuple(last.find_stance(each.option) or each for each in inferred.stances)
         return last.model_copy(update={"stances": stances})
 
     async def speak(self, turn: Turn) -> Speech:
         """Their facts, needs and promises lapse. A candidate of theirs stays only if the room chose it."""
-        verdict = self._events.verdict
+        verdict = self._earlier.verdict
         chosen = verdict.winner.parts if verdict and verdict.winner else frozenset[tuple[str, str]]()
         return Speech(moves=tuple(move for move in turn.restate if make_option(move.choices).parts & chosen))
 
@@ -130,9 +137,8 @@ class VotingRound:
         self._context = context
         self._journal, self._debate, self._mediator = journal, debate, mediator
         *earlier, self._record = journal.history.rounds
-        past = _merge_events(earlier)
-        voters = {key.removeprefix("ballot:sealed:") for key in past.events if key.startswith("ballot:sealed:")}
-        former = {person: _FormerMember(person, past) for person in voters - participants.keys()}
+        past = _merge_answers(earlier)
+        former = {person: _FormerMember(person, past) for person in past.sealed_ballots.keys() - participants.keys()}
         self._config = config = journal.history.get_config(self._record)
         everybody: Mapping[str, Participant] = {**participants, **former}
         self._participants = {
@@ -152,13 +158,13 @@ class VotingRound:
         inputs = await self._hold_ballot()
         while await self._deliberate(inputs):
             inputs = await self._hold_ballot()
-        absences = list(self._record.read(Absence, "absence:").values())
-        ballots = await self._keep_stored_revisions(inputs.ballots)
-        return await self._tally(replace(inputs, ballots=ballots, absences=absences, moves=self._record.moves))
+        absences = list(self._record.absences.values())
+        return await self._tally(replace(inputs, absences=absences, moves=self._record.moves))
 
     async def _hold_ballot(self) -> TallyInput:
         """Collect positions and sealed ballots on the current version of the proposal."""
         await self._collect_candidates()
+        await self._parse_added_candidates()
         await self._context.judge_new_options()
         proposal = self._add_terms(self._journal.history.build_proposal(self._record))
         twins = await self._collect_positions(proposal)
@@ -177,34 +183,34 @@ class VotingRound:
         )
 
     async def _unseal(self, opinions: Opinions, pool: Pool) -> None:
-        ballots, payload = self._read(SealedBallot, "ballot:sealed:").values(), dict[str, Any](round="sealed")
-        if overruled := list_overruled_options(self._config, opinions, pool.options, ballots):
-            payload["overruled"] = overruled
-        await self._journal.write(EpisodeKind.UNSEALED, "unsealed", payload)
+        if not self._record.is_unsealed:
+            ballots = _sort_by_person(self._record.sealed_ballots)
+            overruled = list_overruled_options(self._config, opinions, pool.options, ballots)
+            await self._journal.write(BallotsUnsealed(overruled=tuple(overruled)))
 
     async def _form_groups(
         self, proposal: Proposal, positions: Mapping[str, SealedPosition], ballots: Mapping[str, SealedBallot]
     ) -> None:
         """Journal a large room's opinion groups and representatives, so that a resumed room has the same."""
-        if len(ballots) <= MAX_SMALL_ROOM or "groups" in self._journal:
+        if len(ballots) <= MAX_SMALL_ROOM or self._record.grouping:
             return
         voters = {who: each for who, each in positions.items() if who in ballots and self._config.is_elector(who)}
         clusters = form_clusters(Opinions(proposal, voters), {who for who, each in ballots.items() if each.secret})
         present = [
             who
             for who in ballots
-            if f"position:{who}" in self._journal and not isinstance(self._participants.get(who), _FormerMember)
+            if who in self._record.positions and not isinstance(self._participants.get(who), _FormerMember)
         ]
         self._config.make_rng("representatives").shuffle(present)
         news = {who for who in present if positions[who].has_news} - {each.speaker for each in self._record.turns}
         nominees = {x: Nominee(self._mandates[x].may_negotiate, ballots[x].secret, x in news) for x in present}
         grouping = Grouping(clusters=clusters, representatives=select_representatives(clusters, nominees))
-        await self._journal.write(EpisodeKind.GROUPS, "groups", grouping.model_dump(mode="json"))
+        await self._journal.write(GroupsFormed(grouping=grouping))
 
     async def _deliberate(self, inputs: TallyInput) -> bool:
         """Hold the debate that the room's mode asks for, and return whether it changed the proposal."""
         needed = max(2, self._config.quorum, (self._config.expected or 0) // 2 + 1)
-        if not self._config.has_debate or len(inputs.ballots) < needed or "tally" in self._journal:
+        if not self._config.has_debate or len(inputs.ballots) < needed or self._record.tally:
             return False
         return await (Bargaining if inputs.proposal.bargaining else Deliberation)(
             journal=self._journal,
@@ -218,17 +224,6 @@ class VotingRound:
             standing=Standing(self._config, inputs.options, {each.person: each for each in inputs.ballots}),
         ).run(self._debate)
 
-    async def _keep_stored_revisions(self, sealed: Sequence[SealedBallot]) -> Sequence[SealedBallot]:
-        """Earlier releases revised scores after the debate. Those revisions hold while no sealed ballot changes."""
-        for record in () if self._config.negotiates else self._journal.history.completed_rounds[-1:]:
-            if {x.person: x.stances for x in sealed} == {
-                who: x.stances for who, x in record.read(SealedBallot, "ballot:sealed:").items()
-            }:
-                for key in (key for key in record.events if key.startswith("ballot:revision:")):
-                    await self._journal.write(EpisodeKind.BALLOT, key, record.events[key].payload)
-        revised = self._read(SealedBallot, "ballot:revision:")
-        return [revised.get(each.person, each) for each in sealed]
-
     async def _collect_candidates(self) -> None:
         """Journal the twins' candidates for the open issues.
 
@@ -241,13 +236,12 @@ class VotingRound:
         deadline, first = self._limit_phase(_PHASE_SHARE / 2), proposal.participants[:MAX_SMALL_ROOM]
         in_turn = self._config.model and any(each.picks_several for each in proposal.open_issues)
 
-        async def ask(participant: Participant, person: str) -> SealedCandidates:
-            events = (self._record.events.get(f"candidates:{each}") for each in first if in_turn)
-            earlier = (self._record.parse(SealedCandidates, each) for each in events if each)
+        async def ask(participant: Participant, person: str) -> CandidatesProposed:
+            earlier = (each for who, each in self._record.candidates.items() if in_turn and who in first)
             labels = {each.label for one in earlier for own in one.candidates.values() for each in own}
             asked = proposal.model_copy(update={"proposed": tuple(sorted(labels))})
             position = await call_twin(person, participant.propose_candidates(asked), deadline)
-            return SealedCandidates(
+            proposed = SealedCandidates(
                 person=person,
                 candidates=validate_candidates(position, person, proposal),
                 importing=position.importing,
@@ -255,11 +249,22 @@ class VotingRound:
                 sources=position.sources,
                 secret=position.secret,
             )
+            return CandidatesProposed(proposed=proposed)
 
         for person in first if in_turn else ():
             if self._deadline.left_s > 0.75 * self._config.deadline_s:
-                await self._collect("candidates", "candidates", EpisodeKind.POSITION, ask, [person])
-        await self._collect("candidates", "candidates", EpisodeKind.POSITION, ask)
+                await self._collect("candidates", self._record.candidates, ask, [person])
+        await self._collect("candidates", self._record.candidates, ask)
+
+    async def _parse_added_candidates(self) -> None:
+        """Journal the times and prices that added candidates state, so that reading the room needs no parser."""
+        if self._record.pool:
+            return
+        merged = self._journal.history.merge_unparsed_candidates(self._record)
+        completed = complete_proposal(merged, self._config.proposal.issues)
+        parsed = tuple(issue for issue in completed.issues if issue not in merged.issues)
+        if parsed != self._record.parsed:
+            await self._journal.write(CandidatesParsed(issues=parsed))
 
     def _add_terms(self, proposal: Proposal) -> Proposal:
         """Tell the twins how much the room shows, and to whom."""
@@ -268,31 +273,30 @@ class VotingRound:
     async def _collect_positions(self, proposal: Proposal) -> Mapping[str, SealedPosition]:
         """Return everybody's stances on the candidates, by person."""
         if not proposal.issues:
-            proposed = self._read(SealedCandidates, "candidates:").values()
+            proposed = _sort_by_person(self._record.candidates)
             return {x.person: SealedPosition(person=x.person, importing=x.importing, secret=x.secret) for x in proposed}
         names, deadline = list_labels(proposal), self._limit_phase(_PHASE_SHARE)
 
-        async def ask(participant: Participant, person: str) -> SealedPosition:
+        async def ask(participant: Participant, person: str) -> PositionTaken:
             position = await call_twin(person, participant.take_position(proposal), deadline)
             known = validate_position(position, person, proposal)
-            return redact_position(known, self._config.disclosure, names)
+            return PositionTaken(position=redact_position(known, self._config.disclosure, names))
 
-        await self._collect("positions", "position", EpisodeKind.POSITION, ask)
+        await self._collect("positions", self._record.positions, ask)
         submitters = (person for person, mandate in self._mandates.items() if mandate.has_input)
         known = {person: SealedPosition(person=person, secret=True) for person in submitters}
-        known |= _merge_events(self._journal.history.ballot_records).read(SealedPosition, "position:")
+        known |= _merge_answers(self._journal.history.ballot_records).positions
         return {person: known[person] for person in sorted(known) if person in self._mandates}
 
     async def _build_pool(self, proposal: Proposal, positions: Mapping[str, SealedPosition]) -> Pool:
-        if "pool" not in self._journal:
+        if self._record.pool:
+            return self._record.pool
+        pool = Pool(options=())
+        if proposal.issues:
             packages = [make_option(move.choices) for move in self._record.changes if move.choices]
-            drawn = (
-                build_pool(proposal, positions, self._config.rule, self._config.make_rng("pool"), packages)
-                if proposal.issues
-                else Pool(options=())
-            )
-            await self._journal.write(EpisodeKind.POOL, "pool", _to_payload(drawn))
-        return Pool.model_validate(self._journal["pool"])
+            pool = build_pool(proposal, positions, self._config.rule, self._config.make_rng("pool"), packages)
+        await self._journal.write(PoolBuilt(pool=pool))
+        return pool
 
     async def _wait_for_people(self, twins: Opinions, pool: Pool) -> None:
         """Wait for the people whose twins may not decide alone."""
@@ -312,7 +316,7 @@ class VotingRound:
         names, opinions = list_labels(proposal, pool.options), Opinions(proposal, positions)
         sets = {issue.name for issue in proposal.issues if issue.picks_several}
 
-        async def ask(participant: Participant, person: str) -> SealedBallot:
+        async def ask(participant: Participant, person: str) -> BallotCast:
             try:
                 ballot = await call_twin(person, participant.vote(proposal, pool.options), self._deadline)
                 ballot = validate_ballot(ballot, person, pool.options)
@@ -327,21 +331,22 @@ class VotingRound:
             )
             members = tuple(each for each in stances if each.issue in sets)
             ballot = ballot.model_copy(update={"members": members, "secret": secret})
-            return redact_ballot(ballot, self._config.disclosure, names)
+            return BallotCast(ballot=redact_ballot(ballot, self._config.disclosure, names))
 
-        await self._collect("ballots", "ballot:sealed", EpisodeKind.BALLOT, ask)
+        await self._collect("ballots", self._record.sealed_ballots, ask)
 
     def _has_voted(self, person: str) -> bool:
         """Return whether the person voted directly or has a ballot in any round."""
         records = self._journal.history.ballot_records
-        return self._mandates[person].has_input or any(f"ballot:sealed:{person}" in each.events for each in records)
+        return self._mandates[person].has_input or any(person in each.sealed_ballots for each in records)
 
     async def _tally(self, inputs: TallyInput) -> Verdict:
-        if "tally" not in self._journal:
-            verdict = build_verdict(self._context.complete(inputs), self._submissions)
-            verdict = self._report_llm_use(self._report_debate(verdict))
-            await self._journal.write(EpisodeKind.TALLY, "tally", _to_payload(verdict))
-        return parse_payload(Verdict, self._journal["tally"])
+        if self._record.tally:
+            return self._record.tally
+        verdict = build_verdict(self._context.complete(inputs), self._submissions)
+        verdict = self._report_llm_use(self._report_debate(verdict))
+        await self._journal.write(VotesTallied(verdict=verdict))
+        return verdict
 
     def _report_debate(self, verdict: Verdict) -> Verdict:
         """Add the result of the first ballot if the debate changed it, and the questions about terms."""
@@ -356,23 +361,20 @@ class VotingRound:
 
     def _report_llm_use(self, verdict: Verdict) -> Verdict:
         """Add the fallbacks and rejections of parsing the question and of every twin."""
-        positions = [
-            each for phase in ("candidates:", "position:") for each in self._read(SealedPosition, phase).values()
-        ]
-        positions += (
-            each for record in self._record.earlier for each in record.read(SealedPosition, "position:").values()
-        )
+        positions = _sort_by_person(self._record.positions)
+        for record in self._record.earlier:
+            positions += record.positions.values()
         answers = [*positions, *self._record.turns, self._journal.history.get_context()]
-        fallbacks = dict.fromkeys([*self._config.fallbacks, *(each.fallback for each in answers if each.fallback)])
+        reported = [each.fallback for each in (*_sort_by_person(self._record.candidates), *answers) if each.fallback]
+        fallbacks = dict.fromkeys([*self._config.fallbacks, *reported])
         rejected = sum((Counter(each.rejected) for each in answers), Counter(self._config.rejected))
         return verdict.model_copy(update={"fallbacks": tuple(fallbacks), "rejected": dict(rejected)})
 
     async def _collect(
         self,
-        phase: str,
-        prefix: str,
-        kind: EpisodeKind,
-        ask: Callable[[Participant, str], Coroutine[Any, Any, BaseModel | dict[str, Any]]],
+        phase: TwinPhase,
+        answered: Container[str],
+        ask: Callable[[Participant, str], Coroutine[Any, Any, RoomEvent]],
         people: Sequence[str] | None = None,
     ) -> None:
         """Ask everybody without an answer or absence in this phase, and journal each result as it arrives.
@@ -387,14 +389,10 @@ class VotingRound:
             except VoteError as cause:
                 await record_absence(self._journal, person, phase, cause)
                 return
-            payload = _to_payload(answer) if isinstance(answer, BaseModel) else answer
-            if kind is EpisodeKind.BALLOT:
-                payload |= {"proposal": self._config.proposal.id, "project": self._config.proposal.project}
-            await write(kind, f"{prefix}:{person}", payload)
+            await write(answer)
 
         everybody = self._config.proposal.participants if people is None else people
-        done = self._journal
-        remaining = [p for p in everybody if f"{prefix}:{p}" not in done and f"absence:{phase}:{p}" not in done]
+        remaining = [who for who in everybody if who not in answered and (phase, who) not in self._record.absences]
         if self._config.is_large and len(remaining) > 1:  # a deadline must not always cut off the same people
             self._config.make_rng("queue").shuffle(remaining)
         await _ask_all(remaining, collect_one, self._config.concurrent_twins if self._config.model else BATCH_SIZE)
@@ -407,20 +405,18 @@ class VotingRound:
             raise VoteError(f"{person} has no twin here")
         return self._participants[person]
 
-    def _read[Read: (SealedCandidates, SealedPosition, SealedBallot)](
-        self, kind: type[Read], prefix: str
-    ) -> dict[str, Read]:
-        """Return the answers of one phase, sorted by person."""
-        return dict(sorted(self._record.read(kind, prefix).items()))
 
-
-def _merge_events(records: Sequence[RoundRecord]) -> RoundRecord:
-    """Return a record with the latest event of each key."""
-    merged = replace(records[-1], events={}) if records else RoundRecord()
+def _merge_answers(records: Sequence[RoundRecord]) -> RoundRecord:
+    """Return a record with each twin's latest answers, and the latest verdict."""
+    merged = RoundRecord()
     for record in records:
-        merged.events |= record.events
+        merged.candidates |= record.candidates
+        merged.positions |= record.positions
+        merged.sealed_ballots |= record.sealed_ballots
+        merged.verdict_episode = record.verdict_episode or merged.verdict_episode
     return merged
 
 
-def _to_payload(value: BaseModel) -> dict[str, Any]:
-    return value.model_dump(mode="json")
+def _sort_by_person[Answer](answers: Mapping[str, Answer]) -> list[Answer]:
+    """No result may depend on the order in which twins answered."""
+    return [answers[person] for person in sorted(answers)]

@@ -80,15 +80,13 @@ def validate_ballot(ballot: SealedBallot, person: str, options: Sequence[Option]
     """Check a ballot and return it with its stances sorted by option ID.
 
     Raises:
-        VoteError: It has the wrong person or round, lacks exactly one stance per option, or has a malformed evidence ID
+        VoteError: It has the wrong person, lacks exactly one stance per option, or has a malformed evidence ID
             or cost.
     """
     shown = {option.id for option in options}
     given = [stance.option for stance in ballot.stances]
     if ballot.person != person:
         raise VoteError(f"{person} voted in the name of {ballot.person}")
-    if ballot.round != "sealed":
-        raise VoteError(f"a {ballot.round} ballot where a sealed one was asked for")
     if unknown := sorted(set(given) - shown):
         raise VoteError(f"a stance on {unknown[0]}, which is not an option of this room")
     if missing := sorted(shown - set(given)):

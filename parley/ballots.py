@@ -214,24 +214,10 @@ class SealedPosition(Value):
     secret: bool = False
 
 
-BallotRound = Literal["sealed", "revision"]
-
-
-class ScoreChange(Value):
-    """A score that was revised after the debate, in a room of an earlier release."""
-
-    option: str
-    before: float
-    after: float
-    because: str  # an evidence id that was disclosed in the debate
-
-
 class SealedBallot(Value):
     """One person's stances on all options of a room.
 
     Attributes:
-        round: `sealed`. Rooms of earlier releases also have a `revision` after the debate.
-        changes: How a revision differs from the sealed ballot.
         predicted: It depends on something that the twin could not ask its person.
         own: It includes the person's own vote or answer.
         members: Stances on the individual items of `subset` issues.
@@ -239,9 +225,7 @@ class SealedBallot(Value):
     """
 
     person: PersonId
-    round: BallotRound
     stances: tuple[SealedStance, ...]
-    changes: tuple[ScoreChange, ...] = ()
     predicted: bool = False
     own: bool = False
     members: tuple[IssueStance, ...] = ()
@@ -258,19 +242,20 @@ class SealedBallot(Value):
         return min(allowed, key=lambda stance: (-stance.score, stance.option)).option if allowed else ""
 
 
+TwinPhase = Literal["candidates", "positions", "ballots", "talk"]
+"""The phases of a round in which twins are called. `talk` is the debate."""
+
+
 class Absence(Value):
     """A twin's failure to answer in one phase. It counts neither as a vote nor towards the quorum."""
 
     person: PersonId
-    phase: str
+    phase: TwinPhase
     code: ErrorCode
     reason: str
 
 
-MoveKind = Literal[
-    "propose", "amend", "inform", "ask", "answer", "object", "offer", "accept", "open", "support", "concede", "pass"
-]
-"""The last four occur only in rooms of earlier releases."""
+MoveKind = Literal["propose", "amend", "inform", "ask", "answer", "object", "offer", "accept"]
 
 
 class Move(Value):

@@ -95,3 +95,6 @@ class Speech(Value):
     cost: Cost = Cost()
     fallback: Fallback | None = None
     rejected: dict[str, int] = Field(default_factory=dict)
+
+
+StopReason = Literal["agreement", "no_new_move", "token_budget", "deadline"]

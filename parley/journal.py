@@ -31,11 +31,9 @@ class EpisodeKind(StrEnum):
     VERSION = "version"
     ABSENCE = "absence"
     FAILURE = "failure"
-    REVISED = "revised"
     TALLY = "tally"
     VERDICT = "verdict"
     SUBMISSION = "submission"
-    COUNT = "count"
     WAITING = "waiting"
     WAITED = "waited"
     ACTION = "action"
@@ -117,6 +115,11 @@ class Episode(Draft[E], Generic[E]):
     version: int
     recorded_at: AwareDatetime
     transaction_id: str
+
+    def narrow[Expected: JournalEvent](self, expected: type[Expected]) -> "Episode[Expected]":
+        """Return this episode with the type of its event. Raises ValueError if it has another."""
+        (narrowed,) = select([self], expected)
+        return narrowed
 
     if TYPE_CHECKING:
 

@@ -107,7 +107,6 @@ _TEMPLATES = {
     "object": "I object to {}.",
     "offer": "I offer a deal: {}.",
     "accept": "I accept {}.",
-    "pass": "I have nothing to add.",
 }
 
 

@@ -95,7 +95,7 @@ class Certificate(Value):
         seed: The room's random seed.
         tied: The options in a random tie-break. Empty if there was none.
         turn_taking: A tie was broken in favour of the people who gave way in earlier rooms. They are never named.
-        charter_hash: The hash of the room's configuration.
+        config_hash: The hash of the room's configuration.
         predicted_share: The share of ballots that are predicted, from 0 to 1.
         flips: Small changes that would give another winner.
         struck: Vetoes that were ignored because the person's memory does not support them.
@@ -115,7 +115,7 @@ class Certificate(Value):
     regrets: tuple[Regret, ...]
     seed: int
     tied: tuple[str, ...]
-    charter_hash: str
+    config_hash: str
     predicted_share: float
     predictions: tuple[Prediction, ...] = ()
     turn_taking: bool = False

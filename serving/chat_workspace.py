@@ -8,18 +8,18 @@ from actors.chat.workspace import OwnBallotReport, ToolResult
 from actors.twin_actor import OpenFactory
 from memory.journal.registry import Project
 from negotiation.config import RoomRequest
-from negotiation.history import RoomHistory
 from negotiation.journal import build_opening
 from negotiation.people.mandate import Mandate
-from negotiation.people.submissions import Submission
 from negotiation.publication import Reader
+from negotiation.state import RoomHistory
 from parley.answers import PageLink
-from parley.ballots import SealedPosition, SealedStance
+from parley.ballots import SealedStance
 from parley.errors import RequestError
+from parley.events.room import VerdictReached
 from parley.identity import derive_id, new_transaction, parse_owner, room_address
-from parley.journal import EpisodeKind
 from parley.log import bind_scope
 from parley.records import Evidence
+from parley.rooms.submissions import Submission
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.composition import Adapters
@@ -188,8 +188,8 @@ def _split_by_issue(
         return options
     record = history.completed_rounds[-1]
     proposal, submissions = history.build_proposal(record), history.get_submissions(record)
-    position = record.read(SealedPosition, "position:").get(person)
-    has_scores = any(each.scores for each in submissions.values() if each.person == person)
+    position = record.positions.get(person)
+    has_scores = any(each.scores for each in submissions.list_votes(person))
     if position is None or has_scores or len(proposal.issues) < 2:
         return options
     position = Mandate(person, history.get_config(record), submissions).apply_to_position(position, proposal)
@@ -218,7 +218,7 @@ def _describe_target(view: RoomView) -> dict[str, object]:
 
 def _cite_room(text: str, view: RoomView) -> ToolResult:
     """Cite the latest verdict, or else the opening, so that erasing or redacting the room erases the answer."""
-    event = next((each for each in reversed(view.episodes) if each.kind is EpisodeKind.VERDICT), view.episodes[0])
+    event = next((each for each in reversed(view.episodes) if isinstance(each.event, VerdictReached)), view.episodes[0])
     question = view.history.get_config().proposal.question
     evidence = Evidence(
         id=str(event.id), source="verdict", quote=f"Room: {question}", whose="record", valid_from=event.occurred_at

@@ -6,13 +6,10 @@ from collections.abc import Sequence
 from actors.chat.project_context import search_shared_documents
 from memory.journal.project_context import ContextStore, ProjectNote, StoredVerdict
 from negotiation.context.reader import VERDICT_SEPARATOR, ContextReader
-from negotiation.history import parse_payload
 from negotiation.tally.turn_taking import count_concessions
 from parley.context import ContextSource
 from parley.identity import project_address
-from parley.options import Option
 from parley.proposals import Proposal
-from parley.verdicts import Verdict
 from serving.composition import Adapters
 from serving.projection.recounts import read_stream
 
@@ -39,14 +36,14 @@ class ProjectContextService:
         entries = await self.list_entries(project)
         return [
             *passages,
-            *(_cite_verdict(each) for each in verdicts if not each.payload.get("provisional")),
+            *(_cite_verdict(each) for each in verdicts if not each.verdict.provisional),
             *(ContextSource(source=each.id, quote=each.text, value=each.value) for each in entries),
         ]
 
     async def count_concessions(self, proposal: Proposal) -> dict[str, int]:
         """Return in how many of the latest rooms each participant gave way. Empty if there are none."""
         stored = await self.store.list_decisions(proposal.project, proposal.room, _MAX_EARLIER_ROOMS)
-        earlier = [(parse_payload(Verdict, each.payload), each.secret) for each in stored]
+        earlier = [(each.verdict, each.secret) for each in stored]
         return count_concessions(proposal.participants, earlier) if earlier else {}
 
     async def _search_documents(self, project: str, question: str) -> list[ContextSource]:
@@ -54,10 +51,11 @@ class ProjectContextService:
         return await asyncio.to_thread(search_shared_documents, events, question, _MAX_PASSAGES)
 
 
-def _cite_verdict(verdict: StoredVerdict) -> ContextSource:
+def _cite_verdict(stored: StoredVerdict) -> ContextSource:
     """Cite only the question, a plan's items and the result, which every member may read."""
-    winner = Option.model_validate(verdict.payload["winner"])
+    winner = stored.verdict.winner
+    assert winner is not None
     result = "; ".join(f"{each.issue}: {each.label}" for each in winner.choices) if winner.choices[1:] else winner.label
-    items = f" ({'; '.join(each[:60] for each in verdict.plan_items)})" if verdict.plan_items else ""
-    text = f"{verdict.payload['question'][:300]}{items}{VERDICT_SEPARATOR}{result}"
-    return ContextSource(source=verdict.id, origin="verdict", quote=text)
+    items = f" ({'; '.join(each[:60] for each in stored.plan_items)})" if stored.plan_items else ""
+    text = f"{stored.question[:300]}{items}{VERDICT_SEPARATOR}{result}"
+    return ContextSource(source=stored.id, origin="verdict", quote=text)

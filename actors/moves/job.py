@@ -93,9 +93,7 @@ def _build_request() -> MoveRequest:
         participants=("ana", "ben"),
         asked_at=_NOW,
     )
-    turn = Turn(
-        proposal=proposal, options=(), moves=_MOVES, ballot=SealedBallot(person="ana", round="sealed", stances=())
-    )
+    turn = Turn(proposal=proposal, options=(), moves=_MOVES, ballot=SealedBallot(person="ana", stances=()))
     return MoveRequest(turn, entries, frozenset(_VALUES), {}, _suggest_nothing)
 
 

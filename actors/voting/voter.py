@@ -360,9 +360,7 @@ def cast_ballot(evaluation: Evaluation, options: Sequence[Option], permissions: 
     """Cast a sealed ballot, with one stance per option in their order."""
     weights = weigh_issues(evaluation)
     stances = tuple(seal_stance(_judge_option(evaluation, option, weights), permissions) for option in options)
-    ballot = SealedBallot(
-        person=evaluation.profile.person, round="sealed", stances=stances, secret=not permissions.open_ballot
-    )
+    ballot = SealedBallot(person=evaluation.profile.person, stances=stances, secret=not permissions.open_ballot)
     chosen = ballot.find_stance(ballot.choice)
     return ballot.replace(predicted=chosen is not None and (chosen.predicted or bool(chosen.unknowns)))
 

@@ -92,9 +92,8 @@ def _audit_rooms(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
             continue
         state, votes = api.get_room(room), [each for each in accepted.votes if each.room == room]
         ballots = [each for uid in state.participants for each in _read_own_ballots(api, room, uid)]
-        sealed = [ballot for ballot in ballots if ballot.round == "sealed"]
-        yield from _compare(f"ballot in {room} of", state.participants, (each.person for each in sealed))
-        if len(sealed) < len(state.participants):
+        yield from _compare(f"ballot in {room} of", state.participants, (each.person for each in ballots))
+        if len(ballots) < len(state.participants):
             absences = (each.json for each in api.stream_room_events(room) if each.kind == "absence")
             yield from (f"absent in {room}: {each['person']}, {each['reason']}" for each in absences)
         counted = {(each.person, state.labels.get(each.choice or "")) for each in ballots if each.own}

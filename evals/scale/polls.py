@@ -43,7 +43,7 @@ def measure_polls(checkout: Checkout, seed: int) -> dict[str, float]:
         ValueError: The study failed.
     """
     script, polls = (_BASELINE, _BASELINE_POLLS) if checkout.is_baseline else (_CURRENT, _POLLS)
-    study = {"title": "Polls", "population": {"kind": "random"}, "seed": abs(seed), "charter": {"mode": "poll"}}
+    study = {"title": "Polls", "population": {"kind": "random"}, "seed": abs(seed), "baseline": {"mode": "poll"}}
     with TemporaryDirectory() as folder:
         files = [Path(folder, f"{name}.yaml") for name in ("warm-up", "few", "many")]
         for file, rooms in zip(files, (_FEW_POLLS, _FEW_POLLS, _FEW_POLLS + polls), strict=True):

@@ -113,9 +113,9 @@ SELECT id FROM erased;
 
 -- name: room_configs
 SELECT id FROM event
-WHERE key = 'charter' AND starts_with(stream, 'room/')
-  AND (stream IN (SELECT stream FROM room_participant WHERE person = %(person)s) OR payload ->> 'opened_by' = %(person)s
-       OR 'project/' || (payload -> 'proposal' ->> 'project') = ANY(%(projects)s));
+WHERE kind = 'opened'
+  AND (stream IN (SELECT stream FROM room_participant WHERE person = %(person)s) OR payload -> 'config' ->> 'opened_by' = %(person)s
+       OR 'project/' || (payload -> 'config' -> 'proposal' ->> 'project') = ANY(%(projects)s));
 
 -- name: stream_events
 SELECT id FROM event WHERE stream = %(stream)s;
@@ -250,7 +250,9 @@ ON CONFLICT DO NOTHING;
 
 -- name: room_contributions
 SELECT id FROM event
-WHERE stream = ANY(%(rooms)s) AND %(person)s IN (payload ->> 'person', payload ->> 'speaker', payload ->> 'by');
+WHERE stream = ANY(%(rooms)s) AND (
+    %(person)s IN (payload ->> 'person', payload ->> 'speaker', payload ->> 'by', payload -> 'move' ->> 'speaker')
+    OR jsonb_path_query_array(payload, '$.*.person') ? %(person)s);
 
 -- name: files_by
 SELECT f.sha256 FROM upload_file f JOIN upload u ON u.id = f.upload WHERE u.person = %(person)s;

@@ -21,6 +21,17 @@ from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported
 from parley.events.project import ProjectEvent, SentencesWithheld
+from parley.events.room import (
+    BallotCast,
+    BallotsUnsealed,
+    CandidatesProposed,
+    MoveMade,
+    PoolBuilt,
+    PositionTaken,
+    RoomOpened,
+    VerdictReached,
+    VotesTallied,
+)
 from parley.events.twin import Disclosed, Recommended, TwinEvent
 from parley.identity import new_transaction
 from parley.journal import Draft, Episode, EpisodeKind, select, select_events
@@ -29,9 +40,10 @@ from parley.records import Fence
 
 K = EpisodeKind
 _UNPROJECTED = (Recommended, Disclosed, SentencesWithheld)
+_ProjectedRoomEvent = RoomOpened | PoolBuilt | BallotCast | BallotsUnsealed | MoveMade | VotesTallied | VerdictReached
 PROJECTED_KINDS: frozenset[str] = frozenset(
-    each.get_kind() for each in get_args(TwinEvent | ProjectEvent) if each not in _UNPROJECTED
-) | frozenset({K.CHARTER, K.POOL, K.BALLOT, K.UNSEALED, K.MOVE, K.REVISED, K.TALLY, K.VERDICT})
+    each.get_kind() for each in get_args(TwinEvent | ProjectEvent | _ProjectedRoomEvent) if each not in _UNPROJECTED
+)
 """The event kinds that get an outbox row."""
 
 _EVENT_COLUMNS = ("stream", "version", "kind", "key", "occurred_at", "recorded_at", "transaction_id", "payload")
@@ -265,18 +277,20 @@ class PostgresJournal:
         rows = await self._postgres.fetch_all("sessions_to_summarise")
         return [(person, session, last, turns) for person, session, last, turns in rows]
 
-    async def list_room_configs(self, *, undecided: bool = False, proposal: str | None = None) -> list[Episode]:
+    async def list_room_configs(
+        self, *, undecided: bool = False, proposal: str | None = None
+    ) -> list[Episode[RoomOpened]]:
         """List the configuration events that opened rooms, oldest first.
 
         Args:
             undecided: Only rooms without a verdict.
             proposal: Only the room of this proposal ID.
         """
-        return await self._query_events("room_configs", undecided=undecided, proposal=proposal)
+        return select(await self._query_events("room_configs", undecided=undecided, proposal=proposal), RoomOpened)
 
-    async def list_positions_awaiting_import(self) -> list[Episode]:
+    async def list_positions_awaiting_import(self) -> list[Episode[CandidatesProposed | PositionTaken]]:
         """List the positions taken during an import, in rooms that have not been asked to count again since."""
-        return await self._query_events("positions_awaiting_import")
+        return select(await self._query_events("positions_awaiting_import"), CandidatesProposed, PositionTaken)
 
     async def list_person_rooms(self, person: str, limit: int) -> list[str]:
         """List the addresses of a person's rooms in their current projects, newest first."""

@@ -1,6 +1,6 @@
 """Reads a project's context entries, earlier verdicts and open rooms from the journal."""
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from pydantic import Field
 
@@ -10,6 +10,7 @@ from parley.context import ContextValue
 from parley.events.project import NoteAdded
 from parley.journal import select
 from parley.records import Value
+from parley.verdicts import Verdict
 
 
 class ProjectNote(Value):
@@ -22,10 +23,11 @@ class ProjectNote(Value):
 
 
 class StoredVerdict(NamedTuple):
-    """A room's latest verdict event, the people who cast a secret ballot, and the labels of its plan's items."""
+    """A room's latest verdict with its journal ID, the people with a secret ballot, and its plan's item labels."""
 
     id: str
-    payload: dict[str, Any]
+    verdict: Verdict
+    question: str
     secret: list[str]
     plan_items: list[str]
 
@@ -54,7 +56,7 @@ class ContextStore:
         A rejected plan is no decision: "no" to one draft of "Nice" does not rule out Nice.
         """
         rows = await self._postgres.fetch_all("list_decisions", project=project, room=before_room, limit=limit)
-        return [StoredVerdict(*row) for row in reversed(rows)]
+        return [StoredVerdict(id, Verdict.model_validate(verdict), *rest) for id, verdict, *rest in reversed(rows)]
 
     async def list_open_rooms(self, project: str, limit: int) -> list[str]:
         """List the addresses of the rooms that are running or have no firm result, newest first."""

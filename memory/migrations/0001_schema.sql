@@ -298,7 +298,8 @@ CREATE FUNCTION queue_deliveries() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     INSERT INTO webhook_delivery (webhook, event, transaction_id)
     SELECT w.id, NEW.id, NEW.transaction_id FROM webhook w
-    WHERE w.project = NEW.payload ->> 'project'
+    WHERE w.project = (SELECT payload -> 'config' -> 'proposal' ->> 'project' FROM event
+                       WHERE stream = NEW.stream AND kind = 'opened')
       AND (w.person IS NULL OR EXISTS (SELECT FROM project_member m WHERE (m.project, m.person) = (w.project, w.person)))
     FOR KEY SHARE OF w
     ON CONFLICT DO NOTHING;
@@ -336,7 +337,7 @@ CREATE TABLE model_answer (
 CREATE INDEX event_feedback ON event (kind, stream, version) WHERE kind IN ('recommended', 'choice_made', 'corrected', 'answer_rated');
 CREATE INDEX event_recommendation ON event (key) WHERE kind = 'recommended';
 CREATE INDEX event_shared_vote ON event ((payload #>> '{decision,shared_in}')) WHERE kind = 'choice_made';
-CREATE INDEX event_unsealed ON event (recorded_at) WHERE key = 'unsealed';
+CREATE INDEX event_room_milestone ON event (kind, stream, version) WHERE kind IN ('opened', 'unsealed', 'verdict');
 
 -- Erasure receipts, pending work and tombstones.
 
@@ -439,10 +440,10 @@ CREATE TABLE model_ability (
 );
 
 -- Positions that a twin took while its person's files were still being read. Their rooms are counted again afterwards.
-CREATE INDEX event_importing ON event (stream) WHERE kind = 'position' AND payload ? 'importing';
+CREATE INDEX event_importing ON event (stream) WHERE kind IN ('candidates', 'position') AND payload @@ '$.*.importing == true';
 
 -- Every room looks up the earlier rooms of its project.
-CREATE INDEX event_project_room ON event ((payload -> 'proposal' ->> 'project'), recorded_at) WHERE key = 'charter';
+CREATE INDEX event_project_room ON event ((payload -> 'config' -> 'proposal' ->> 'project'), recorded_at) WHERE kind = 'opened';
 
 -- The A2A messages that changed something. `key` hashes the caller with the message ID, and `digest` the ID with the
 -- content. `task` is the room that the message opened or continued, and `context` the caller's conversation ID.
@@ -456,18 +457,18 @@ CREATE TABLE message_receipt (
 CREATE INDEX message_receipt_task ON message_receipt (task) WHERE context <> '';
 
 -- Everybody who has ever taken part in a room: those it opened with, and those who joined later.
-CREATE INDEX event_participation ON event ((payload ->> 'person'))
-    WHERE kind = 'submission' AND payload ->> 'kind' IN ('join', 'leave');
+CREATE INDEX event_participation ON event ((payload -> 'submission' ->> 'person'))
+    WHERE kind = 'submission' AND payload -> 'submission' ->> 'kind' IN ('join', 'leave');
 
 CREATE VIEW room_participant AS
 SELECT stream, person, (array_agg(takes_part ORDER BY version DESC))[1] AS is_current
 FROM (
     SELECT stream, version, person, true AS takes_part
-    FROM event, jsonb_array_elements_text(payload -> 'proposal' -> 'participants') AS person
-    WHERE key = 'charter' AND starts_with(stream, 'room/')
+    FROM event, jsonb_array_elements_text(payload -> 'config' -> 'proposal' -> 'participants') AS person
+    WHERE kind = 'opened'
     UNION ALL
-    SELECT stream, version, payload ->> 'person', payload ->> 'kind' = 'join'
-    FROM event WHERE kind = 'submission' AND payload ->> 'kind' IN ('join', 'leave')
+    SELECT stream, version, payload -> 'submission' ->> 'person', payload -> 'submission' ->> 'kind' = 'join'
+    FROM event WHERE kind = 'submission' AND payload -> 'submission' ->> 'kind' IN ('join', 'leave')
 ) AS change
 GROUP BY stream, person;
 
@@ -573,7 +574,7 @@ BEGIN
     RETURN NULL;
 END $$;
 CREATE TRIGGER queue_room_notifications AFTER INSERT ON event FOR EACH ROW
-    WHEN (NEW.kind IN ('charter', 'waiting', 'waited', 'submission', 'verdict', 'action') AND NEW.stream LIKE 'room/%')
+    WHEN (NEW.kind IN ('opened', 'waiting', 'waited', 'submission', 'verdict', 'action') AND NEW.stream LIKE 'room/%')
     EXECUTE FUNCTION queue_room_notifications();
 
 CREATE FUNCTION notify_invited_person() RETURNS trigger LANGUAGE plpgsql AS $$

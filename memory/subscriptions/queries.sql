@@ -11,8 +11,8 @@ SELECT person FROM calendar_feed WHERE sha256 = %(sha256)s;
 -- name: feed_rooms
 SELECT e.stream
 FROM stream s
-JOIN event e ON e.stream = s.address AND e.key = 'charter'
-JOIN project_member m ON m.project = e.payload -> 'proposal' ->> 'project' AND m.person = %(person)s
+JOIN event e ON e.stream = s.address AND e.kind = 'opened'
+JOIN project_member m ON m.project = e.payload -> 'config' -> 'proposal' ->> 'project' AND m.person = %(person)s
 WHERE starts_with(s.address, 'room/')
   AND e.stream IN (SELECT stream FROM room_participant WHERE person = %(person)s AND is_current)
 ORDER BY e.recorded_at DESC, e.stream

@@ -9,7 +9,7 @@ from negotiation.journal import RoomJournal
 from negotiation.tally.inputs import TallyInput
 from parley.context import ContextSource, ProjectContext
 from parley.context_checks import list_violations
-from parley.journal import EpisodeKind
+from parley.events.room import ConcessionsCounted, ContextRead
 from parley.proposals import Proposal
 
 
@@ -40,7 +40,8 @@ class RoundContext:
     async def load(self) -> None:
         """Read the context again if it has changed, unless a twin has already answered in this round."""
         journal, history = self.journal, self.journal.history
-        if self.project is None or any(map(journal.keys, ("candidates:", "position:", "pool", "version:"))):
+        record = history.current
+        if self.project is None or record.candidates or record.positions or record.pool or record.versions:
             return
         proposal = history.get_config(history.current).proposal
         sources = await self.project.load_sources(proposal.project, proposal.question, proposal.room)
@@ -48,12 +49,12 @@ class RoundContext:
             sources = [each for each in sources if each.quote.rpartition(VERDICT_SEPARATOR)[2] not in ("yes", "no")]
         known, names = proposal.project_context, {issue.name for issue in proposal.issues}
         is_stale = known.digest != compute_digest(proposal, sources) or (known.fallback and history.current.number > 1)
-        if (is_stale or any(set(rule.issues) - names for rule in known.rules)) and not journal.keys("context:"):
+        if (is_stale or any(set(rule.issues) - names for rule in known.rules)) and record.context is None:
             await self._write(await self.project.reader.read(proposal, sources))
         if not (history.completed_rounds or history.concessions) and (
             counts := await self.project.count_concessions(proposal)
         ):
-            await journal.write(EpisodeKind.CONCESSIONS, "concessions", {"rooms": dict(counts)})
+            await journal.write(ConcessionsCounted(rooms=dict(counts)))
 
     async def judge_new_options(self) -> None:
         """Have the LLM judge the candidates that were proposed since the context was read, if any rule needs it."""
@@ -69,5 +70,4 @@ class RoundContext:
 
     async def _write(self, context: ProjectContext) -> None:
         if context != self.journal.history.get_context():
-            key = f"context:{len(self.journal.keys('context:')) + 1}"
-            await self.journal.write(EpisodeKind.PROJECT_CONTEXT, key, context.model_dump(mode="json"))
+            await self.journal.write(ContextRead(context=context))

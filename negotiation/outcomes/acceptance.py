@@ -3,11 +3,12 @@
 from collections.abc import Collection
 from itertools import takewhile
 
-from negotiation.history import RoomHistory, RoundRecord
 from negotiation.people.submissions import NO, YES
+from negotiation.state import RoomHistory, RoundRecord
 from negotiation.tally.explanation import describe_alternative, describe_pending, format_result, state_outcome
 from parley.identity import derive_id
 from parley.outcomes import PendingCheck, Question
+from parley.rooms.submissions import ConfirmationAnswer
 from parley.verdicts import Certificate, RoundResult, Verdict
 
 
@@ -23,7 +24,9 @@ def keep_accepted(history: RoomHistory, counted: Verdict, members: Collection[st
     if accepted is None or counted.outcome == "cancelled" or not _is_change(accepted, counted):
         return counted
     questions = _ask_to_change(history, accepted, counted, members)
-    given = {each.question: each.confirms for each in history.get_submissions(history.current).values()}
+    given = {
+        each.question: each.confirms for each in history.get_submissions(history.current).select(ConfirmationAnswer)
+    }
     answers = [given.get(each.id) for each in questions]
     config = history.get_config(history.current)
     needed = len(answers) // 2 + 1 if config.is_large else max(1, len(answers))
@@ -63,9 +66,14 @@ def _find_accepted(history: RoomHistory) -> Verdict | None:
     for record in reversed(history.completed_rounds):
         if not _identify(record.verdict):
             break
-        if record.events["verdict"].version < history.action.version:
+        if _precedes_action(record, history):
             return history.completed_rounds[-1].verdict
     return None
+
+
+def _precedes_action(record: RoundRecord, history: RoomHistory) -> bool:
+    verdict, action = record.verdict_episode, history.action
+    return verdict is not None and action is not None and verdict.version < action.version
 
 
 def _is_change(accepted: Verdict, counted: Verdict) -> bool:
@@ -126,8 +134,7 @@ def _ask_to_change(
 
 def _list_required_at_acceptance(history: RoomHistory) -> set[str]:
     """Making these people optional afterwards must not take away their say."""
-    assert history.action is not None
-    *_, record = (each for each in history.completed_rounds if each.events["verdict"].version < history.action.version)
+    *_, record = (each for each in history.completed_rounds if _precedes_action(each, history))
     config = history.get_config(record)
     return set(config.proposal.participants) - set(config.optional)
 

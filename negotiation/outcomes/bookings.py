@@ -5,9 +5,9 @@ from collections.abc import Collection, Iterator, Sequence
 from datetime import time, timedelta
 from zoneinfo import ZoneInfo
 
-from negotiation.history import RoomHistory, RoundRecord
 from negotiation.options.opinions import Opinions
 from negotiation.people.mandate import build_mandates
+from negotiation.state import RoomHistory, RoundRecord
 from parley.ballots import SealedPosition
 from parley.events.twin import TimeBooked
 from parley.identity import is_pseudonym, sanitize_title, twin_address
@@ -88,7 +88,7 @@ class _Decision:
             return {}
         if not (parts := list(self._list_timed_parts())):
             return {}
-        positions, bookings = self._record.read(SealedPosition, "position:"), dict[str, Booking]()
+        positions, bookings = self._record.positions, dict[str, Booking]()
         opinions = self._apply_votes(positions)
         overruled = self._history.list_overruled(self._record, self._verdict)
         for person in (each for each in proposal.participants if not is_pseudonym(each) and each not in overruled):

@@ -2,10 +2,21 @@
 
 from collections.abc import Collection
 
-from negotiation.history import RoomHistory, RoundRecord
-from negotiation.people.submissions import SIGNED_KINDS, Submission
-from parley.ballots import SealedBallot, SealedPosition, SealedStance
+from negotiation.state import RoomHistory, RoundRecord
+from parley.ballots import SealedPosition, SealedStance
 from parley.proposals import format_option
+from parley.rooms.submissions import (
+    ApprovalAnswer,
+    AttendanceChanged,
+    CandidateAnswer,
+    ConfirmationAnswer,
+    GroupSizeChanged,
+    Joined,
+    ProfileChanged,
+    Submission,
+    Vote,
+    is_signed,
+)
 from parley.verdicts import Verdict
 
 _CAUSES = {
@@ -66,13 +77,17 @@ def can_recount_incrementally(history: RoomHistory) -> bool:
     bound = {move.speaker for move in last.moves if move.term}
 
     def is_personal(submission: Submission) -> bool:
-        match submission.kind:
-            case "vote" | "answer":
-                return not (submission.proposed or (bound and submission.confirms is not None))
-            case "memory":
-                return submission.person not in bound
-            case kind:
-                return kind in ("optional", "required", "expect") or (kind == "join" and not depends_on_size)
+        match submission:
+            case Vote() | CandidateAnswer():
+                return not submission.proposed
+            case ConfirmationAnswer():
+                return not bound
+            case ProfileChanged(person=person):
+                return person not in bound
+            case Joined():
+                return not depends_on_size
+            case _:
+                return isinstance(submission, ApprovalAnswer | AttendanceChanged | GroupSizeChanged)
 
     known = history.get_submissions(last)
     new = [each for id, each in history.get_submissions().items() if id not in known]
@@ -94,9 +109,7 @@ def describe_recount(
     config, known = history.get_config(current), history.get_submissions(last)
     causes = dict.fromkeys(
         _CAUSES[each.kind].format(
-            config.format_names([each.person or ""])
-            if each.person in visible or each.kind in SIGNED_KINDS
-            else "somebody"
+            config.format_names([each.person or ""]) if each.person in visible or is_signed(each) else "somebody"
         )
         for id, each in history.get_submissions(current).items()
         if id not in known
@@ -120,7 +133,7 @@ def _describe_score_changes(
 ) -> list[str]:
     config = history.get_config(current)
     labels = {option.id: format_option(option, config.proposal.issues) for option in current.options}
-    before, now = (record.read(SealedBallot, "ballot:sealed:") for record in (last, current))
+    before, now = last.sealed_ballots, current.sealed_ballots
     return [
         f"{config.format_names([person])} on {labels[new.option]}: from {_format_score(old)} to {_format_score(new)}."
         for person in sorted(before.keys() & now.keys() & set(visible))

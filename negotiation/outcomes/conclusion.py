@@ -1,6 +1,6 @@
 """Build the verdict of a round from its parts."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from negotiation.options.opinions import Opinions
 from negotiation.options.subsets import select_members
@@ -10,7 +10,7 @@ from negotiation.outcomes.provisional import Confirmations
 from negotiation.outcomes.questions import select_questions
 from negotiation.outcomes.terms import settle_terms
 from negotiation.people.approvals import Approvals
-from negotiation.people.submissions import Submission
+from negotiation.people.submissions import Submissions
 from negotiation.tally.certificate import build_certificate, tally_ballots
 from negotiation.tally.explanation import explain_verdict
 from negotiation.tally.inputs import TallyInput
@@ -22,7 +22,7 @@ from parley.questions.subset import SubsetIssue
 from parley.verdicts import RoundResult, Verdict
 
 
-def build_verdict(inputs: TallyInput, submissions: Mapping[str, Submission]) -> Verdict:
+def build_verdict(inputs: TallyInput, submissions: Submissions) -> Verdict:
     """Tally a round and add its outcome, remedy, provisional status and follow-up questions.
 
     Args:
@@ -36,7 +36,6 @@ def build_verdict(inputs: TallyInput, submissions: Mapping[str, Submission]) -> 
     context = _cite_context(inputs, chosen)
     confirmations = Confirmations(inputs, ending, submissions)
     pending = (*terms.pending, *confirmations.list_pending(context))
-    answered = {each.question for each in submissions.values()}
     result = RoundResult(
         outcome=ending.outcome,
         winner=ending.winner,
@@ -45,7 +44,7 @@ def build_verdict(inputs: TallyInput, submissions: Mapping[str, Submission]) -> 
         provisional=bool(pending),
         pending=pending,
         without_opinion=ending.without_opinion,
-        questions=select_questions(inputs, ending, confirmations.list_questions(), answered),
+        questions=select_questions(inputs, ending, confirmations.list_questions(), submissions.answered_questions),
         members=_list_members(inputs, ending.winner) if ending.winner else (),
         remedy=find_remedy(inputs) if ending.outcome == tally.outcome == "all_vetoed" else None,
         subgroups=ending.subgroups,

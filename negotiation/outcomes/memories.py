@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from itertools import pairwise
 
-from negotiation.history import RoomHistory
+from negotiation.state import RoomHistory
 from negotiation.tally.explanation import state_outcome
 from parley.events.twin import Retracted, VerdictRemembered
 from parley.identity import is_pseudonym, twin_address
@@ -47,6 +47,6 @@ def build_verdict_memories(history: RoomHistory, verdict: Verdict, members: Coll
 def _list_changes(history: RoomHistory, verdict: Verdict) -> list[bool]:
     """Return, for each verdict after the first, whether it replaces the twins' memories."""
     rounds = [*history.completed_rounds, history.current]
-    verdicts = [*(each.events["verdict"].payload for each in rounds[:-1]), verdict.model_dump(mode="json")]
-    results = [[each.get(name) for name in ("outcome", "winner", "provisional", "subgroups")] for each in verdicts]
+    verdicts = [each.verdict or verdict for each in rounds]
+    results = [(each.outcome, each.winner, each.provisional, each.subgroups) for each in verdicts]
     return [old != new or not x.is_incremental for (old, new), x in zip(pairwise(results), rounds[1:], strict=True)]

@@ -3,12 +3,12 @@
 A room knows a constraint only by its evidence ID, so nothing here can name a need.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 
 from negotiation.options.opinions import Opinions
 from negotiation.outcomes.classification import Ending
 from negotiation.people.mandate import build_mandates
-from negotiation.people.submissions import NO, YES, Submission, format_refusal, has_confirmed_context
+from negotiation.people.submissions import NO, YES, Submissions, format_refusal
 from negotiation.tally.explanation import PENDING_SENTENCES
 from negotiation.tally.inputs import TallyInput
 from parley.context import ContextCheck
@@ -30,7 +30,7 @@ _QUESTION_HINTS: dict[PendingReason, str] = {
 class Confirmations:
     """The parts of a round's result that people have yet to confirm. `submissions` are by journal ID."""
 
-    def __init__(self, inputs: TallyInput, ending: Ending, submissions: Mapping[str, Submission]) -> None:
+    def __init__(self, inputs: TallyInput, ending: Ending, submissions: Submissions) -> None:
         self._inputs, self._ending, self._submissions = inputs, ending, submissions
         self._opinions = Opinions(inputs.proposal, inputs.positions)
         self._ballots = {ballot.person: ballot for ballot in inputs.ballots}
@@ -48,7 +48,7 @@ class Confirmations:
                         yield PendingCheck(kind=reason, person=person)
         if self._inputs.config.unused and (self._ending.winner or self._ending.subgroups):
             yield PendingCheck(kind="unused")
-        if any(each.status == "unknown" for each in context) and not has_confirmed_context(self._submissions.values()):
+        if any(each.status == "unknown" for each in context) and not self._submissions.has_confirmed_context:
             yield PendingCheck(kind="context")
 
     def list_questions(self) -> list[Question]:

@@ -6,7 +6,7 @@ from itertools import chain, islice
 from negotiation.options.opinions import Opinions
 from negotiation.outcomes.classification import Ending
 from negotiation.people.mandate import ACCEPTED_SCORE, infer_ballot
-from negotiation.people.submissions import MAX_SCORE, NO, YES
+from negotiation.people.submissions import NO, YES
 from negotiation.tally.inputs import TallyInput
 from negotiation.voting.registry import select_winner
 from negotiation.voting.rules import TieBreaker, build_matrix
@@ -16,6 +16,7 @@ from parley.options import NO_OPINION, Candidate, Option
 from parley.outcomes import Question
 from parley.proposals import Proposal, format_option
 from parley.questions import Issue
+from parley.rooms.submissions import MAX_SCORE
 
 MAX_QUESTIONS = 3
 _MAX_RIVALS = 3  # runners-up that are tested against the winner

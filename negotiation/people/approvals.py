@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable, Sequence
 
-from negotiation.people.submissions import Submission
 from parley.ballots import Move
 from parley.identity import derive_id
+from parley.rooms.submissions import ConfirmationAnswer, Submission
 from parley.terms import Claim, Commitment
 
 
@@ -17,7 +17,7 @@ class Approvals:
     """The latest answer of each person about each claim and commitment. `submissions` are oldest first."""
 
     def __init__(self, submissions: Iterable[Submission]) -> None:
-        self._answers = {(x.person or "", x.question): x.confirms for x in submissions if x.confirms is not None}
+        self._answers = {(x.person, x.question): x.confirms for x in submissions if isinstance(x, ConfirmationAnswer)}
 
     def find_answer(self, term: Claim | Commitment, person: str) -> bool | None:
         """Return the person's answer, or None if they have not given one."""

@@ -5,7 +5,6 @@ from typing import Literal
 
 from pydantic import Field
 
-from negotiation.people.submissions import MAX_SCORE, Mark, Submission
 from parley.ballots import SealedStance
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
@@ -14,6 +13,7 @@ from parley.proposals import Proposal
 from parley.questions import Issue, IssueKind
 from parley.questions.time import TimeIssue
 from parley.records import Value
+from parley.rooms.submissions import MAX_SCORE, Mark, Vote
 
 BallotAnswer = Literal["yes", "if_need_be", "no"]
 type Stances = Mapping[tuple[str, str], SealedStance]
@@ -79,7 +79,7 @@ class BallotForm:
             for issue in self.issues
         ]
 
-    def parse(self, answers: Mapping[str, Mapping[str, BallotAnswer]], ideas: Mapping[str, str]) -> Submission:
+    def parse(self, answers: Mapping[str, Mapping[str, BallotAnswer]], ideas: Mapping[str, str]) -> Vote:
         """Convert a filled form to a vote. Rows without an answer are left to the twin.
 
         Args:
@@ -107,7 +107,7 @@ class BallotForm:
             idea = next(same, Candidate(id=label.lower()[:128], label=label))
             proposed[name] = (idea,)
             marks += _mark(extendable[name], idea.id, MAX_SCORE)
-        return Submission(kind="vote", person=self._person, marks=tuple(marks), proposed=proposed)
+        return Vote(person=self._person, marks=tuple(marks), proposed=proposed)
 
     def _accepts_ideas(self, issue: Issue) -> bool:
         return issue.name in self._open and issue.takes_ideas

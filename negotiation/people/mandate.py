@@ -1,10 +1,10 @@
 """Apply a person's own input and their twin's autonomy level to the twin's position and ballot."""
 
-from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 
 from negotiation.options.opinions import Opinions
-from negotiation.people.submissions import Mark, Submission
+from negotiation.people.own_input import OwnInput, OwnMark
+from negotiation.people.submissions import Submissions, Target
 from parley.ballots import IssueStance, SealedBallot, SealedPosition, SealedStance, Veto
 from parley.disclosure import OWN_VOTE_REASON
 from parley.options import NO_OPINION, Candidate, Option
@@ -22,7 +22,7 @@ class Mandate:
     Args:
         person: The person's ID.
         terms: The room's electorate and autonomy levels.
-        submissions: Everybody's submissions by journal ID, oldest first.
+        submissions: Those that the round includes.
 
     Attributes:
         has_input: The person has voted or answered about a candidate or an option.
@@ -30,47 +30,22 @@ class Mandate:
         may_negotiate: The twin may propose, trade, accept and use a delegation without asking.
     """
 
-    def __init__(self, person: str, terms: RoomTerms, submissions: Mapping[str, Submission]) -> None:
+    def __init__(self, person: str, terms: RoomTerms, submissions: Submissions) -> None:
         self._person = person
-        own = {
-            id: each for id, each in submissions.items() if each.person == person and each.kind in ("vote", "answer")
-        }
-        latest = {each.question: id for id, each in own.items()}
-        current = {id: each for id, each in own.items() if latest[each.question] == id}
-        marks = [((mark.issue, mark.candidate), (mark, id)) for id, each in current.items() for mark in each.marks]
-        self._cleared = defaultdict[tuple[str, str], set[str]](set)
-        self._marks: dict[tuple[str, str], tuple[Mark, str]] = {}
-        self._answers: dict[tuple[str, str], tuple[Mark, str]] = {}
-        for key, (mark, id) in marks:
-            if mark.says == "fine" and mark.outdated:
-                continue
-            if mark.says == "fine":
-                self._cleared[key].update(mark.evidence or (mark.despite,))
-            if mark.says != "fine" or not mark.evidence:  # that an option is safe says nothing about liking it
-                self._marks[key] = mark, id
-                if mark.says in ("fine", "impossible"):
-                    self._answers[key] = mark, id
-        self._scores = {option: (score, id) for id, each in current.items() for option, score in each.scores.items()}
-        kinds = [
-            each.kind for each in submissions.values() if each.person == person and each.kind in ("vote", "memory")
-        ]
-        self._learned_since_vote = "vote" in kinds and kinds[-1] == "memory"
-        self._has_outdated_scores = any(each.scores and each.outdated for each in current.values())
-        self.has_input = bool(marks or self._scores)
-        approves = next((each.approves for each in current.values() if each.approves is not None), None)
-        voted = bool(self._scores) or any(mark.says in ("chosen", "scored") for mark, _ in self._marks.values())
-        autonomy = "decide" if voted or approves else terms.get_autonomy(person)
-        self.is_awaited = (
-            terms.is_elector(person) and autonomy != "decide" and approves is None and person not in terms.optional
-        )
-        self.may_negotiate = terms.is_elector(person) and terms.get_autonomy(person) == "decide"
-        self._ignores_scores = not terms.is_elector(person) or autonomy == "advise" or (approves is False and not voted)
+        self._own = own = OwnInput(person, submissions)
+        is_elector, granted = terms.is_elector(person), terms.get_autonomy(person)
+        autonomy = "decide" if own.has_voted or own.approves else granted
+        has_refused = own.approves is False and not own.has_voted
+        self.has_input = own.is_given
+        self.is_awaited = is_elector and autonomy != "decide" and own.approves is None and person not in terms.optional
+        self.may_negotiate = is_elector and granted == "decide"
+        self._ignores_scores = not is_elector or autonomy == "advise" or has_refused
         self._is_predicted = self._ignores_scores or autonomy == "ask_first"
 
     @property
     def is_unrestricted(self) -> bool:
         """Whether the twin's scores count unchanged."""
-        return not (self._marks or self._scores or self._is_predicted)
+        return not (self._own.marks or self._own.scores or self._is_predicted)
 
     def has_cleared(self, option: str, issue: str, candidate: str, evidence: str) -> bool:
         """Return whether the person accepted this candidate despite a constraint ID or `PendingReason`.
@@ -83,10 +58,8 @@ class Mandate:
             candidate: The candidate's ID.
             evidence: The constraint's evidence ID, or a `PendingReason`.
         """
-        favoured = option in self._scores and self._scores[option][0] > NO_OPINION
-        favoured = favoured and not self._has_outdated_scores
-        by_vote = not self._learned_since_vote and (favoured or self._consents_to((issue, candidate)))
-        return by_vote or evidence in self._cleared[issue, candidate]
+        by_vote = self._own.consents_to(option, (issue, candidate)) and not self._own.has_learned_since_vote
+        return by_vote or evidence in self._own.cleared[issue, candidate]
 
     def apply_to_position(self, original: SealedPosition, proposal: Proposal) -> SealedPosition:
         """Return the twin's position with the person's own input and the autonomy level applied."""
@@ -116,14 +89,12 @@ class Mandate:
         if self.is_unrestricted and not self.has_input:
             return original
         by_id = {option.id: option for option in options}
-        effective = (self._reconcile(each, by_id[each.option], opinions) for each in original.stances)
-        stances = tuple(
-            self._apply_autonomy(self._apply_option_score(each)).model_copy(
-                update={"joint_constraints": twin_stance.joint_constraints}
-            )
-            for each, twin_stance in zip(effective, original.stances, strict=True)
-        )
-        return original.model_copy(update={"stances": stances, "own": self.has_input, "predicted": self._is_predicted})
+        stances = []
+        for twin_stance in original.stances:
+            stance = self._reconcile(twin_stance, by_id[twin_stance.option], opinions)
+            stance = self._apply_autonomy(self._apply_option_score(stance))
+            stances.append(stance.replace(joint_constraints=twin_stance.joint_constraints))
+        return original.replace(stances=stances, own=self.has_input, predicted=self._is_predicted)
 
     def _allow_absence(self, stance: SealedStance, issue: Issue, proposal: Proposal) -> SealedStance:
         """An optional person's own "no" to a time only means that they will not come."""
@@ -131,61 +102,58 @@ class Mandate:
         stays_away = is_own and issue.decides_time and proposal.may_miss(self._person, issue)
         return stance.model_copy(update={"veto": None}) if stays_away else stance
 
-    def _favours(self, key: tuple[str, str]) -> bool:
-        mark = self._marks[key][0] if key in self._marks else None
-        return mark is not None and mark.says in ("chosen", "scored") and mark.score > NO_OPINION
-
-    def _is_outdated(self, key: tuple[str, str]) -> bool:
-        return key in self._marks and self._marks[key][0].outdated
-
-    def _consents_to(self, key: tuple[str, str]) -> bool:
-        return self._favours(key) and not self._is_outdated(key)
-
     def _outlasts_vote(self, stance: SealedStance) -> bool:
         """Whether a veto is a booking, or may be newer than the person's own vote. It stands until they answer."""
-        return stance.veto is not None and (stance.veto.booked or (self._learned_since_vote and stance.veto.late))
+        return stance.veto is not None and (
+            stance.veto.booked or (self._own.has_learned_since_vote and stance.veto.late)
+        )
 
     def _reconcile(self, twin_stance: SealedStance, option: Option, opinions: Opinions) -> SealedStance:
         """Apply the person's marks, and keep what the twin holds against the option as a whole, such as its price."""
         implied = _infer_stance(self._person, opinions, option)
         keys = [(choice.issue, each.id) for choice in option.choices for each in choice.candidates]
-        if implied.veto or (any(map(self._favours, keys)) and not any(map(self._is_outdated, keys))):
+        if implied.veto or (any(map(self._own.favours, keys)) and not any(map(self._own.is_outdated, keys))):
             return implied
-        if twin_stance.veto and any(self._favours(key) and self._is_outdated(key) for key in keys):
+        if twin_stance.veto and any(self._own.favours(key) and self._own.is_outdated(key) for key in keys):
             twin_stance = twin_stance.add_unknown_constraints([twin_stance.veto.evidence_id])
-        twin_stance = _clear(twin_stance, {id for key in keys for id in self._cleared[key]}, implied.score)
-        effective = implied if self._marks and not twin_stance.veto else twin_stance
+        twin_stance = _clear(twin_stance, {id for key in keys for id in self._own.cleared[key]}, implied.score)
+        effective = implied if self._own.marks and not twin_stance.veto else twin_stance
         return effective.add_unknown_constraints((*twin_stance.unknown_constraints, *implied.unknown_constraints))
 
     def _apply_option_score(self, stance: SealedStance) -> SealedStance:
-        if stance.option not in self._scores or self._outlasts_vote(stance):
+        own = self._own.scores.get(stance.option)
+        if own is None or self._outlasts_vote(stance):
             return stance
-        scored = _apply_score(stance, *self._scores[stance.option])
-        return _keep_constraints(stance, scored) if self._has_outdated_scores else scored
+        scored = _apply_score(stance, own.score, own.evidence_id)
+        return _keep_constraints(stance, scored) if own.is_outdated else scored
 
     def _resolve_stance(self, issue: Issue, candidate: Candidate, opinions: Opinions) -> SealedStance:
         stance = opinions.find_stance(self._person, issue.name, candidate.id) or _make_neutral_stance(candidate.id)
         key = issue.name, candidate.id
-        overruled = (self._outlasts_vote(stance) or self._is_outdated(key)) and self._favours(key)
-        if overruled and stance.veto:
+        is_veto_in_doubt = self._own.favours(key) and (self._outlasts_vote(stance) or self._own.is_outdated(key))
+        if is_veto_in_doubt and stance.veto:
             stance = stance.add_unknown_constraints([stance.veto.evidence_id])
-        stance = _clear(stance, self._cleared[issue.name, candidate.id], NO_OPINION)
-        if overruled and stance.veto:
+        stance = _clear(stance, self._own.cleared[key], NO_OPINION)
+        if is_veto_in_doubt and stance.veto:
             return stance
         for name in (candidate.id, candidate.label.lower()):  # what a person proposed may stand under a twin's id
-            if (issue.name, name) in self._answers:  # a later score does not take back whether it is possible
-                stance = _apply_mark(stance, *self._answers[issue.name, name])
-            if (issue.name, name) in self._marks:
-                marked = _apply_mark(stance, *self._marks[issue.name, name])
-                if self._is_outdated((issue.name, name)) and not marked.veto:
-                    marked = _keep_constraints(stance, marked)
-                if self._learned_since_vote and not (stance.veto or marked.veto):
-                    marked = marked.add_unknown_constraints(stance.unknown_constraints)
-                return self._apply_autonomy(marked)
-        passed_over = any(mark.issue == issue.name and mark.says == "chosen" for mark, _ in self._marks.values())
+            if (issue.name, name) in self._own.marks:
+                return self._apply_autonomy(self._apply_marks(stance, (issue.name, name)))
+        passed_over = self._own.has_chosen_in(issue.name)
         if passed_over and not issue.picks_several and stance.score > NO_OPINION:
             stance = stance.model_copy(update={"score": NO_OPINION, "reasons": ()})
         return self._apply_autonomy(stance)
+
+    def _apply_marks(self, stance: SealedStance, target: Target) -> SealedStance:
+        """A mark settles no constraint that may be newer than the mark, or that concerns a later edit."""
+        if target in self._own.possibilities:
+            stance = _apply_mark(stance, self._own.possibilities[target])
+        marked = _apply_mark(stance, self._own.marks[target])
+        if marked.veto:
+            return marked
+        if self._own.is_outdated(target) or (self._own.has_learned_since_vote and not stance.veto):
+            return _keep_constraints(stance, marked)
+        return marked
 
     def _apply_autonomy(self, stance: SealedStance) -> SealedStance:
         """Neutralise a score or mark it as predicted. Vetoes and unknown constraints are always kept."""
@@ -194,14 +162,9 @@ class Mandate:
         return stance.model_copy(update={"predicted": True}) if self._is_predicted else stance
 
 
-def build_mandates(
-    people: Iterable[str], terms: RoomTerms, submissions: Mapping[str, Submission]
-) -> dict[str, Mandate]:
-    """Return each person's mandate, in one pass over everybody's `submissions`."""
-    own = defaultdict[str | None, dict[str, Submission]](dict)
-    for id, submission in submissions.items():
-        own[submission.person][id] = submission
-    return {person: Mandate(person, terms, own[person]) for person in people}
+def build_mandates(people: Iterable[str], terms: RoomTerms, submissions: Submissions) -> dict[str, Mandate]:
+    """Return each person's mandate."""
+    return {person: Mandate(person, terms, submissions) for person in people}
 
 
 def _make_neutral_stance(option: str) -> SealedStance:
@@ -224,8 +187,9 @@ def _clear(stance: SealedStance, cleared: set[str], score: float) -> SealedStanc
     return stance.model_copy(update={"unknown_constraints": unknown})
 
 
-def _apply_mark(stance: SealedStance, mark: Mark, evidence: str) -> SealedStance:
+def _apply_mark(stance: SealedStance, own: OwnMark) -> SealedStance:
     """Apply a mark. "Fine" settles no constraint that the person was not asked about."""
+    mark, evidence = own.mark, own.evidence_id
     if mark.says == "impossible":
         veto = Veto(kind="dealbreaker", evidence_id=evidence, reason=OWN_VOTE_REASON)
         return _make_own_stance(stance.option, 0, evidence).model_copy(update={"veto": veto})
@@ -253,9 +217,7 @@ def _apply_score(stance: SealedStance, score: float, evidence: str) -> SealedSta
 def infer_ballot(person: str, opinions: Opinions, options: Sequence[Option]) -> SealedBallot:
     """Derive a sealed ballot from the person's stances on candidates, using their issue weights."""
     ordered = sorted(options, key=lambda option: option.id)
-    return SealedBallot(
-        person=person, round="sealed", stances=tuple(_infer_stance(person, opinions, each) for each in ordered)
-    )
+    return SealedBallot(person=person, stances=tuple(_infer_stance(person, opinions, each) for each in ordered))
 
 
 def _infer_stance(person: str, opinions: Opinions, option: Option) -> SealedStance:

@@ -1,38 +1,45 @@
 """Changes to who takes part in a room. Each is a submission, so that earlier rounds keep their participants."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from functools import reduce
-from itertools import groupby
 
-from negotiation.people.submissions import Submission
 from parley.errors import RequestError
-from parley.journal import Episode, EpisodeKind
+from parley.events.room import RoomOpened, Submitted
+from parley.journal import Episode, select
 from parley.options import Candidate
 from parley.proposals import MAX_SMALL_ROOM
 from parley.questions import Issue
 from parley.rooms.config import MAX_PARTICIPANTS, RoomConfig
+from parley.rooms.submissions import AttendanceChanged, GroupSizeChanged, IssuesReviewed, Joined, Left, Submission
 
-_CONFIG_KINDS = ("understanding", "join", "leave", "expect", "optional", "required")
+_ConfigChange = IssuesReviewed | GroupSizeChanged | AttendanceChanged | Left
 
 
 def apply_submissions(config: RoomConfig, submissions: Iterable[Submission]) -> RoomConfig:
     """Return the configuration after these submissions. One that lost a race and no longer applies has no effect."""
-    changes = (each for each in submissions if each.kind in _CONFIG_KINDS)
-    for kind, group in groupby(changes, key=lambda each: each.kind):
-        run = list(group)
-        config = _apply_joins(config, run) if kind == "join" else reduce(_apply_change, run, config)
-    return config
+    joins: list[Joined] = []  # applied together, because each change of the participants rebuilds the proposal
+    for submission in submissions:
+        if isinstance(submission, Joined):
+            joins.append(submission)
+        elif isinstance(submission, _ConfigChange):
+            config = _apply_change(_apply_joins(config, joins), submission)
+            joins = []
+    return _apply_joins(config, joins)
 
 
-def _apply_joins(config: RoomConfig, joins: Iterable[Submission]) -> RoomConfig:
+def _apply_joins(config: RoomConfig, joins: Sequence[Joined]) -> RoomConfig:
+    if not joins:
+        return config
     people, optional, seats = set(config.proposal.participants), set(config.optional), _count_seats(config)
     names, electorate = dict(config.names), list(config.electorate)
     for join in joins:
-        if (person := join.person) and person not in people and len(people) < seats:
-            electorate += [person] if electorate and person not in names else []
-            names[person] = join.name
-            people.add(person)
-            (optional.add if join.optional else optional.discard)(person)
+        if join.person in people or len(people) >= seats:
+            continue
+        if electorate and join.person not in names:
+            electorate.append(join.person)
+        names[join.person] = join.name
+        people.add(join.person)
+        if join.optional:
+            optional.add(join.person)
     vetoes = "any" if config.veto_policy == "any" else config.vetoes  # growing large must not weaken a veto
     joined = config.model_copy(update={"names": names, "electorate": (*electorate,), "vetoes": vetoes})
     return _set_participants(joined, people, optional)
@@ -45,20 +52,23 @@ def _count_seats(config: RoomConfig) -> int:
     return MAX_PARTICIPANTS
 
 
-def _apply_change(config: RoomConfig, change: Submission) -> RoomConfig:
-    if change.kind == "understanding":
-        return config.apply_review(change.issues)
-    people, person = set(config.proposal.participants), change.person or ""
-    if change.kind == "expect":
-        return config.model_copy(update={"expected": change.expected})
-    optional = {*config.optional, person} if change.kind == "optional" else {*config.optional} - {person}
-    if change.kind in ("optional", "required") and person in people:
-        return _set_participants(config, people, optional)
-    if change.kind == "leave" and person in people and config.electors != (person,):
-        if config.expected == len(config.electors) and config.is_elector(person):
-            config = config.model_copy(update={"expected": max(2, len(config.electors) - 1)})
-        return _set_participants(config, people - {person}, optional)
-    return config
+def _apply_change(config: RoomConfig, change: _ConfigChange) -> RoomConfig:
+    people, optional = set(config.proposal.participants), set(config.optional)
+    match change:
+        case IssuesReviewed(issues=issues):
+            return config.apply_review(issues)
+        case GroupSizeChanged(expected=expected):
+            return config.replace(expected=expected)
+        case AttendanceChanged(kind="optional", person=person) if person in people:
+            return _set_participants(config, people, optional | {person})
+        case AttendanceChanged(kind="required", person=person) if person in people:
+            return _set_participants(config, people, optional - {person})
+        case Left(person=person) if person in people and config.electors != (person,):
+            if config.expected == len(config.electors) and config.is_elector(person):
+                config = config.replace(expected=max(2, len(config.electors) - 1))
+            return _set_participants(config, people - {person}, optional - {person})
+        case _:
+            return config
 
 
 def check_can_join(config: RoomConfig) -> None:
@@ -78,10 +88,13 @@ def check_can_leave(config: RoomConfig, person: str) -> None:
 
 def list_all_participants(room: Sequence[Episode]) -> dict[str, str]:
     """Return the name, by ID, of everybody who has ever taken part. `room` is a whole stream."""
-    opening = room[0].payload
-    names = {person: opening.get("names", {}).get(person, person) for person in opening["proposal"]["participants"]}
-    submissions = (each.payload for each in room if each.kind is EpisodeKind.SUBMISSION)
-    return names | {each["person"]: each["name"] for each in submissions if each["kind"] == "join"}
+    config = room[0].narrow(RoomOpened).event.config
+    names = {person: config.names.get(person, person) for person in config.proposal.participants}
+    for episode in select(room, Submitted):
+        submission = episode.event.submission
+        if isinstance(submission, Joined):
+            names[submission.person] = submission.name
+    return names
 
 
 def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) -> RoomConfig:

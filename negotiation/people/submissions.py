@@ -1,87 +1,110 @@
-"""Submissions to a room: votes, answers, corrections, recounts and cancellations."""
+"""The submissions that a round includes, and the conversion of votes and answers into submissions."""
 
-from collections.abc import Iterable, Mapping, Sequence
-from typing import Literal
-
-from pydantic import Field
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
+from typing import override
 
 from parley.errors import RequestError
 from parley.options import Candidate, Option
 from parley.outcomes import Question, QuestionPart
 from parley.proposals import format_option
 from parley.questions import Issue
-from parley.records import Value
+from parley.rooms.submissions import (
+    ApprovalAnswer,
+    CandidateAnswer,
+    ConfirmationAnswer,
+    ContextChanged,
+    IssuesReviewed,
+    Mark,
+    RoomAnswer,
+    Submission,
+    Vote,
+)
 
-MAX_SCORE = 5.0
 YES, NO = "yes", "no"
-SIGNED_KINDS = ("vote", "join", "leave", "optional", "required")
-"""The submissions whose person is shown even if their ballot is secret."""
 
 
-class Mark(Value):
-    """A person's input on one candidate: `chosen` over the others, `scored`, `fine` or `impossible`."""
-
-    issue: str
-    candidate: str
-    says: Literal["chosen", "scored", "fine", "impossible"]
-    score: float = MAX_SCORE
-    evidence: tuple[str, ...] = Field(default=(), exclude_if=lambda ids: not ids)  # see `QuestionPart`
-    outdated: bool = Field(default=False, exclude=True)  # the candidate has been edited since
-    despite: str = Field(default="", exclude_if=lambda despite: not despite)  # only in events of earlier versions
+type Target = tuple[str, str]
+"""An issue's name and the ID of one of its candidates."""
 
 
-class Submission(Value):
-    """The payload of a `submission` event.
-
-    A later vote, or answer to the same question, replaces the earlier.
-
-    `memory` means that the profile of `person` changed. `understanding` corrects the `issues`, or confirms them if
-    empty. `context` means that the project's context changed. `join` and `leave` add and remove `person`, and `expect`
-    changes the number of people that the room expects. `optional` and `required` say whether `person` has to attend.
-    `retry` follows a `BookingConflict`.
-    """
-
-    kind: Literal[
-        "vote", "answer", "understanding", "memory", "context", "recount", "cancel", "join", "leave", "expect",
-        "optional", "required", "retry",
-    ]  # fmt: skip
-    person: str | None = None
-    name: str = Field(default="", exclude_if=lambda name: not name)  # of the person who joins
-    optional: bool = Field(default=False, exclude_if=lambda optional: not optional)  # likewise
-    expected: int | None = Field(default=None, exclude_if=lambda expected: expected is None)
-    marks: tuple[Mark, ...] = ()
-    scores: Mapping[str, float] = Field(default_factory=dict)  # of whole options, by id
-    question: str = ""  # the ID of the answered question
-    approves: bool | None = None  # of the twin's vote
-    confirms: bool | None = Field(default=None, exclude_if=lambda answer: answer is None)  # a term or a change
-    proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)  # for open issues
-    issues: tuple[Issue, ...] = ()
-    outdated: bool = Field(default=False, exclude=True)  # see `mark_outdated`
-
-
-def mark_outdated(submissions: Mapping[str, Submission], issues: Sequence[Issue]) -> dict[str, Submission]:
-    """Flag the votes and answers whose candidates were edited later. Their scores count, but they lift no veto.
+class Submissions(Mapping[str, Submission]):
+    """A room's submissions up to some point, by journal ID and oldest first.
 
     Args:
-        submissions: By journal ID, oldest first.
-        issues: The issues with which the room opened.
+        opening_issues: The issues with which the room opened.
     """
-    marked: dict[str, Submission] = {}
-    for id, submission in submissions.items():
-        if submission.issues and submission.issues != issues:
-            marked = {key: _apply_edit(earlier, issues, submission.issues) for key, earlier in marked.items()}
-            issues = submission.issues
-        marked[id] = submission
-    return marked
+
+    def __init__(self, by_id: Mapping[str, Submission], opening_issues: tuple[Issue, ...]) -> None:
+        self._by_id, self._opening_issues = by_id, opening_issues
+        self._by_person: dict[str | None, dict[str, Submission]] = {}
+        for id, submission in by_id.items():
+            self._by_person.setdefault(submission.person, {})[id] = submission
+
+    @override
+    def __getitem__(self, id: str) -> Submission:
+        return self._by_id[id]
+
+    @override
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._by_id)
+
+    @override
+    def __len__(self) -> int:
+        return len(self._by_id)
+
+    def select[Selected](self, kind: type[Selected]) -> list[Selected]:
+        """Return the submissions of one type, oldest first."""
+        return [each for each in self._by_id.values() if isinstance(each, kind)]
+
+    def get_own(self, person: str | None) -> Mapping[str, Submission]:
+        """Return the submissions that concern one person, or the whole room if None."""
+        return self._by_person.get(person, {})
+
+    def list_votes(self, person: str | None) -> list[Vote]:
+        """Return a person's own votes, oldest first. Only the last one counts."""
+        return [each for each in self.get_own(person).values() if isinstance(each, Vote)]
+
+    @cached_property
+    def outdated(self) -> Mapping[str, set[Target]]:
+        """The IDs of the votes and answers that precede an edit of their subject, each with its edited candidates.
+
+        Their scores count, but they lift no veto. Any edit outdates the scores of whole options.
+        """
+        outdated: dict[str, set[Target]] = {}
+        given: dict[str, Vote | CandidateAnswer] = {}
+        issues = self._opening_issues
+        for id, submission in self._by_id.items():
+            if isinstance(submission, Vote | CandidateAnswer):
+                given[id] = submission
+            elif isinstance(submission, IssuesReviewed) and submission.issues not in ((), issues):
+                for earlier_id, earlier in given.items():
+                    edited = _list_edited(earlier.marks, issues, submission.issues)
+                    if edited or (isinstance(earlier, Vote) and earlier.scores):
+                        outdated.setdefault(earlier_id, set()).update(edited)
+                issues = submission.issues
+        return outdated
+
+    @property
+    def answered_questions(self) -> set[str]:
+        """The IDs of the questions that have ever been answered."""
+        return {answer.question for answer in self.select(RoomAnswer)}
+
+    @property
+    def settled_questions(self) -> set[str]:
+        """The IDs of the questions with an answer that is not outdated."""
+        current = (each for id, each in self._by_id.items() if id not in self.outdated)
+        return {each.question for each in current if isinstance(each, RoomAnswer)}
+
+    @property
+    def has_confirmed_context(self) -> bool:
+        """Whether the planner has reviewed the room since the project's context last changed."""
+        steps = [each for each in self._by_id.values() if isinstance(each, IssuesReviewed | ContextChanged)]
+        return bool(steps) and isinstance(steps[-1], IssuesReviewed)
 
 
-def _apply_edit(submission: Submission, before: Sequence[Issue], after: Sequence[Issue]) -> Submission:
-    marks = []
-    for mark in submission.marks:
-        is_edited = _find_marked(mark, before) != _find_marked(mark, after)
-        marks.append(mark.model_copy(update={"outdated": True}) if is_edited else mark)
-    outdated = bool(submission.scores) or any(mark.outdated for mark in marks)
-    return submission.model_copy(update={"marks": tuple(marks), "outdated": outdated})
+def _list_edited(marks: Iterable[Mark], before: Sequence[Issue], after: Sequence[Issue]) -> set[Target]:
+    return {mark.target for mark in marks if _find_marked(mark, before) != _find_marked(mark, after)}
 
 
 def _find_marked(mark: Mark, issues: Sequence[Issue]) -> Issue | None:
@@ -93,11 +116,6 @@ def _find_marked(mark: Mark, issues: Sequence[Issue]) -> Issue | None:
     return None
 
 
-def has_confirmed_context(submissions: Iterable[Submission]) -> bool:
-    """Return whether the planner has reviewed the room since the project's context last changed."""
-    return [each.kind for each in submissions if each.kind in ("understanding", "context")][-1:] == ["understanding"]
-
-
 class BallotPaper:
     """Converts votes and answers into submissions, resolving candidates and options by ID or label."""
 
@@ -105,7 +123,7 @@ class BallotPaper:
         self.issues, self.options = issues, options
         self._marks: dict[str, list[Mark]] = {}  # by name; imported votes repeat each name many times
 
-    def parse_vote(self, person: str, chosen: str | None, scores: Mapping[str, float]) -> Submission:
+    def parse_vote(self, person: str, chosen: str | None, scores: Mapping[str, float]) -> Vote:
         """Convert a person's own vote into a submission.
 
         Args:
@@ -123,8 +141,8 @@ class BallotPaper:
             if more and (option := self._find_option(name)) is not None:
                 option_scores[option.id] = score
             else:
-                marks.append(first.model_copy(update={"says": "scored", "score": score}))
-        return Submission(kind="vote", person=person, marks=tuple(marks), scores=option_scores)
+                marks.append(Mark(issue=first.issue, candidate=first.candidate, says="scored", score=score))
+        return Vote(person=person, marks=tuple(marks), scores=option_scores)
 
     def parse_answer(self, question: Question, answer: str) -> Submission:
         """Convert an answer into a submission. Free text proposes comma-separated candidates.
@@ -135,26 +153,31 @@ class BallotPaper:
         normalised = answer.strip().casefold()
         if question.answers and normalised not in {each.casefold() for each in question.answers}:
             raise RequestError(f"{answer!r} is not a valid answer.", 422, f"Use one of: {'; '.join(question.answers)}.")
-        submission = Submission(kind="answer", person=question.person, question=question.id)
-        if question.kind == "approval":
-            return submission.model_copy(update={"approves": normalised == YES})
-        if question.kind in ("claim", "commitment", "change"):
-            return submission.model_copy(update={"confirms": normalised == YES})
-        if question.kind == "proposal":
-            (part,) = question.parts
-            proposed = {part.issue: (Candidate(id=part.candidate, label=part.label),)} if normalised == YES else {}
-            return submission.model_copy(update={"proposed": proposed})
-        if question.kind == "unknown":
-            return submission.model_copy(update={"marks": _mark_possibility(question, normalised)})
+        person, id, is_yes = question.person, question.id, normalised == YES
+        match question.kind:
+            case "approval":
+                return ApprovalAnswer(person=person, question=id, approves=is_yes)
+            case "claim" | "commitment" | "change":
+                return ConfirmationAnswer(person=person, question=id, confirms=is_yes)
+            case "proposal":
+                (part,) = question.parts
+                proposed = {part.issue: (Candidate(id=part.candidate, label=part.label),)} if is_yes else {}
+                return CandidateAnswer(person=person, question=id, proposed=proposed)
+            case "unknown":
+                return CandidateAnswer(person=person, question=id, marks=_mark_possibility(question, normalised))
+            case "opinion":
+                return self._parse_opinion(question, answer)
+
+    def _parse_opinion(self, question: Question, answer: str) -> CandidateAnswer:
+        person, id, normalised = question.person, question.id, answer.strip().casefold()
         listed = (each for issue in self.issues if issue.name == question.issue for each in issue.candidates)
         if normalised in {each.label.casefold() for each in listed}:
-            return submission.model_copy(
-                update={"marks": tuple(self._resolve_marks(f"{question.issue}: {normalised}"))}
-            )
-        labels = [label for part in answer.split(",") if (label := part.strip()[:100])]
-        named = tuple(Candidate(id=label.lower(), label=label) for label in labels)
+            marks = tuple(self._resolve_marks(f"{question.issue}: {normalised}"))
+            return CandidateAnswer(person=person, question=id, marks=marks)
+        labels = [part.strip()[:100] for part in answer.split(",")]
+        named = tuple(Candidate(id=label.lower(), label=label) for label in labels if label)
         marks = tuple(Mark(issue=question.issue, candidate=each.id, says="chosen") for each in named)
-        return submission.model_copy(update={"marks": marks, "proposed": {question.issue: named}})
+        return CandidateAnswer(person=person, question=id, marks=marks, proposed={question.issue: named})
 
     def _find_option(self, name: str) -> Option | None:
         wanted = name.strip().casefold()
@@ -191,7 +214,7 @@ def format_refusal(part: QuestionPart) -> str:
 def _mark_possibility(question: Question, answer: str) -> tuple[Mark, ...]:
     says = "fine" if answer == YES else "impossible"
     if not question.parts:
-        return (Mark(issue=question.issue, candidate=question.candidate, says=says, despite=question.despite),)
+        return (Mark(issue=question.issue, candidate=question.candidate, says=says),)
     return tuple(
         Mark(issue=part.issue, candidate=part.candidate, says=says, evidence=part.evidence)
         for part in question.parts

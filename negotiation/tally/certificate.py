@@ -88,7 +88,7 @@ def build_blank_certificate(config: RoomConfig, absences: Sequence[Absence], pre
         regrets=(),
         seed=config.seed,
         tied=(),
-        charter_hash=config.hash,
+        config_hash=config.hash,
         predicted_share=0.0,
     )
 
@@ -129,7 +129,7 @@ def build_certificate(inputs: TallyInput, tally: Tally, *, has_winner: bool) -> 
         seed=inputs.config.seed,
         tied=() if result is None else result.drawn,
         turn_taking=result is not None and result.turn_taking,
-        charter_hash=inputs.config.hash,
+        config_hash=inputs.config.hash,
         predicted_share=sum(ballot.predicted for ballot in ballots) / len(ballots) if ballots else 0.0,
         predictions=() if inputs.config.is_large else _list_predictions(inputs),
         flips=flips,

@@ -75,7 +75,7 @@ def _explain_winner(inputs: TallyInput, verdict: Verdict, winner: Option) -> Ite
     yield _describe_support(inputs, winner)
     yield _describe_ruled_out(inputs, verdict)
     is_tie = verdict.outcome == "tied" or verdict.certificate.turn_taking
-    if is_tie and inputs.config.negotiates and list_amendable(inputs.config.proposal):
+    if is_tie and list_amendable(inputs.config.proposal):
         yield "A twin that has a private idea asks its person, in this room, before proposing it."
 
 

@@ -8,6 +8,7 @@ from typing import Any, Literal
 
 from pydantic import Field
 
+import parley.answers
 import parley.attributes
 import parley.ballots
 import parley.context
@@ -214,7 +215,7 @@ class ChatOut(Model):
     """
     evidence: list[parley.records.Evidence]
     missing_sources: list[str]
-    recorded: list[RecordedEntry] = Field(default_factory=list)
+    recorded: list[parley.answers.RecordedEntry] = Field(default_factory=list)
     """The profile entries that the message added or ended."""
     fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
     """The jobs that were done offline although an LLM is configured."""
@@ -222,9 +223,9 @@ class ChatOut(Model):
     """The number of LLM results that failed a check, by reason."""
     importing: bool = False
     """An import of yours was still running."""
-    proposed: ProposedAction | None = None
+    proposed: parley.answers.ProposedAction | None = None
     """A room or vote that waits for confirmation."""
-    links: list[PageLink] = Field(default_factory=list)
+    links: list[parley.answers.PageLink] = Field(default_factory=list)
     """The rooms that the answer is about."""
     message_id: str
     answer: str
@@ -276,7 +277,7 @@ class Completion(Model):
     """
     evidence: list[parley.records.Evidence]
     missing_sources: list[str]
-    recorded: list[RecordedEntry] = Field(default_factory=list)
+    recorded: list[parley.answers.RecordedEntry] = Field(default_factory=list)
     """The profile entries that the message added or ended."""
     fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
     """The jobs that were done offline although an LLM is configured."""
@@ -284,9 +285,9 @@ class Completion(Model):
     """The number of LLM results that failed a check, by reason."""
     importing: bool = False
     """An import of yours was still running."""
-    proposed: ProposedAction | None = None
+    proposed: parley.answers.ProposedAction | None = None
     """A room or vote that waits for confirmation."""
-    links: list[PageLink] = Field(default_factory=list)
+    links: list[parley.answers.PageLink] = Field(default_factory=list)
     """The rooms that the answer is about."""
     id: str
     created: int
@@ -1052,14 +1053,6 @@ class OwnVeto(Model):
     evidence: parley.records.Evidence | None
 
 
-class PageLink(Model):
-    """A link to a view of the web page."""
-
-    label: str
-    fragment: str
-    """For example `#/rooms/ID`."""
-
-
 class Person(Model):
     """A person who has a twin.
 
@@ -1332,14 +1325,6 @@ class ProposalStatus(Model):
     winner: str | None
 
 
-class ProposedAction(Model):
-    """A call of `open_room` or `cast_vote` that runs only if the next message confirms it."""
-
-    id: str
-    name: str
-    arguments: dict[str, Any]
-
-
 class PublishedObjection(Model):
     """What speaks against one item. `reason` and `change` are empty unless the person lets their twin name them."""
 
@@ -1420,35 +1405,6 @@ class ReconciliationReport(Model):
     consistent: bool
 
 
-class RecordedEntry(Model):
-    """A profile entry that a chat message added or ended."""
-
-    id: str
-    description: str
-    value: (
-        Allergy
-        | Diet
-        | AccessNeed
-        | Availability
-        | PriceLimitOutput
-        | Capacity
-        | Skill
-        | Preference
-        | Opinion
-        | Relationship
-        | Conditional
-        | TextConstraint
-        | PersonalFact
-        | KnowledgeOutput
-        | Offer
-    )
-    hard: bool
-    """It can rule an option out."""
-    private: bool
-    ended: bool
-    """The message replaced this entry, or says that it no longer holds."""
-
-
 class RedriveOut(Model):
     """The number of jobs or deliveries that were queued again."""
 
@@ -1491,7 +1447,7 @@ class RoomOut(Model):
 
 
 class RoomState(Model):
-    """A room as the caller may see it. `charter` is its configuration and `talk` its debate."""
+    """A room as the caller may see it. `talk` is its debate."""
 
     room_id: str
     proposal_id: str
@@ -1506,8 +1462,8 @@ class RoomState(Model):
     voted: list[str] = Field(default_factory=list)
     """Who has voted in person."""
     issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
-    charter: dict[str, Any]
-    charter_hash: str
+    config: dict[str, Any]
+    config_hash: str
     options: list[parley.options.Option]
     ballots: list[parley.ballots.SealedBallot]
     """Your own ballot and the open ones, once all are cast."""
@@ -1517,7 +1473,7 @@ class RoomState(Model):
     """Totals over all ballots, including secret ones."""
     opinion_map: OpinionMap | None = None
     """The opinion groups of more than 24 voters."""
-    absences: list[dict[str, Any]]
+    absences: list[parley.ballots.Absence]
     versions: list[parley.ballots.ProposalVersion] = Field(default_factory=list)
     """How the debate changed the proposal, oldest first"""
     talk: list[parley.ballots.Move]
@@ -1526,8 +1482,8 @@ class RoomState(Model):
     """The winning option's label, or null if there is none."""
     labels: dict[str, str]
     """Labels by option ID."""
-    times: dict[str, datetime]
-    """Event times by event key."""
+    timeline: list[RoomStep]
+    """When things happened, oldest first."""
     understanding: Understanding
     count: int
     """The number of the round shown, which is that of the latest verdict."""
@@ -1540,6 +1496,18 @@ class RoomState(Model):
     """Jobs that were done offline although an LLM is configured."""
     rejected: dict[str, int] = Field(default_factory=dict)
     """LLM results that were discarded, by reason."""
+
+
+class RoomStep(Model):
+    """When an event of a room occurred."""
+
+    kind: str
+    """The event's name in the room's event stream."""
+    count: int
+    """The round, from 1."""
+    person: str | None
+    """Whose twin sent the candidates, position or ballot."""
+    at: datetime
 
 
 class RoomSummary(Model):
@@ -1721,8 +1689,8 @@ class TurnOut(Model):
     at: datetime
     evidence: list[parley.records.Evidence] = Field(default_factory=list)
     """What the twin's answer is based on."""
-    proposed: ProposedAction | None = None
-    links: list[PageLink] = Field(default_factory=list)
+    proposed: parley.answers.ProposedAction | None = None
+    links: list[parley.answers.PageLink] = Field(default_factory=list)
 
 
 class TwinAnswerOut(Model):
@@ -1832,7 +1800,6 @@ class VoteOut(Model):
     """A vote as stored in the graph, with its period of validity."""
 
     person: str
-    round: str
     choice: str
     label: str
     confidence: float

@@ -6,6 +6,7 @@ from pydantic import Field
 
 from parley.events.base import Erased
 from parley.events.project import ProjectEvent
+from parley.events.room import RoomEvent
 from parley.events.twin import TwinEvent
 
-type JournalEvent = Annotated[TwinEvent | ProjectEvent | Erased, Field(discriminator="kind")]
+type JournalEvent = Annotated[TwinEvent | ProjectEvent | RoomEvent | Erased, Field(discriminator="kind")]

@@ -23,11 +23,9 @@ _NOT_HASHED = (
     "read_by",
     "opened_by",
     "opener",
-    "typed_options",
     "unused",
     "fallbacks",
     "rejected",
-    "negotiates",
     "open_to_members",
     "has_fixed_quorum",
     "debate_tokens",
@@ -127,12 +125,10 @@ class RoomConfig(RoomTerms):
         speeches: The most turns of one speaker on one version of the proposal.
         debate_tokens: The LLM tokens that the debate of one round may use.
         concurrent_twins: How many twins are asked at once if they use an LLM.
-        negotiates: False for rooms that were stored before a debate could change the proposal. They stay polls.
         names: Display names by person ID, also of those who have left the room.
         open_to_members: It was opened for all members of its project, so later members may take a seat.
         has_fixed_quorum: The opener gave the quorum, so it does not grow with the room.
         paired_draws: Random draws do not depend on the rule, so that simulations can compare rules.
-        typed_options: False for rooms that were stored before options had attributes.
         unused: Parts of the question that the room does not apply. They make the verdict provisional.
         fallbacks: Set if an LLM is configured but the question was parsed offline.
         rejected: The number of LLM results that code refused or corrected, by reason.
@@ -150,8 +146,6 @@ class RoomConfig(RoomTerms):
     names: Mapping[str, str] = Field(default_factory=dict)  # display names by person ID
     read_by: ReadBy = "planner"
     title: str = Field(default="", exclude_if=lambda title: not title)
-    typed_options: bool = False
-    negotiates: bool = False
     open_to_members: bool = False
     has_fixed_quorum: bool = False
     paired_draws: bool = Field(default=False, exclude_if=lambda paired: not paired)

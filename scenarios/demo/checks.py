@@ -107,10 +107,8 @@ def compare_votes(votes: Sequence[GraphVote], ballots: Mapping[str, SealedBallot
             problems.append(
                 f"{person}: no vote in the graph" if vote is None else f"{person}: no ballot in the journal"
             )
-        elif (vote.round, vote.choice) != (ballot.round, ballot.choice):
-            problems.append(
-                f"{person}: {vote.round} for {vote.choice or 'none'}, not {ballot.round} for {ballot.choice}"
-            )
+        elif vote.choice != ballot.choice:
+            problems.append(f"{person}: for {vote.choice or 'none'}, not for {ballot.choice}")
         elif vote.scores != {stance.option: stance.score for stance in ballot.stances}:
             problems.append(f"{person}: the scores differ")
     return problems

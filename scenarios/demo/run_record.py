@@ -10,6 +10,7 @@ from parley.debate import MEDIATOR
 from parley.options import Option
 from parley.records import Value
 from parley.verdicts import Verdict
+from serving.schemas.rooms import RoomStep
 
 
 class ResponseSubset(Value):
@@ -59,14 +60,14 @@ class RecordedRoom(ResponseSubset):
     proposal_id: str
     phase: str
     question: str
-    charter: dict[str, Any] = Field(default_factory=dict)
+    config: dict[str, Any] = Field(default_factory=dict)
     options: tuple[Option, ...] = ()
     ballots: tuple[SealedBallot, ...] = ()
     talk: tuple[Move, ...] = ()
     versions: tuple[ProposalVersion, ...] = ()
     verdict: Verdict | None = None
     winner: str | None = None
-    times: dict[str, AwareDatetime] = Field(default_factory=dict)
+    timeline: list[RoomStep] = Field(default_factory=list)
 
     @property
     def final_ballots(self) -> dict[str, SealedBallot]:

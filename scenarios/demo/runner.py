@@ -82,7 +82,7 @@ class _StoryRun:
         poll = self._poll() if self.story.expect.differs_from_poll else None
         room = self._decide()
         now = self._wait_for_votes(room)
-        first_count = room.times.get("unsealed")
+        first_count = next((step.at for step in room.timeline if step.kind == "unsealed"), None)
         first = RecordedRoom.from_response(self.client.get_room(room.room_id, as_of=first_count))
         record = RunRecord(
             story=self.story.name,

@@ -155,7 +155,7 @@ class Delegate:
             proposal: The room's question and its issues.
             options: The complete answers to vote on. Each has one choice for every issue.
         """
-        return SealedBallot(person=self.person, round="sealed", stances=tuple(map(self._score_option, options)))
+        return SealedBallot(person=self.person, stances=tuple(map(self._score_option, options)))
 
     def _score_option(self, option: Option) -> SealedStance:
         picks = {choice.issue: choice.candidates[0].id for choice in option.choices}

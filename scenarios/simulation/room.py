@@ -10,18 +10,19 @@ from typing import Any, Protocol
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.debate import DebateRunner, take_turns
-from negotiation.history import RoomHistory, parse_payload
 from negotiation.journal import RoomJournal
 from negotiation.mediation.interface import Mediator
 from negotiation.room import Room
+from negotiation.state import RoomHistory
 from negotiation.tally.audit import AuditedParticipant, AuditSource
 from negotiation.voting.registry import load_rule
 from parley.ballots import Move, SealedBallot
 from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision
+from parley.events.room import BallotCast, CandidatesProposed, MoveMade, PositionTaken, TurnTaken
 from parley.events.twin import PreferenceStated
 from parley.identity import room_address, twin_address
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, select
 from parley.ports import Participant
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
@@ -32,7 +33,6 @@ from parley.verdicts import Verdict
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
 NOW = datetime(2026, 1, 5, 8, tzinfo=UTC)
-_MESSAGE_KINDS = (EpisodeKind.POSITION, EpisodeKind.BALLOT, EpisodeKind.TURN)
 
 
 class SimulatedParticipant(Participant, AuditSource, Protocol):
@@ -75,18 +75,17 @@ class RoomRun:
     @property
     def messages(self) -> int:
         """The number of positions, ballots and turns (including silent ones) that twins sent."""
-        return sum(event.kind in _MESSAGE_KINDS for event in self.events)
+        return len(select(self.events, CandidatesProposed, PositionTaken, BallotCast, TurnTaken))
 
     @property
     def moves(self) -> list[Move]:
         """The debate's moves, in order."""
-        return [Move.model_validate(event.payload) for event in self.events if event.kind is EpisodeKind.MOVE]
+        return [each.event.move for each in select(self.events, MoveMade)]
 
     @property
     def ballots(self) -> dict[str, SealedBallot]:
         """Each person's latest ballot."""
-        payloads = (event.payload for event in self.events if event.kind is EpisodeKind.BALLOT)
-        return {each["person"]: parse_payload(SealedBallot, each) for each in payloads}
+        return {each.event.ballot.person: each.event.ballot for each in select(self.events, BallotCast)}
 
 
 def build_choice_issue(name: str, ids: Iterable[object]) -> IssueRequest:

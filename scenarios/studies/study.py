@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Annotated, Any, NamedTuple, Self
 
 import yaml
-from pydantic import AliasChoices, AwareDatetime, Field, JsonValue, ValidationError, model_validator
+from pydantic import AwareDatetime, Field, JsonValue, ValidationError, model_validator
 
 from parley.records import Value
 from scenarios.simulation.room import NOW
@@ -39,7 +39,7 @@ class Study(Value):
     Attributes:
         rooms: The number of rooms per variant, sweep point and seed.
         size: The number of participants per room. None means 5, unless the population sets it.
-        baseline: Fields of `StudyCondition` or `RoomRequest`, which all variants inherit. Formerly `charter`.
+        baseline: Fields of `StudyCondition` or `RoomRequest`, which all variants inherit.
         what_if: The variants by name, each with the fields that differ from the baseline.
         sweep: Values by field, such as `seed`, `size` or `policy.strength`. Every combination is run.
         metrics: By column name, functions from a `Trial` to a number or None.
@@ -52,7 +52,7 @@ class Study(Value):
     size: int | None = None
     seed: int = 0
     now: AwareDatetime = NOW
-    baseline: dict[str, Any] = Field(default_factory=dict, validation_alias=AliasChoices("baseline", "charter"))
+    baseline: dict[str, Any] = Field(default_factory=dict)
     what_if: dict[str, dict[str, Any]] = Field(default_factory=dict)
     sweep: dict[str, Annotated[list[JsonValue], Field(min_length=1)]] = Field(default_factory=dict)
     metrics: dict[str, Plugin] = Field(default_factory=dict)

@@ -7,8 +7,8 @@ from typing import NamedTuple, Self
 import numpy as np
 from numpy.typing import NDArray
 
-from negotiation.history import RoomHistory, RoundRecord
-from parley.ballots import Move, SealedBallot
+from negotiation.state import RoomHistory, RoundRecord
+from parley.ballots import Move
 from parley.options import Option
 from scenarios.simulation.poll import PollRun
 from scenarios.simulation.room import RoomRun
@@ -76,7 +76,7 @@ class Trial:
 
 
 def _read_sheet(record: RoundRecord) -> ScoreSheet:
-    ballots = record.read(SealedBallot, "ballot:sealed:")
+    ballots = record.sealed_ballots
     people, options = sorted(ballots), sorted(record.options, key=lambda option: option.id)
     stances = [each for person in people for each in sorted(ballots[person].stances, key=lambda each: each.option)]
     scores = np.array([each.score for each in stances], float).reshape(len(people), len(options))

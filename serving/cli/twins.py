@@ -190,8 +190,8 @@ def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Ta
         return
     if explain or (summary := verdict.summary) is None:
         yield verdict.explanation
-        names = room.charter["names"] | {MEDIATOR: "Mediator"}
-        yield from (f"{names.get(move.speaker, 'Somebody')}: {move.text}" for move in room.talk if move.kind != "pass")
+        names = room.config["names"] | {MEDIATOR: "Mediator"}
+        yield from (f"{names.get(move.speaker, 'Somebody')}: {move.text}" for move in room.talk)
     else:
         yield summary.decision
         if summary.tasks:

@@ -7,9 +7,10 @@ from negotiation.people.participation import list_all_participants
 from parley.answers import Answer
 from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
+from parley.events.room import RoomOpened
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.identity import new_pseudonym, parse_owner, twin_address
-from parley.journal import Episode, EpisodeKind, parse_event, select, select_events
+from parley.journal import Episode, parse_event, select, select_events
 from parley.profile.entries import Statement
 from parley.records import Evidence
 from serving.erasure.payloads import Payload, collect_strings, dump_event, get_event_id
@@ -118,7 +119,7 @@ async def redact_room(
     if redaction.is_empty:
         return
     for episode in room:
-        await replace_room_event(rewrite, episode, redaction.redact_payload(episode), redaction.redact_key(episode.key))
+        await replace_room_event(rewrite, episode, redaction.redact_payload(episode))
     twins = [twin_address(participant) for participant in list_all_participants(room)]
     for episode in await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins):
         await replace_room_event(rewrite, episode, redaction.redact_payload(episode))
@@ -127,25 +128,15 @@ async def redact_room(
 async def redact_room_notes(rewrite: JournalRewrite, openings: Sequence[Episode], notes: Collection[str]) -> None:
     """Remove erased project notes, given by their text, from the configs of these rooms."""
     for opening in openings if notes else ():
-        for episode in await rewrite.fetch_events("stream_events", stream=opening.stream):
-            if episode.kind is EpisodeKind.CHARTER:
-                proposal = episode.payload["proposal"]
-                context = [text for text in proposal["context"] if text not in notes]
-                await replace_room_event(
-                    rewrite, episode, episode.payload | {"proposal": proposal | {"context": context}}
-                )
+        for episode in select(await rewrite.fetch_events("stream_events", stream=opening.stream), RoomOpened):
+            config = episode.event.config
+            context = [text for text in config.proposal.context if text not in notes]
+            redacted = config.replace(proposal=config.proposal.replace(context=context))
+            await replace_room_event(rewrite, episode, {"config": redacted.model_dump(mode="json")})
 
 
-async def replace_room_event(
-    rewrite: JournalRewrite, episode: Episode, payload: Payload, key: str | None = None
-) -> None:
-    """Overwrite an event. A room's configuration keeps its original hash.
-
-    Args:
-        rewrite: The rewrite of the journal that is in progress.
-        episode: The event as it is stored.
-        key: A new natural key for the event. None keeps the old one.
-    """
-    if episode.kind is EpisodeKind.CHARTER and payload != episode.payload:
-        payload = payload | {"redacted_from": episode.payload["hash"]}
-    await rewrite.replace(episode, parse_event(episode.kind, payload), key)
+async def replace_room_event(rewrite: JournalRewrite, episode: Episode, payload: Payload) -> None:
+    """Overwrite the event of a stored `episode`. A room's configuration keeps its original hash."""
+    if isinstance(episode.event, RoomOpened) and payload != episode.payload:
+        payload = {"config": payload["config"] | {"redacted_from": episode.event.config.hash}}
+    await rewrite.replace(episode, parse_event(episode.event.kind, payload))

@@ -15,6 +15,7 @@ from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, ChunkImported, EntitiesFound, FileEvent, ItemImported
 from parley.events.project import NoteAdded, PassageShared
+from parley.events.room import RoomOpened
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked, VerdictRemembered
 from parley.identity import project_address, room_address, twin_address
 from parley.journal import Episode, EpisodeKind, select, select_events
@@ -105,7 +106,7 @@ class JournalErasure:
         if rooms and self._person:
             self.remains += [_KEPT_OF_PERSON if pending.gone else _KEPT_IN_ROOMS, _DELIVERED]
         projects = {project for project in self._projects if project in rewrite.touched}
-        projects |= {project_address(room.payload["proposal"]["project"]) for room in rooms}
+        projects |= {project_address(room.event.config.proposal.project) for room in select(rooms, RoomOpened)}
         await rewrite.fence([twin_address(self._person), *await rewrite.fetch_ids("twins_in", projects=list(projects))])
         await erase_dependents(rewrite)
         await remove_erased_keys(rewrite, self._person)
@@ -126,7 +127,7 @@ class JournalErasure:
         rewrite, stream = self._rewrite, room_address(room)
         if not (events := await rewrite.fetch_events("stream_events", stream=stream)):
             return
-        proposal = events[0].payload["proposal"]
+        proposal = events[0].narrow(RoomOpened).event.config.proposal
         twins = [twin_address(participant) for participant in list_all_participants(events)]
         await rewrite.lock([*twins, stream])
         await rewrite.run("add_tombstones", names=[stream])
@@ -138,7 +139,7 @@ class JournalErasure:
         if any(not isinstance(each.event, _WRITTEN_BY_ROOMS) for each in twin_events):
             self.remains.append(_KEPT_BY_TWINS)
         self.remains.append(_DELIVERED)
-        self._projects = [project_address(proposal["project"])]
+        self._projects = [project_address(proposal.project)]
         await erase_citations(rewrite, self._projects, {str(each.id) for each in events if each.kind in _CITED_KINDS})
         rewrite.touched.setdefault(self._projects[0], {})  # so that its part of the graph is rebuilt
 

@@ -6,7 +6,8 @@ from copy import deepcopy
 from datetime import date
 
 from negotiation.people.participation import list_all_participants
-from parley.journal import Episode, EpisodeKind
+from parley.events.room import MoveMade
+from parley.journal import Episode, select
 from parley.text.times import parse_time_pattern
 from serving.erasure.payloads import Payload, collect_strings, get_event_id, map_strings, walk_objects
 
@@ -65,17 +66,12 @@ class RoomRedaction:
         """Whether there is nothing to change."""
         return not (self._pseudonym or self._own_texts or self._ids)
 
-    def redact_key(self, key: str) -> str:
-        """Replace the UID at the end of an event key, such as `ballot:sealed:ana`, with the pseudonym."""
-        kind, _, last = key.rpartition(":")
-        return f"{kind}:{self._pseudonym}" if kind and self._pseudonym and last == self._person else key
-
     def redact_payload(self, episode: Episode) -> Payload:
         """Return a redacted copy of the payload of a room event, or of a twin's event about the room."""
         payload = deepcopy(episode.payload)
         parts = list(self._find_affected_parts(payload))
-        if parts and episode.kind in (EpisodeKind.POSITION, EpisodeKind.BALLOT):
-            payload["secret"] = True  # its scores would still show what was erased
+        for answer in payload.keys() & {"proposed", "position", "ballot"} if parts else ():
+            payload[answer]["secret"] = True  # its scores would still show what was erased
         for part in parts:
             part |= {name: [] if isinstance(part[name], list) else ERASED for name in _TEXT_FIELDS if part.get(name)}
             if part.get("fact"):
@@ -94,7 +90,7 @@ class RoomRedaction:
         return payload
 
     def _list_issue_names(self) -> set[str]:
-        return {issue["name"] for issue in self._payloads[0]["proposal"]["issues"]}
+        return {issue["name"] for issue in self._payloads[0]["config"]["proposal"]["issues"]}
 
     def _redact_text(self, field: str, text: str) -> str:
         if field in _CODE_FIELDS:
@@ -131,14 +127,16 @@ class RoomRedaction:
 
     def _find_withdrawn(self, room: Sequence[Episode]) -> dict[int, tuple[str, str]]:
         """Return (ID, label) by placeholder number for losing candidates that only this person proposed."""
-        proposing = (EpisodeKind.CHARTER, EpisodeKind.POSITION, EpisodeKind.SUBMISSION)
-        by_ownership: dict[bool, list[object]] = {True: [], False: [each.get("winner") for each in self._payloads]}
-        for each in (episode.payload for episode in room if episode.kind in proposing):
+        by_ownership: dict[bool, list[object]] = {
+            True: [],
+            False: [each.get("winner") for each in walk_objects(self._payloads)],
+        }
+        for each in (x[name] for x in self._payloads for name in x.keys() & {"config", "proposed", "submission"}):
             by_ownership[_get_author(each) == self._person] += map(
                 each.get, ("proposal", "candidates", "proposed", "issues")
             )
         known = {each["id"] for each in _find_candidates([*by_ownership.values()])}
-        for move in (episode.payload for episode in room if episode.kind is EpisodeKind.MOVE):
+        for move in (episode.event.move.model_dump(mode="json") for episode in select(room, MoveMade)):
             new = [each for each in _find_candidates(move) if each["id"] not in known]
             known.update(each["id"] for each in new)
             by_ownership[_get_author(move) == self._person] += new

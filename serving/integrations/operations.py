@@ -14,12 +14,12 @@ from pydantic import BaseModel, Field, ValidationError
 
 from memory.journal.project_context import ProjectNote
 from memory.journal.registry import Project
-from negotiation.history import Waiting
 from negotiation.publication import OptionTotal
 from negotiation.review import PlanReview
 from negotiation.understanding import Understanding
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId
+from parley.rooms.waiting import Waiting
 from parley.verdicts import Verdict
 from serving.auth.access import Access
 from serving.replica import Replica
@@ -222,7 +222,7 @@ class RoomReport(BaseModel):
 
 async def build_room_report(state: RoomState, call: OperationCall) -> RoomReport:
     """Shorten a room's state, and add what was done about its verdict."""
-    debate = [f"{move.speaker or 'somebody'}: {move.text}" for move in state.talk if move.kind != "pass"]
+    debate = [f"{move.speaker or 'somebody'}: {move.text}" for move in state.talk]
     recorded = await actions.list_actions(call.replica, call.access, state.room_id)
     return RoomReport.model_validate(dict(state) | {"talk": debate, "actions": recorded})
 

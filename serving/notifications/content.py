@@ -13,7 +13,7 @@ from zoneinfo import ZoneInfo
 
 from memory.journal.registry import Registry
 from memory.notifications.inbox import Notification
-from negotiation.history import RoomHistory, Waiting, parse_payload
+from negotiation.state import RoomHistory
 from negotiation.tally.explanation import describe_alternative, state_outcome
 from parley.identity import parse_owner, sanitize_title
 from parley.journal import Episode
@@ -106,7 +106,7 @@ def _describe_wait(history: RoomHistory, timezone: str) -> str:
         return describe_alternative(history.get_config(), verdict)
     if history.current.waiting is None:
         return "Your answer could change the result."
-    waiting = parse_payload(Waiting, history.current.waiting.payload)
+    waiting = history.current.waiting
     until = waiting.until.astimezone(ZoneInfo(timezone))
     what = {"understanding": "confirmation", "votes": "vote", "answers": "answer"}[waiting.what]
     return f"The room waits for your {what} until {until:%A} {until.day} {until:%B, %H:%M} ({timezone})."

@@ -4,10 +4,12 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 
 from memory.notifications.outbox import NotificationDraft, RoomNotifications
-from negotiation.history import RoomHistory, Waiting, parse_payload
-from parley.journal import Episode, EpisodeKind
+from negotiation.state import RoomHistory
+from parley.events.room import ActionRecorded, VerdictReached, WaitStarted
+from parley.journal import Episode
 from parley.outcomes import Outcome
 from parley.rooms.config import RoomConfig
+from parley.rooms.submissions import Joined
 from parley.verdicts import Verdict
 
 _STILL_OPEN: frozenset[Outcome] = frozenset({"no_opinion", "no_candidates", "no_quorum"})
@@ -22,9 +24,9 @@ def derive_notifications(episodes: Sequence[Episode], now: datetime) -> RoomNoti
     drafts, remind_in_s = list[NotificationDraft](), None
     if not history.is_cancelled:
         drafts += [*_invite(history, config), *_ask(episodes, history, config)]
-    if (event := history.current.waiting) and not history.has_new_submissions:
-        waiting = parse_payload(Waiting, event.payload)
-        began = next(each.version for each in episodes if each.key.endswith(f"waiting:{waiting.what}"))
+    waiting = history.current.waiting
+    if waiting and not history.has_new_submissions:
+        began = history.first_waits[waiting.what].version
         awaited = waiting.people
         if waiting.what == "understanding" and config.opened_by:
             awaited = (config.opened_by,)
@@ -40,17 +42,22 @@ def derive_notifications(episodes: Sequence[Episode], now: datetime) -> RoomNoti
 
 
 def _invite(history: RoomHistory, config: RoomConfig) -> Iterator[NotificationDraft]:
-    opened = history.rounds[0].events["charter"].version
-    joined = {each.payload["person"]: each.version for each in history.submissions if each.payload["kind"] == "join"}
+    """An invitation dates from the person's last joining, or else from the room's first event."""
+    joins = [each for each in history.submissions if isinstance(each.event.submission, Joined)]
+    joined = {each.event.submission.person: each.version for each in joins}
     for person in config.proposal.participants:
         if person != config.opened_by:
-            yield NotificationDraft(person=person, kind="invited", version=joined.get(person, opened))
+            yield NotificationDraft(person=person, kind="invited", version=joined.get(person, 1))
 
 
 def _ask(episodes: Sequence[Episode], history: RoomHistory, config: RoomConfig) -> Iterator[NotificationDraft]:
     """A question dates from when it was first asked, so a recount that repeats it notifies nobody."""
-    asking = (each for each in reversed(episodes) if each.kind in (EpisodeKind.WAITING, EpisodeKind.VERDICT))
-    first_asked = {question["id"]: each.version for each in asking for question in each.payload.get("questions", ())}
+    first_asked: dict[str, int] = {}
+    for episode in episodes:
+        match episode.event:
+            case WaitStarted(questions=asked) | VerdictReached(verdict=Verdict(questions=asked)):
+                for question in asked:
+                    first_asked.setdefault(question.id, episode.version)
     questions = sorted(history.list_open_questions(), key=lambda each: first_asked[each.id])
     latest = {each.person: first_asked[each.id] for each in questions}
     for person in config.proposal.participants:
@@ -70,15 +77,14 @@ def _announce(episodes: Sequence[Episode], history: RoomHistory) -> Iterator[Not
 
 def _replay_results(episodes: Sequence[Episode], history: RoomHistory) -> Iterator[tuple[int, dict[str, object]]]:
     """Yield each person's result after every verdict and action, starting with the room's first real result."""
-    records = {record.events["verdict"].version: record for record in history.completed_rounds}
     results, called_off = dict[str, object](), False
     for episode in episodes:
-        if episode.kind is EpisodeKind.ACTION:
-            called_off = episode.payload["status"] == "cancelled"
-        elif episode.version in records:
-            verdict = parse_payload(Verdict, episode.payload)
+        if isinstance(episode.event, ActionRecorded):
+            called_off = episode.event.status == "cancelled"
+        elif isinstance(episode.event, VerdictReached):
+            verdict = episode.event.verdict
             if results or not _is_open(verdict):
-                record = records[episode.version]
+                record = history.find_record(episode.version)
                 results = _identify_results(
                     verdict, history.get_config(record), history.list_overruled(record, verdict)
                 )

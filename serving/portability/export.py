@@ -34,7 +34,7 @@ async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle]
     tables = await adapters.postgres.run(
         partial(export_rows, person.uid)
     )  # Before the journal, which then covers them.
-    elsewhere = await _read_events_elsewhere(adapters, get_twin, uid)
+    elsewhere, tables["opinion_groups"] = await _read_events_elsewhere(adapters, get_twin, uid)
     with ZipFile(file, "w", ZIP_DEFLATED, compresslevel=3) as archive:
         rendered, after = list[Episode](), 0
         with archive.open(JOURNAL, "w", force_zip64=True) as journal:
@@ -53,8 +53,11 @@ async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle]
             await asyncio.to_thread(archive.writestr, name, text)
 
 
-async def _read_events_elsewhere(adapters: Adapters, get_twin: Callable[[str], TwinHandle], uid: str) -> list[Episode]:
-    """Return the person's events in other streams, those of rooms without what others no longer disclose."""
+async def _read_events_elsewhere(
+    adapters: Adapters, get_twin: Callable[[str], TwinHandle], uid: str
+) -> tuple[list[Episode], list[dict[str, object]]]:
+    """Return the person's events in other streams and their opinion groups, without what others no longer disclose."""
+    groups: list[dict[str, object]] = []
     stored = await adapters.postgres.run(partial(export_shared_events, uid))
     visible: dict[UUID, Episode | None] = {each.id: each for each in stored}
     for room in {each.stream for each in stored if each.stream.startswith(room_address(""))}:
@@ -62,8 +65,8 @@ async def _read_events_elsewhere(adapters: Adapters, get_twin: Callable[[str], T
         if episodes := await read_stream(adapters.journal, room):  # it may have been deleted since
             view = await RoomView.load(episodes, Reader(uid, insider=True), get_twin)
             visible |= {each.id: view.publish_own_event(each) for each in view.episodes if each.id in visible}
-            visible |= {each.id: each for each in view.list_own_groups()}
-    return [each for each in visible.values() if each]
+            groups += view.list_own_groups()
+    return [each for each in visible.values() if each], groups
 
 
 def _to_jsonl(episodes: Iterable[Episode]) -> str:

@@ -11,7 +11,7 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from itertools import batched
 
-from graph.projection import build_project_entities, build_project_facts
+from graph.projection import build_project_facts, build_proposal_nodes
 from memory.journal.documents import DocumentStore
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
@@ -20,9 +20,10 @@ from memory.journal.registry import Registry
 from negotiation.people.participation import list_all_participants
 from parley.errors import SyncError, TwinError
 from parley.events.chat import ChatTurn
+from parley.events.room import BallotCast, RoomOpened
 from parley.events.twin import ExtractionFinished
 from parley.identity import parse_owner, project_address, project_group, twin_address
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode, select
 from parley.ports import FactGraph, Observer
 from parley.text.quotation import sanitise_name
 from serving.projection.recounts import RecountScheduler, read_stream
@@ -124,7 +125,7 @@ class Projector:
         await self._deps.graph.clear(project_group(project))
         await self._write_shared_facts(project, await read_stream(journal, project_address(project)))
         for opening in await journal.list_room_configs():
-            if opening.payload["proposal"]["project"] == project:
+            if opening.event.config.proposal.project == project:
                 await self._project_room(opening.stream)
 
     async def _project(self, batch: OutboxBatch) -> int:
@@ -151,11 +152,11 @@ class Projector:
     async def _project_room(self, stream: str, since: int = 0) -> None:
         """Project a room. The whole stream is needed to know its labels and which ballots are open."""
         episodes = await read_stream(self._deps.journal, stream)
-        opening = next((episode for episode in episodes if episode.kind is EpisodeKind.CHARTER), None)
+        opening = next(iter(select(episodes, RoomOpened)), None)
         if opening is None:
             raise SyncError(f"{stream} has no config event")
-        proposal = opening.payload["proposal"]
-        await self._write_shared_facts(proposal["project"], episodes, [*list_all_participants(episodes)], since)
+        proposal = opening.event.config.proposal
+        await self._write_shared_facts(proposal.project, episodes, [*list_all_participants(episodes)], since)
 
     async def _write_shared_facts(
         self, project: str, episodes: list[Episode], people: list[str] | None = None, since: int = 0
@@ -166,7 +167,7 @@ class Projector:
             for person in await self._deps.registry.list_people(people)
         }
         try:
-            await self._deps.graph.put_entities(project_group(project), build_project_entities(project, episodes))
+            await self._deps.graph.put_entities(project_group(project), build_proposal_nodes(episodes))
             for facts in batched(build_project_facts(project, episodes, names, since), _BATCH_FACTS):
                 await self._deps.graph.put_facts(facts)
         except TwinError as error:
@@ -186,4 +187,4 @@ def _is_chat_only(batch: OutboxBatch) -> bool:
 
 def _is_sealed_ballot(episode: Episode) -> bool:
     """It is projected with its room's `unsealed` event."""
-    return episode.kind is EpisodeKind.BALLOT and episode.payload["round"] == "sealed"
+    return isinstance(episode.event, BallotCast)

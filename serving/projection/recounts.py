@@ -11,24 +11,25 @@ from actors.directory import TwinHandle
 from actors.matching.similarity import SimilarityService
 from actors.twin import Twin
 from memory.journal.events import PostgresJournal
-from negotiation.history import RoomHistory, RoundRecord
 from negotiation.outcomes.changes import needs_recount
-from negotiation.people.submissions import Submission
-from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
+from negotiation.state import RoomHistory, RoundRecord
+from parley.ballots import SealedPosition
 from parley.batching import Batcher, share_calls
 from parley.clock import next_timestamp
 from parley.errors import VoteError
 from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered
+from parley.events.room import PositionTaken, Submitted
 from parley.events.twin import ChoiceMade, ConsentChanged, Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked
 from parley.identity import new_transaction, parse_owner, room_address
-from parley.journal import Draft, Episode, EpisodeKind, select_events
+from parley.journal import Draft, Episode, select_events
 from parley.ports import Clock, Embedder, Journal
 from parley.profile.conditions import Offer
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.profile.time import Availability
 from parley.proposals import Proposal
+from parley.rooms.submissions import ContextChanged, ProfileChanged, Submission
 
 log = logging.getLogger(__name__)
 
@@ -82,10 +83,9 @@ def build_submission_draft(submission: Submission, name: str, history: RoomHisto
     assert history.last is not None
     return Draft(
         stream=history.last.stream,
-        kind=EpisodeKind.SUBMISSION,
         key=f"submission:{name}",
         occurred_at=next_timestamp(clock, history.last.occurred_at),
-        payload=submission.model_dump(mode="json"),
+        event=Submitted(submission=submission),
     )
 
 
@@ -98,7 +98,7 @@ async def build_context_recounts(rooms: Sequence[str], change_id: str, journal: 
     """
     histories = [RoomHistory(await read_stream(journal, room)) for room in rooms]
     return [
-        build_submission_draft(Submission(kind="context"), change_id, history, clock)
+        build_submission_draft(ContextChanged(), change_id, history, clock)
         for history in histories
         if history.last and not _is_final(history, clock.now())
     ]
@@ -157,7 +157,8 @@ class RecountScheduler:
         """
         visited = set[str]()
         for position in await self.journal.list_positions_awaiting_import():
-            person = position.payload["person"]
+            event = position.event
+            person = event.position.person if isinstance(event, PositionTaken) else event.proposed.person
             if position.stream in self._closed or position.stream in visited or await is_importing(person):
                 continue
             visited.add(position.stream)
@@ -165,9 +166,7 @@ class RecountScheduler:
             if _is_final(history, self.clock.now()):
                 self._closed.add(position.stream)
             elif not history.has_new_submissions:
-                draft = build_submission_draft(
-                    Submission(kind="memory", person=person), position.id.hex, history, self.clock
-                )
+                draft = build_submission_draft(ProfileChanged(person=person), position.id.hex, history, self.clock)
                 await self.journal.append([draft], new_transaction())
 
     async def _is_looking_for_time(self, room: str, is_release: bool) -> bool:
@@ -189,9 +188,7 @@ class RecountScheduler:
             history = await self._load_room(room)
             try:
                 if not _is_final(history, self.clock.now()) and await self._is_affected(history, person, preferences):
-                    draft = build_submission_draft(
-                        Submission(kind="memory", person=person), change_id, history, self.clock
-                    )
+                    draft = build_submission_draft(ProfileChanged(person=person), change_id, history, self.clock)
                     await self.journal.append([draft], new_transaction())
             except VoteError as error:
                 if error.retryable:
@@ -210,16 +207,17 @@ class RecountScheduler:
         return _SoftPreferences(soft, profile, SimilarityService(self.embedder)) if len(soft) == len(relevant) else None
 
     async def _is_affected(self, history: RoomHistory, person: str, preferences: _SoftPreferences | None) -> bool:
-        keys = {f"candidates:{person}", f"position:{person}"}
-        record = next((each for each in reversed(history.rounds) if keys & each.events.keys()), None)
+        record = next(
+            (each for each in reversed(history.rounds) if person in each.candidates or person in each.positions), None
+        )
         if record is None:
             return False
         if preferences is None and await self._are_terms_affected(history, record, person):
             return True
         undecided = record.verdict is None or record.verdict.outcome != "decided"
-        was_asked = undecided or any(each.person == person for each in history.get_questions(record).values())
-        proposed = record.read(SealedCandidates, "candidates:").get(person)
-        previous = record.read(SealedPosition, "position:").get(person)
+        was_asked = undecided or any(each.person == person for each in record.questions.values())
+        proposed = record.candidates.get(person)
+        previous = record.positions.get(person)
         if (
             preferences
             and previous
@@ -232,7 +230,7 @@ class RecountScheduler:
                 Twin.preview_position, history.build_proposal(record), None if was_asked else previous
             )
             config = history.get_config(record)
-            has_news = config.negotiates and config.has_debate and now.has_news and not previous.has_news
+            has_news = config.has_debate and now.has_news and not previous.has_news
             if has_news or needs_recount(previous, now, was_asked=was_asked, has_result=_has_result(history)):
                 return True
             if preferences is None and await self._is_ballot_affected(history.build_proposal(record), record, previous):
@@ -264,7 +262,7 @@ class RecountScheduler:
             return False
         winners = [record.verdict.winner] if record.verdict and record.verdict.winner else []
         options = record.options if proposal.is_large else winners
-        cast = record.read(SealedBallot, "ballot:sealed:").get(previous.person)
+        cast = record.sealed_ballots.get(previous.person)
         before = {each.option: each for each in cast.stances} if cast else {}
         if not (options := [each for each in options if each.id in before]):
             return False

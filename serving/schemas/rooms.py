@@ -6,13 +6,12 @@ from typing import Annotated, Any, Literal, Self
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from negotiation.groups.opinion_map import OpinionMap
-from negotiation.history import Waiting
 from negotiation.people.ballot_form import BallotAnswer
 from negotiation.publication import OptionTotal
 from negotiation.review import PlanReview
 from negotiation.understanding import Understanding
 from parley.attributes import RoomRules
-from parley.ballots import Move, ProposalVersion, SealedBallot
+from parley.ballots import Absence, Move, ProposalVersion, SealedBallot
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, RoomId, Title
@@ -23,6 +22,7 @@ from parley.questions import Issue
 from parley.questions.request import IssueRequest
 from parley.records import Evidence
 from parley.rooms.config import MAX_PARTICIPANTS, RoomTerms
+from parley.rooms.waiting import Waiting
 from parley.verdicts import Certificate, Rule, Verdict
 from serving.schemas.base import FreeText, Schema
 
@@ -86,8 +86,17 @@ class RoundSummary(Schema):
     changed: str
 
 
+class RoomStep(Schema):
+    """When an event of a room occurred."""
+
+    kind: str = Field(description="The event's name in the room's event stream.")
+    count: int = Field(description="The round, from 1.")
+    person: str | None = Field(description="Whose twin sent the candidates, position or ballot.")
+    at: datetime
+
+
 class RoomState(Schema):
-    """A room as the caller may see it. `charter` is its configuration and `talk` its debate."""
+    """A room as the caller may see it. `talk` is its debate."""
 
     room_id: RoomId
     proposal_id: str
@@ -99,20 +108,20 @@ class RoomState(Schema):
     optional: list[str] = Field(default=[], description="The participants who need not attend.")
     voted: list[str] = Field(default=[], description="Who has voted in person.")
     issues: list[Issue]
-    charter: dict[str, Any]
-    charter_hash: str
+    config: dict[str, Any]
+    config_hash: str
     options: list[Option]
     ballots: list[SealedBallot] = Field(description="Your own ballot and the open ones, once all are cast.")
     ballots_cast: int = Field(default=0, description="The number of ballots so far, including secret ones.")
     totals: list[OptionTotal] = Field([], description="Totals over all ballots, including secret ones.")
     opinion_map: OpinionMap | None = Field(default=None, description="The opinion groups of more than 24 voters.")
-    absences: list[dict[str, Any]]
+    absences: list[Absence]
     versions: list[ProposalVersion] = Field(default=[], description="How the debate changed the proposal, oldest first")
     talk: list[Move]
     verdict: Verdict | None
     winner: str | None = Field(description="The winning option's label, or null if there is none.")
     labels: dict[str, str] = Field(description="Labels by option ID.")
-    times: dict[str, datetime] = Field(description="Event times by event key.")
+    timeline: list[RoomStep] = Field(description="When things happened, oldest first.")
     understanding: Understanding
     count: int = Field(description="The number of the round shown, which is that of the latest verdict.")
     waiting: Waiting | None
@@ -137,7 +146,6 @@ class VoteOut(Schema):
     """A vote as stored in the graph, with its period of validity."""
 
     person: PersonId
-    round: str
     choice: str
     label: str
     confidence: float

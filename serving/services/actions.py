@@ -2,12 +2,13 @@
 
 from collections.abc import Sequence
 
-from negotiation.history import RoomHistory
 from negotiation.outcomes.bookings import book_action
+from negotiation.state import RoomHistory
 from parley.clock import next_timestamp
 from parley.errors import BookingConflict, RequestError
+from parley.events.room import ActionRecorded, VerdictReached
 from parley.identity import derive_id, new_transaction, room_address
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, select
 from serving.auth.access import Access
 from serving.auth.rules import in_room
 from serving.replica import Replica
@@ -20,7 +21,10 @@ _MAX_ACTIONS = 100
 
 
 def _read_actions(episodes: Sequence[Episode]) -> list[ActionOut]:
-    return [ActionOut(**each.payload, at=each.occurred_at) for each in episodes if each.kind is EpisodeKind.ACTION]
+    return [
+        ActionOut(status=each.event.status, note=each.event.note, person=each.event.person, at=each.occurred_at)
+        for each in select(episodes, ActionRecorded)
+    ]
 
 
 @operation(in_room("id"))
@@ -30,19 +34,18 @@ async def record_action(replica: Replica, access: Access, id: Uid, body: ActionI
     An accepted decision changes only if its people agree. `cancelled` frees their time.
     """
     episodes = await load_room_events(id, replica)
-    if not any(episode.kind is EpisodeKind.VERDICT for episode in episodes):
+    if not select(episodes, VerdictReached):
         raise RequestError("The room has no verdict yet.", 409, f"Wait for it: GET /rooms/{id}/events.")
-    last, payload = episodes[-1], body.model_dump() | {"person": access.caller.person}
-    if last.payload == payload:
+    last, action = episodes[-1], ActionRecorded(status=body.status, note=body.note, person=access.caller.person)
+    if last.event == action:
         return _read_actions([last])[0]
     if len(_read_actions(episodes)) >= _MAX_ACTIONS:
         raise RequestError(f"A room keeps at most {_MAX_ACTIONS} actions.", 409, "Add a project note instead.")
     draft = Draft(
         stream=room_address(id),
-        kind=EpisodeKind.ACTION,
-        key=f"action:{derive_id('action', last.version, payload).hex}",
+        key=f"action:{derive_id('action', last.version, action.model_dump_json()).hex}",
         occurred_at=next_timestamp(replica.adapters.clock, last.occurred_at),
-        payload=payload,
+        event=action,
     )
     history = RoomHistory(episodes)
     project = await replica.adapters.registry.get_project(history.get_config().proposal.project)

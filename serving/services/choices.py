@@ -10,9 +10,8 @@ from actors.twin import Twin
 from actors.voting.answers import record_answer
 from actors.voting.recommendation import rate_option
 from ingestion.extraction.privacy import is_private
-from negotiation.history import RoomHistory
-from negotiation.people.submissions import Submission
-from parley.ballots import SealedPosition, SealedStance
+from negotiation.state import RoomHistory
+from parley.ballots import SealedStance
 from parley.clock import next_timestamp
 from parley.errors import VoteError
 from parley.events.chat import ChatTurn
@@ -24,6 +23,7 @@ from parley.outcomes import PendingReason
 from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
 from parley.proposals import Proposal
 from parley.questions import Issue
+from parley.rooms.submissions import CandidateAnswer, Vote
 from serving.replica import Replica
 
 _PREDICTION_TIMEOUT_S = 20
@@ -31,7 +31,7 @@ _RECENT_EVENTS = 100  # Searched for the latest message or choice.
 
 
 async def build_vote_drafts(
-    replica: Replica, submission: Submission, proposal: Proposal, options: Sequence[Option], why: str = ""
+    replica: Replica, submission: Vote | CandidateAnswer, proposal: Proposal, options: Sequence[Option], why: str = ""
 ) -> list[Draft]:
     """Build the `choice` events from which a twin learns its person's vote, one for each issue that the vote scores.
 
@@ -46,7 +46,7 @@ async def build_vote_drafts(
             `submission.scores` to candidates.
         why: The person's reason, stored with the first event only.
     """
-    uid, room = submission.person or "", room_address(proposal.room)
+    uid, room = submission.person, room_address(proposal.room)
     scored = {issue: scores for issue in proposal.issues if (scores := _score_candidates(submission, issue, options))}
     expected = await predict_stances(replica, uid, proposal) if scored else {}
     drafts: list[Draft] = []
@@ -67,14 +67,14 @@ async def build_vote_drafts(
     return drafts
 
 
-async def build_answer_drafts(replica: Replica, answer: Submission, proposal: Proposal) -> list[Draft]:
+async def build_answer_drafts(replica: Replica, answer: CandidateAnswer, proposal: Proposal) -> list[Draft]:
     """Build the events by which a twin remembers an answer about its person's constraints.
 
     One "no" to several things does not say which of them is impossible, so it holds only in its room.
     """
     if proposal.plan or sum(mark.says == "impossible" for mark in answer.marks) > 1:
         return []
-    uid, drafts = answer.person or "", list[Draft]()
+    uid, drafts = answer.person, list[Draft]()
     subjects = {
         (issue.name, candidate.id): issue.find_subject(candidate)
         for issue in proposal.issues
@@ -89,13 +89,13 @@ async def build_answer_drafts(replica: Replica, answer: Submission, proposal: Pr
     return drafts
 
 
-async def build_plan_answer_drafts(replica: Replica, answer: Submission, history: RoomHistory) -> list[Draft]:
+async def build_plan_answer_drafts(replica: Replica, answer: CandidateAnswer, history: RoomHistory) -> list[Draft]:
     """Remember an answer about a plan for each item in doubt, so that a revision which keeps it does not ask again.
 
     A "no" does not say which item is impossible. It only takes back an earlier "yes" in the same room.
     """
-    uid, proposal = answer.person or "", history.get_config().proposal
-    if proposal.plan is None or answer.kind != "answer":
+    uid, proposal = answer.person, history.get_config().proposal
+    if proposal.plan is None:
         return []
     if any(mark.says == "impossible" for mark in answer.marks):
         choices = await replica.feedback.list_events(ChoiceMade, uid)
@@ -104,7 +104,7 @@ async def build_plan_answer_drafts(replica: Replica, answer: Submission, history
         )
         return [_build_withdrawal(each, replica) for each in given]
     cleared = {id for mark in answer.marks for id in mark.evidence}
-    positions = filter(None, (each.read(SealedPosition, "position:").get(uid) for each in history.rounds))
+    positions = filter(None, (each.positions.get(uid) for each in history.rounds))
     doubts = [each for position in positions for each in position.objections if each.evidence_id in cleared]
     drafts: list[Draft] = []
     for item in proposal.plan.items:
@@ -115,7 +115,7 @@ async def build_plan_answer_drafts(replica: Replica, answer: Submission, history
 
 
 async def build_withdrawal_drafts(
-    replica: Replica, before: Submission, submission: Submission, proposal: Proposal, options: Sequence[Option]
+    replica: Replica, before: Vote, submission: Vote, proposal: Proposal, options: Sequence[Option]
 ) -> list[Draft]:
     """Build retractions for the issues that the vote `before` scored and its replacement omits.
 
@@ -131,7 +131,7 @@ async def build_withdrawal_drafts(
     }
     return [
         _build_withdrawal(choice, replica)
-        for choice in await replica.feedback.list_events(ChoiceMade, submission.person or "")
+        for choice in await replica.feedback.list_events(ChoiceMade, submission.person)
         if choice.event.decision.subject in omitted
     ]
 
@@ -149,16 +149,17 @@ def _withdrawal_key(choice: Draft) -> str:
     return f"retracted:withdrawn:{choice.id}"
 
 
-def _score_candidates(submission: Submission, issue: Issue, options: Sequence[Option]) -> dict[Candidate, float]:
+def _score_candidates(
+    submission: Vote | CandidateAnswer, issue: Issue, options: Sequence[Option]
+) -> dict[Candidate, float]:
     """Score candidates by their own mark, else by their best option, else as passed over."""
-    marks = [mark for mark in submission.marks if mark.issue == issue.name and mark.says in ("chosen", "scored")]
+    marks = [mark for mark in submission.marks if mark.issue == issue.name and mark.is_rating]
     picked = not issue.picks_several and any(mark.says == "chosen" for mark in marks)
     scores = {candidate.id: NOT_CHOSEN_SCORE for candidate in issue.candidates if picked}
-    for option in sorted(
-        (option for option in options if option.id in submission.scores), key=lambda each: submission.scores[each.id]
-    ):
+    by_option = submission.scores if isinstance(submission, Vote) else {}
+    for option in sorted((each for each in options if each.id in by_option), key=lambda each: by_option[each.id]):
         parts = (one.id for choice in option.choices if choice.issue == issue.name for one in choice.candidates)
-        scores |= dict.fromkeys(parts, submission.scores[option.id])
+        scores |= dict.fromkeys(parts, by_option[option.id])
     scores |= {mark.candidate: mark.score for mark in marks}
     return {
         each: scores[each.id]

@@ -8,9 +8,9 @@ from pydantic import Field
 from actors.profile.disclosure import DisclosureOverview
 from actors.twin import Twin
 from actors.voting.probing import PRICE_WINDOW
-from negotiation.config import read_config
-from negotiation.history import RoomHistory, RoundRecord
-from parley.ballots import SealedBallot, SealedPosition, SealedStance
+from negotiation.journal import find_opening
+from negotiation.state import RoomHistory, RoundRecord
+from parley.ballots import SealedStance
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, collect_evidence
 from parley.events.twin import Disclosed
 from parley.identity import new_transaction, room_address, sanitize_title, twin_address
@@ -61,10 +61,10 @@ async def list_own_reasons(replica: Replica, access: Access, uid: Uid, id: Uid) 
     """List your twin's score for each candidate, with its evidence. Nobody else can read this."""
     view = await load_own_room(uid, id, replica)
     history = view.history
-    record = next((each for each in reversed(history.rounds) if f"position:{uid}" in each.events), None)
+    record = next((each for each in reversed(history.rounds) if uid in each.positions), None)
     if record is None:
         return []
-    position = view.get_round(record).disclose(record.read(SealedPosition, "position:")[uid])
+    position = view.get_round(record).disclose(record.positions[uid])
     stances = {(each.issue, stance.option): stance for each in position.stances for stance in each.stances}
     evidence = await load_evidence(
         replica.adapters.journal, twin_address(uid), sorted(collect_evidence(stances.values()))
@@ -125,7 +125,7 @@ async def _summarise_room(
     events: Sequence[Episode[Disclosed]], descriptions: dict[str, str], replica: Replica
 ) -> LoggedDisclosure:
     records = [each.event.record for each in events]
-    opening = await replica.adapters.journal.find(room_address(records[0].room), "charter")
+    opening = await find_opening(replica.adapters.journal, room_address(records[0].room))
 
     def describe(ids: Iterable[str]) -> list[str]:
         return sorted({descriptions.get(id, "An appointment, or something since removed") for id in ids})
@@ -134,7 +134,7 @@ async def _summarise_room(
         room_id=records[0].room,
         project=records[0].project,
         at=events[0].occurred_at,
-        question=read_config(opening.payload).proposal.question if opening else None,
+        question=opening.event.config.proposal.question if opening else None,
         brief=records[0].room.startswith(BRIEF_PREFIX),
         audience=sorted({person for record in records for person in record.audience}),
         room_size=max((record.room_size for record in records if record.room_size), default=None),
@@ -192,7 +192,7 @@ async def _list_conflicts(uid: str, descriptions: dict[str, str], replica: Repli
 def _report_overruled(
     uid: str, record: RoundRecord, proposal: Proposal, winner: Option, descriptions: dict[str, str]
 ) -> Notice:
-    ballot = record.read(SealedBallot, "ballot:sealed:").get(uid)
+    ballot = record.sealed_ballots.get(uid)
     stance = ballot and ballot.find_stance(winner.id)
     entry = stance.veto.evidence_id if stance and stance.veto else ""
     cause = f", which rests on “{descriptions[entry]}”" if entry in descriptions else ""

@@ -5,10 +5,10 @@ from datetime import timedelta
 from memory.accounts.links import InvitationLink
 from memory.journal.membership import MembershipStore
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.history import RoomHistory
 from negotiation.people.ballot_form import BallotForm
 from negotiation.people.participation import check_can_join
 from negotiation.publication import Reader
+from negotiation.state import RoomHistory
 from negotiation.understanding import describe_understanding
 from parley.errors import RequestError
 from parley.identity import MAX_MEMBERS

@@ -1,10 +1,11 @@
 """Operations to change who takes part in a room, and to vote with yes, if need be, or no."""
 
-from negotiation.history import RoomHistory
 from negotiation.people.ballot_form import BallotForm, BallotSection, Stances
 from negotiation.people.participation import check_can_leave
-from negotiation.people.submissions import BallotPaper, Submission
+from negotiation.people.submissions import BallotPaper
+from negotiation.state import RoomHistory
 from parley.ballots import SealedPosition
+from parley.rooms.submissions import AttendanceChanged, GroupSizeChanged, Left
 from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self
 from serving.replica import Replica
@@ -33,7 +34,7 @@ async def add_participant(replica: Replica, access: Access, id: Uid, uid: Uid, o
     if uid not in config.proposal.participants:
         await seat_member(uid, history, replica, optional=bool(optional))
     elif optional not in (None, uid in config.optional):
-        await submit(Submission(kind="optional" if optional else "required", person=uid), history, replica)
+        await submit(AttendanceChanged(kind="optional" if optional else "required", person=uid), history, replica)
 
 
 @operation(in_room("id"), limit="rooms")
@@ -45,7 +46,7 @@ async def remove_participant(replica: Replica, access: Access, id: Uid, uid: Uid
         require_manager(config, access)
     if uid in config.proposal.participants:
         check_can_leave(config, uid)
-        await submit(Submission(kind="leave", person=uid), history, replica)
+        await submit(Left(person=uid), history, replica)
 
 
 @operation(in_room("id"), limit="rooms")
@@ -54,7 +55,7 @@ async def set_expected_people(replica: Replica, access: Access, id: Uid, body: E
     history = RoomHistory(await load_room_events(id, replica))
     require_manager(config := history.get_config(), access)
     if body.expected != config.expected:
-        await submit(Submission(kind="expect", expected=body.expected), history, replica)
+        await submit(GroupSizeChanged(expected=body.expected), history, replica)
 
 
 @operation(is_self("uid") & in_room("id"))
@@ -75,7 +76,7 @@ async def put_ballot(replica: Replica, access: Access, id: Uid, uid: Uid, body: 
 async def fill_ballot(history: RoomHistory, person: str | None, replica: Replica) -> list[BallotSection]:
     """Return a person's ballot, or a blank one for None. `history` must come from a `RoomView`."""
     form = _build_form(history, person or "")
-    votes = [each for each in history.get_submissions().values() if (each.kind, each.person) == ("vote", person)]
+    votes = history.get_submissions().list_votes(person)
     stances = await _load_stances(history, form, person, replica) if person else {}
     return form.list_sections(votes[-1].marks if votes else (), stances)
 
@@ -89,6 +90,6 @@ async def _load_stances(history: RoomHistory, form: BallotForm, person: str, rep
     proposal = history.get_config().proposal
     if person not in proposal.participants:
         return await predict_stances(replica, person, proposal.model_copy(update={"issues": tuple(form.issues)}))
-    positions = (record.read(SealedPosition, "position:").get(person) for record in reversed(history.rounds))
+    positions = (record.positions.get(person) for record in reversed(history.rounds))
     latest = next(filter(None, positions), SealedPosition(person=person))
     return {(each.issue, stance.option): stance for each in latest.stances for stance in each.stances}

@@ -8,13 +8,11 @@ from pydantic import Field
 
 from graph import ontology
 from graph.ontology import Relation
-from negotiation.config import read_config
-from negotiation.history import RoomHistory, parse_payload
-from parley.ballots import Move
+from negotiation.state import RoomHistory
 from parley.errors import RequestError
+from parley.events.room import BallotCast, MoveMade
 from parley.identity import project_group
-from parley.journal import Episode, EpisodeKind
-from parley.options import Option
+from parley.journal import Episode, select
 from parley.proposals import format_option
 from parley.records import Fact
 from parley.rooms.config import RoomConfig
@@ -35,10 +33,10 @@ async def list_open_proposals(replica: Replica, access: Access) -> list[OpenProp
     proposals: list[OpenProposal] = []
     project_ids = {project.id for project in await access.list_projects()}
     for opening in await replica.adapters.journal.list_room_configs(undecided=True):
-        config = read_config(opening.payload)
+        config = opening.event.config
         if config.proposal.project not in project_ids:
             continue
-        phase = RoomView(await replica.adapters.journal.read(opening.stream)).build_state().phase
+        phase = RoomHistory(await read_stream(replica.adapters.journal, opening.stream)).phase
         proposal = config.proposal
         proposals.append(
             OpenProposal(
@@ -70,10 +68,10 @@ async def get_proposal_status(
         episodes, identify_reader(RoomHistory(episodes).get_config(), access.caller), replica.twin
     )
     state = view.rewind_to(max((each.version for each in episodes if each.occurred_at <= at), default=1)).build_state()
-    pools = (episode.payload["options"] for episode in view.episodes if episode.kind is EpisodeKind.POOL)
-    labels = {each["id"]: format_option(Option.model_validate(each), state.issues) for pool in pools for each in pool}
-    ballots = (episode for episode in view.episodes if episode.kind is EpisodeKind.BALLOT)
-    visible = {str(ballot.id) for ballot in ballots if view.find_round(ballot).is_visible(ballot.payload["person"])}
+    options = (option for record in view.history.ballot_records for option in record.options)
+    labels = {option.id: format_option(option, state.issues) for option in options}
+    ballots = select(view.episodes, BallotCast)
+    visible = {str(each.id) for each in ballots if view.find_round(each).is_visible(each.event.ballot.person)}
     votes = [_present_vote(fact, labels) for fact in facts if fact.slot == pid and fact.evidence_id in visible]
     return ProposalStatus(
         proposal_id=pid,
@@ -104,14 +102,16 @@ def _present_version(fact: Fact, labels: dict[str, str]) -> VersionOut:
 
 def _present_moves(moves: list[Fact], effects: list[Fact], view: RoomView) -> Iterator[MoveOut]:
     """The graph says which moves had been made. Their content comes from the room, as this reader may see it today."""
-    episodes = {str(episode.id): episode for episode in view.episodes}
+    episodes = {str(episode.id): episode for episode in select(view.episodes, MoveMade)}
     led_to = {fact.source.key: int(str(fact.target.attributes["number"])) for fact in effects}
     for fact in moves:
-        if (episode := episodes.get(fact.evidence_id)) and (published := view.publish_event(episode)):
+        episode = episodes.get(fact.evidence_id)
+        published = view.find_round(episode).publish_move(episode.event.move) if episode else None
+        if published:
             yield MoveOut(
                 count=int(str(fact.target.attributes["count"])),
                 at=fact.valid_at,
-                move=parse_payload(Move, published),
+                move=published,
                 led_to=led_to.get(fact.source.key),
             )
 
@@ -123,7 +123,6 @@ def _present_vote(fact: Fact, labels: dict[str, str]) -> VoteOut:
     assert isinstance(ids, (list, tuple)) and isinstance(points, (list, tuple))
     return VoteOut(
         person=fact.source.key,
-        round=str(fact.attributes.get("round", "")),
         choice=choice,
         label=labels.get(choice, "none of the options"),
         confidence=float(str(attributes.get("confidence", 0.0))),
@@ -135,6 +134,6 @@ def _present_vote(fact: Fact, labels: dict[str, str]) -> VoteOut:
 
 async def _load_proposal(pid: str, replica: Replica) -> tuple[RoomConfig, list[Episode]]:
     for opening in await replica.adapters.journal.list_room_configs(proposal=pid):
-        config = read_config(opening.payload)
+        config = opening.event.config
         return config, await read_stream(replica.adapters.journal, opening.stream)
     raise RequestError(f"There is no proposal {pid!r}.", 404, "Open a room: POST /rooms.")

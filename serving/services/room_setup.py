@@ -3,8 +3,9 @@
 from statistics import mode
 
 from memory.journal.listings import Listings
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request, read_config
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.context.reader import build_context, fit_prompt
+from negotiation.journal import find_opening
 from negotiation.parsing.interface import ParsedQuestion
 from negotiation.parsing.offline.parser import split_proposal
 from negotiation.plans.interface import PlanRequest
@@ -94,8 +95,8 @@ async def _find_latest_plan(project: str, replica: Replica) -> Proposal | None:
 
 
 async def _find_plan(stream: str, replica: Replica) -> Proposal | None:
-    opening = await replica.adapters.journal.find(stream, "charter")
-    proposal = read_config(opening.payload).proposal if opening else None
+    opening = await find_opening(replica.adapters.journal, stream)
+    proposal = opening.event.config.proposal if opening else None
     return proposal if proposal and proposal.plan else None
 
 

@@ -1,18 +1,17 @@
 """Operations to submit votes, answers and corrections to a room. Each starts a new round."""
 
 import asyncio
-from collections import defaultdict
 from textwrap import shorten
 from typing import get_args
 
 from actors.twin import Twin
 from negotiation.config import parse_correction, sanitize_name
-from negotiation.history import RoomHistory, RoundRecord
 from negotiation.mediation.standing import Standing
 from negotiation.options.amendments import list_amendable
 from negotiation.people.approvals import derive_question_id
 from negotiation.people.participation import check_can_join
-from negotiation.people.submissions import NO, YES, BallotPaper, Submission, has_confirmed_context
+from negotiation.people.submissions import NO, YES, BallotPaper
+from negotiation.state import RoomHistory, RoundRecord
 from negotiation.understanding import Understanding, describe_understanding
 from parley.candidates import derive_candidate_id
 from parley.context_checks import fill_shortlists
@@ -22,6 +21,18 @@ from parley.journal import Draft
 from parley.outcomes import PendingReason, Question, QuestionPart
 from parley.ports import Clock
 from parley.proposals import Proposal
+from parley.rooms.submissions import (
+    AttendanceChanged,
+    CandidateAnswer,
+    GroupSizeChanged,
+    IssuesReviewed,
+    Joined,
+    Left,
+    RecountRequested,
+    RoomCancelled,
+    Submission,
+    Vote,
+)
 from serving.auth.access import Access
 from serving.auth.rules import LOCAL_OWNER, in_room, is_self
 from serving.projection.recounts import build_submission_draft
@@ -44,8 +55,6 @@ from serving.views.withdrawal import withdraw_proposals
 MAX_SUBMISSIONS = 50
 """The limit per kind, person and room."""
 
-_SEATING_KINDS = ("join", "leave", "expect", "optional", "required")  # Callers compare with the current state.
-
 
 @operation(in_room("id"), limit="rooms")
 async def correct_understanding(replica: Replica, access: Access, id: Uid, body: UnderstandingIn) -> Understanding:
@@ -60,7 +69,7 @@ async def correct_understanding(replica: Replica, access: Access, id: Uid, body:
         parsed = await parse_correction(config, body.issues, replica.parser)
         issues, fallbacks = parsed.issues, (parsed.fallback,) if parsed.fallback else ()
         config = config.model_copy(update={"fallbacks": fallbacks, "rejected": parsed.rejected})
-    await submit(Submission(kind="understanding", issues=issues), history, replica)
+    await submit(IssuesReviewed(issues=issues), history, replica)
     return describe_understanding(config.apply_review(issues))
 
 
@@ -82,7 +91,7 @@ async def import_votes(replica: Replica, access: Access, id: Uid, body: VotesIn)
     history = RoomHistory(await load_room_events(id, replica))
     if others := body.scores.keys() - history.get_config().electors:
         raise RequestError(f"{min(others)} is not a voter in this room.", 409, "Add them, or leave out their vote.")
-    _require_changeable(history, Submission(kind="vote"))
+    _require_changeable(history)
     if drafts := await asyncio.to_thread(_build_imported_votes, body, history, replica.adapters.clock):
         await replica.adapters.journal.append(drafts, new_transaction())
         await replica.hosts.start_room(id)
@@ -97,7 +106,7 @@ async def list_room_questions(replica: Replica, access: Access, id: Uid, uid: Ui
     """
     view = await load_own_room(uid, id, replica)
     history = view.history
-    answered = {each.question for each in history.get_submissions().values()}
+    answered = history.get_submissions().answered_questions
     proposals = [each for each in await _ask_to_propose(uid, history, replica) if each.id not in answered]
     asked = (_quote_claim(question, view) for question in history.list_open_questions(uid))
     return [*proposals, *[await _name_constraints(question, replica) for question in asked]]
@@ -107,7 +116,7 @@ async def list_room_questions(replica: Replica, access: Access, id: Uid, uid: Ui
 async def answer_room(replica: Replica, access: Access, id: Uid, uid: Uid, body: RoomAnswerIn) -> SubmissionOut:
     """Answer a room's question, or change an answer. Late answers are accepted."""
     history = (await load_own_room(uid, id, replica)).history
-    if (question := history.get_questions(*history.rounds).get(body.question)) is None:
+    if (question := history.find_question(body.question)) is None:
         if earlier := _find_answer(uid, body, history):
             return SubmissionOut(id=earlier)
         question = next(
@@ -121,7 +130,7 @@ async def answer_room(replica: Replica, access: Access, id: Uid, uid: Uid, body:
 @operation(in_room("id"), limit="rooms")
 async def recount_room(replica: Replica, access: Access, id: Uid) -> SubmissionOut:
     """Recount with the twins' current knowledge. Profile corrections trigger this automatically."""
-    return await submit(Submission(kind="recount"), RoomHistory(await load_room_events(id, replica)), replica)
+    return await submit(RecountRequested(), RoomHistory(await load_room_events(id, replica)), replica)
 
 
 @operation(in_room("id"))
@@ -129,7 +138,7 @@ async def cancel_room(replica: Replica, access: Access, id: Uid) -> SubmissionOu
     """Cancel a room permanently, even after its verdict. Only its opener and planners may do so."""
     history = RoomHistory(await load_room_events(id, replica))
     require_manager(history.get_config(), access)
-    return await submit(Submission(kind="cancel"), history, replica)
+    return await submit(RoomCancelled(), history, replica)
 
 
 async def load_room_to_vote(person: str, id: str, replica: Replica) -> RoomHistory:
@@ -159,17 +168,13 @@ async def seat_member(person: str, history: RoomHistory, replica: Replica, *, op
         check_can_join(config)
         # One name per person and room, so that erasure finds every mention.
         name = config.names.get(person) or sanitize_name((await replica.adapters.registry.get_person(person)).name)
-        await submit(Submission(kind="join", person=person, name=name, optional=optional), history, replica)
+        await submit(Joined(person=person, name=name, optional=optional), history, replica)
 
 
-def _require_changeable(history: RoomHistory, submission: Submission) -> None:
+def _require_changeable(history: RoomHistory, *, despite_erasure: bool = False) -> None:
     if history.is_cancelled:
         raise RequestError("The room was cancelled.", 409, "Open a new one: POST /rooms.")
-    if (
-        history.completed_rounds
-        and history.get_config().has_erased_people
-        and not _is_allowed_after_erasure(submission)
-    ):
+    if history.completed_rounds and history.get_config().has_erased_people and not despite_erasure:
         raise RequestError(
             "A participant was erased: the verdict stays as it is.",
             409,
@@ -184,23 +189,33 @@ def _name_submission(submission: Submission, earlier: int) -> str:
 
 def _build_imported_votes(body: VotesIn, history: RoomHistory, clock: Clock) -> list[Draft]:
     """Build an event for each vote that differs from its person's last one."""
-    paper, earlier = build_ballot_paper(history), defaultdict[str | None, list[Submission]](list)
-    for vote in (each for each in history.get_submissions().values() if each.kind == "vote"):
-        earlier[vote.person].append(vote)
-    return [
-        build_submission_draft(vote, _name_submission(vote, len(earlier[person])), history, clock)
-        for person, scores in body.scores.items()
-        if (vote := paper.parse_vote(person, None, scores)) not in earlier[person][-1:]
-    ]
+    paper, submissions = build_ballot_paper(history), history.get_submissions()
+    drafts = []
+    for person, scores in body.scores.items():
+        vote, earlier = paper.parse_vote(person, None, scores), submissions.list_votes(person)
+        if vote not in earlier[-1:]:
+            drafts.append(build_submission_draft(vote, _name_submission(vote, len(earlier)), history, clock))
+    return drafts
 
 
 def _is_allowed_after_erasure(submission: Submission) -> bool:
-    return submission.kind == "cancel" or (submission.kind == "leave" and is_pseudonym(submission.person or ""))
+    return isinstance(submission, RoomCancelled) or (isinstance(submission, Left) and is_pseudonym(submission.person))
+
+
+def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
+    """Return whether a submission has an effect even if it repeats the last one of its kind."""
+    match submission:
+        case IssuesReviewed():
+            return not history.get_submissions().has_confirmed_context
+        case RecountRequested():
+            return not history.has_new_submissions
+        case _:  # Callers compare a change of the group with the current state.
+            return isinstance(submission, Joined | Left | GroupSizeChanged | AttendanceChanged)
 
 
 async def _ask_to_propose(person: str, history: RoomHistory, replica: Replica) -> list[Question]:
     """Ask about each private idea. The room holds none of them until its person approves it."""
-    record = next((each for each in reversed(history.rounds) if "pool" in each.events), None)
+    record = next((each for each in reversed(history.rounds) if each.pool), None)
     if record is None or not (proposal := _open_deadlocked_issues(history, record)).open_issues or history.is_cancelled:
         return []
     ideas = await replica.twin(person).call(Twin.suggest_privately, proposal, history.build_proposal(record))
@@ -247,8 +262,8 @@ def _find_answer(person: str, body: RoomAnswerIn, history: RoomHistory) -> str |
     """An approved idea is no longer asked about, but approving it again is a harmless retry."""
     approved = (
         id
-        for id, each in history.get_submissions().items()
-        if (each.person, each.question) == (person, body.question) and each.proposed
+        for id, each in history.get_submissions().get_own(person).items()
+        if isinstance(each, CandidateAnswer) and each.question == body.question and each.proposed
     )
     return next(approved, None) if body.answer.strip().casefold() == YES else None
 
@@ -296,27 +311,35 @@ async def submit(
         named = str(build_submission_draft(submission, name, history, replica.adapters.clock).id)
         if named in history.get_submissions():
             return SubmissionOut(id=named)
-    own = [(id, each) for id, each in history.get_submissions().items() if each.person == submission.person]
-    earlier = [(id, each) for id, each in own if each.kind == submission.kind]
-    is_renewal = submission.kind == "understanding" and not has_confirmed_context(history.get_submissions().values())
-    is_renewal = is_renewal or (submission.kind == "recount" and not history.has_new_submissions)
-    is_renewal = is_renewal or submission.kind in _SEATING_KINDS
-    if earlier and earlier[-1][1] == submission and not (is_renewal or name):
+    own = history.get_submissions().get_own(submission.person)
+    earlier = [(id, each) for id, each in own.items() if each.kind == submission.kind]
+    if earlier and earlier[-1][1] == submission and not (name or _is_renewal(submission, history)):
         return SubmissionOut(id=earlier[-1][0])
-    _require_changeable(history, submission)
+    _require_changeable(history, despite_erasure=_is_allowed_after_erasure(submission))
     if len(earlier) >= MAX_SUBMISSIONS:
         raise RequestError(
             f"The limit of {MAX_SUBMISSIONS} submissions is reached.", 409, "Open a new one: POST /rooms."
         )
     name = name or _name_submission(submission, len(earlier))
     draft = build_submission_draft(submission, name, history, replica.adapters.clock)
-    paper = paper or build_ballot_paper(history)
-    proposal = history.get_config().proposal.model_copy(update={"issues": tuple(paper.issues)})
-    learned = await build_vote_drafts(replica, submission, proposal, paper.options, why)
-    learned += await build_answer_drafts(replica, submission, proposal)
-    learned += await build_plan_answer_drafts(replica, submission, history)
-    if earlier and submission.kind == "vote":
-        learned += await build_withdrawal_drafts(replica, earlier[-1][1], submission, proposal, paper.options)
+    learned: list[Draft] = []
+    if isinstance(submission, Vote | CandidateAnswer):
+        learned = await _build_twin_drafts(submission, history, paper or build_ballot_paper(history), replica, why)
     await replica.adapters.journal.append([draft, *learned], new_transaction())
     await replica.hosts.start_room(history.get_config().proposal.room)
     return SubmissionOut(id=str(draft.id))
+
+
+async def _build_twin_drafts(
+    given: Vote | CandidateAnswer, history: RoomHistory, paper: BallotPaper, replica: Replica, why: str
+) -> list[Draft]:
+    """Build the events from which a twin learns its person's vote or answer."""
+    proposal = history.get_config().proposal.replace(issues=paper.issues)
+    drafts = await build_vote_drafts(replica, given, proposal, paper.options, why)
+    if isinstance(given, CandidateAnswer):
+        drafts += await build_answer_drafts(replica, given, proposal)
+        drafts += await build_plan_answer_drafts(replica, given, history)
+    else:
+        for replaced in history.get_submissions().list_votes(given.person)[-1:]:
+            drafts += await build_withdrawal_drafts(replica, replaced, given, proposal, paper.options)
+    return drafts

@@ -9,18 +9,19 @@ from typing import Annotated
 
 from pydantic import BaseModel, Field
 
-from negotiation.config import RoomRequest, read_config
-from negotiation.history import RoomHistory
-from negotiation.journal import build_opening
+from negotiation.config import RoomRequest
+from negotiation.journal import build_opening, find_opening
 from negotiation.publication import Reader
+from negotiation.state import RoomHistory
 from negotiation.tally.audit import EventLookup, find_own_event
 from negotiation.understanding import Understanding, describe_understanding
 from negotiation.voting.registry import list_rules
 from parley.errors import RequestError
 from parley.events.imports import AppointmentImported
+from parley.events.room import RoomOpened, VerdictReached, WaitStarted
 from parley.events.twin import PreferenceStated, TimeBooked
 from parley.identity import PersonId, derive_id, new_transaction, room_address
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode
 from parley.log import bind_scope
 from parley.records import Evidence
 from parley.rooms.config import RoomConfig
@@ -94,7 +95,7 @@ async def create_room(
             config = (await configure(room)).model_copy(update=opener)
             stored = await replica.adapters.journal.append([build_opening(config)], transaction)
         await replica.hosts.start_room(room)
-    return read_config(stored[0].payload)
+    return stored[0].narrow(RoomOpened).event.config
 
 
 def build_room_request(body: RoomIn, access: Access | None = None) -> RoomRequest:
@@ -148,8 +149,8 @@ async def stream_room_events(replica: Replica, access: Access, id: Uid, after: i
 @operation(in_room("id"), limit="erasures")
 async def delete_room(replica: Replica, access: Access, id: Uid) -> ErasureReceipt:
     """Erase a room with its ballots, debate and verdicts. Only its opener and planners may do so."""
-    if opening := await replica.adapters.journal.find(room_address(id), "charter"):
-        require_manager(read_config(opening.payload), access)
+    if opening := await find_opening(replica.adapters.journal, room_address(id)):
+        require_manager(opening.event.config, access)
     return await replica.hosts.erase(ErasureTarget(what="room", name=id))
 
 
@@ -184,7 +185,7 @@ async def _follow_events(room: str, after: int, reader: Reader, replica: Replica
         view = await RoomView.load(episodes, reader, replica.twin)
         for episode in view.episodes[max(after, seen) :]:
             if (published := view.publish_event(episode)) is not None:
-                yield StreamEvent(episode.kind, published, str(episode.version))
+                yield StreamEvent(episode.event.kind, published, str(episode.version))
         seen = view.history.version
         if view.history.is_settled:
             return
@@ -200,7 +201,7 @@ async def _wait_for_result(history: RoomHistory, seconds: float, replica: Replic
         async with asyncio.timeout(seconds), aclosing(replica.notifier.watch(last.stream)) as changes:
             async for _ in changes:
                 while new := await replica.adapters.journal.read(last.stream, after=last.version):
-                    if any(each.kind in (EpisodeKind.VERDICT, EpisodeKind.WAITING) for each in new):
+                    if any(isinstance(each.event, VerdictReached | WaitStarted) for each in new):
                         return
                     last = new[-1]
 

@@ -7,10 +7,11 @@ from datetime import UTC, date, datetime, time, timedelta
 from typing import TYPE_CHECKING, Literal
 from zoneinfo import ZoneInfo
 
-from negotiation.history import RoomHistory, RoundRecord
 from negotiation.outcomes.bookings import build_slot
+from negotiation.state import RoomHistory, RoundRecord
+from parley.events.room import ActionRecorded, VerdictReached
 from parley.identity import sanitize_title
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode
 from parley.options import Candidate, Choice, Option
 from parley.profile.bookings import derive_event_uid
 from parley.proposals import format_option
@@ -63,15 +64,18 @@ class RoomCalendar:
 
     def __init__(self, view: RoomView) -> None:
         self._changes: list[tuple[datetime, list[tuple[FeedEvent, set[str]]]]] = []
-        records = {record.events["verdict"].version: record for record in view.history.completed_rounds}
         decided, cancelled, chosen_in = list[tuple[FeedEvent, set[str]]](), False, None
-        for change in (each for each in view.episodes if each.kind is EpisodeKind.ACTION or each.version in records):
-            if change.kind is EpisodeKind.ACTION:
-                cancelled = change.payload["status"] == "cancelled"
-            else:
-                if chosen_in is None or "alternative" not in change.payload:
-                    chosen_in = records[change.version]
-                decided = list(_build_verdict_events(view.history, records[change.version], chosen_in))
+        for change in view.episodes:
+            match change.event:
+                case ActionRecorded(status=status):
+                    cancelled = status == "cancelled"
+                case VerdictReached(verdict=verdict):
+                    record = view.history.find_record(change.version)
+                    if chosen_in is None or verdict.alternative is None:
+                        chosen_in = record
+                    decided = list(_build_verdict_events(view.history, record, chosen_in))
+                case _:
+                    continue
             self._changes.append((change.occurred_at, [] if cancelled else decided))
 
     def list_events(self, person: str | None = None) -> list[FeedEvent]:
@@ -93,8 +97,8 @@ def _build_verdict_events(
 
     An accepted decision may have been `chosen_in` an earlier round, with other issues and options.
     """
-    config, verdict = history.get_config(chosen_in), record.verdict
-    assert verdict is not None
+    assert record.verdict_episode is not None
+    config, verdict = history.get_config(chosen_in), record.verdict_episode.event.verdict
     proposal = config.proposal
     positions, zone = Counter[str](), ZoneInfo(proposal.timezone)
     tentative = verdict.outcome in ("tied", "decided_by_few") or verdict.provisional
@@ -119,7 +123,7 @@ def _build_verdict_events(
                     sanitize_title(format_option(option, proposal.issues), ""),
                     *first,
                     status="TENTATIVE" if tentative else "CONFIRMED",
-                    changed_at=record.events["verdict"].occurred_at,
+                    changed_at=record.verdict_episode.occurred_at,
                     rrule=write_rule(candidate.series, zone) if candidate.series else None,
                 )
                 yield event, set(filter(issues[issue].concerns, people))

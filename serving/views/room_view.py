@@ -2,51 +2,55 @@
 
 import asyncio
 import logging
-from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
-from functools import cached_property
 from typing import Any, Self
 
 from actors.directory import TwinHandle
-from negotiation.history import RoomHistory, RoundRecord, Waiting, parse_payload
 from negotiation.people.participation import list_all_participants
-from negotiation.people.submissions import SIGNED_KINDS
 from negotiation.publication import PublishedRound, Reader, RoomPermissions, label_options, list_cited_evidence
 from negotiation.review import build_review
+from negotiation.state import RoomHistory, RoundRecord
 from negotiation.understanding import describe_understanding
-from parley.ballots import Move, ProposalVersion, SealedBallot
 from parley.disclosure import Permissions
 from parley.errors import RequestError, TwinError
-from parley.identity import derive_id, is_pseudonym
-from parley.journal import Episode, EpisodeKind
+from parley.events.room import (
+    ActionRecorded,
+    BallotCast,
+    BallotsUnsealed,
+    CandidatesParsed,
+    CandidatesProposed,
+    ConcessionsCounted,
+    ContextRead,
+    DebateEnded,
+    GroupsFormed,
+    MoveMade,
+    PoolBuilt,
+    PositionTaken,
+    ProposalAmended,
+    RoomOpened,
+    RoundFailed,
+    RoundStarted,
+    Submitted,
+    TurnTaken,
+    TwinAbsent,
+    VerdictReached,
+    VotesTallied,
+    WaitExpired,
+    WaitStarted,
+)
+from parley.identity import derive_id, is_pseudonym, parse_owner
+from parley.journal import Episode, select
 from parley.proposals import format_option
 from parley.rooms.config import RoomConfig
-from parley.verdicts import Verdict
+from parley.rooms.submissions import Vote, is_signed
 from serving.auth.tokens import Caller
-from serving.schemas.rooms import RoomState, RoundSummary
+from serving.schemas.rooms import RoomState, RoomStep, RoundSummary
 from serving.views.withdrawal import withdraw_proposals
 
 log = logging.getLogger(__name__)
 
-_PHASES = {
-    EpisodeKind.CHARTER: "positions",
-    EpisodeKind.POSITION: "positions",
-    EpisodeKind.POOL: "ballots",
-    EpisodeKind.BALLOT: "ballots",
-    EpisodeKind.UNSEALED: "talk",
-    EpisodeKind.MOVE: "talk",
-    EpisodeKind.VERSION: "positions",
-    EpisodeKind.REVISED: "tally",
-    EpisodeKind.TALLY: "ratify",
-    EpisodeKind.VERDICT: "done",
-}
-"""The phase a room is in after an event of this kind."""
 
-_ANSWER_KINDS = (EpisodeKind.POSITION, EpisodeKind.BALLOT)
 _MAX_LARGE_ROOM_ROUNDS = 10
-_PUBLIC_KINDS = frozenset(
-    map(EpisodeKind, ("charter", "pool", "absence", "failure", "debated", "revised", "count", "waited", "action"))
-)
 
 
 def identify_caller(caller: Caller) -> str:
@@ -137,15 +141,10 @@ class RoomView:
 
     def find_round(self, episode: Episode) -> PublishedRound:
         """Return the round during which an event was written."""
-        record = self.history.rounds[bisect_right(self._round_starts, episode.version)]
-        if episode.kind in (EpisodeKind.BALLOT, EpisodeKind.UNSEALED):
-            key = episode.key.rpartition("/")[2]
-            record = next((each for each in record.earlier if each.events.get(key) == episode), record)
+        record = self.history.find_record(episode.version)
+        if not isinstance(episode.event, BallotCast | BallotsUnsealed):
+            record = self.history.rounds[record.number - 1]
         return self.get_round(record)
-
-    @cached_property
-    def _round_starts(self) -> list[int]:
-        return [each.version for each in self.episodes if each.kind is EpisodeKind.COUNT]
 
     def build_state(self, *, all_ballots: bool = False) -> RoomState:
         """Return the room as it stands, with its last verdict. A large room lists all open ballots only on request."""
@@ -153,51 +152,39 @@ class RoomView:
         record = (history.completed_rounds or history.rounds)[-1]
         config, published_round, waiting = history.get_config(record), self.get_round(record), history.current.waiting
         proposal, latest = config.proposal, history.get_config()
-        filled = (
-            {issue.name: issue for issue in history.build_proposal(record).issues} if "pool" in record.events else {}
-        )
+        filled = {issue.name: issue for issue in history.build_proposal(record).issues} if record.pool else {}
         listed = history.completed_rounds[-_MAX_LARGE_ROOM_ROUNDS if config.is_large else 0 :]
         summaries = [self._summarise_round(each) for each in listed]
         verdict = record.verdict and published_round.publish_verdict(record.verdict)
         if waiting and not history.has_new_submissions:
-            awaited = self.get_round(history.current).publish_waiting(parse_payload(Waiting, waiting.payload))
+            awaited = self.get_round(history.current).publish_waiting(waiting)
         else:
             awaited = None
         return RoomState(
             room_id=proposal.room,
             proposal_id=proposal.id,
             project=proposal.project,
-            phase=_find_phase(history),
+            phase=history.phase,
             question=proposal.question,
             participants=list(latest.proposal.participants),
             optional=list(latest.optional),
             names=dict(latest.names),
-            voted=sorted(
-                {
-                    x.person or ""
-                    for x in history.get_submissions().values()
-                    if x.kind == "vote" and self._reader.insider
-                }
-            ),
+            voted=sorted({vote.person for vote in history.get_submissions().select(Vote) if self._reader.insider}),
             issues=[filled.get(issue.name, issue) for issue in proposal.issues],
-            charter=config.model_dump(mode="json", exclude={"opener"}),
-            charter_hash=config.hash,
+            config=config.model_dump(mode="json", exclude={"opener"}),
+            config_hash=config.hash,
             options=record.options,
             ballots=published_round.list_ballots() if all_ballots else published_round.sample_ballots(),
-            ballots_cast=sum(key.startswith("ballot:sealed:") for key in record.events),
+            ballots_cast=len(record.sealed_ballots),
             totals=published_round.list_totals(),
             opinion_map=published_round.publish_groups(),
-            absences=[event.payload for event in record.events.values() if event.kind is EpisodeKind.ABSENCE],
+            absences=list(record.absences.values()),
             talk=published_round.list_moves(),
             versions=published_round.list_versions(),
             verdict=verdict,
             winner=summaries[-1].winner if summaries else None,
             labels=label_options(history, record),
-            times={
-                _publish_key(episode): episode.occurred_at
-                for episode in self.episodes
-                if episode.kind is not EpisodeKind.TURN and not (config.is_large and self._is_by_another(episode))
-            },
+            timeline=self._build_timeline(is_large=config.is_large),
             understanding=describe_understanding(latest),
             count=record.number,
             waiting=awaited,
@@ -207,8 +194,21 @@ class RoomView:
             rejected=dict((verdict or config).rejected),
         )
 
-    def _is_by_another(self, episode: Episode) -> bool:
-        return episode.kind in _ANSWER_KINDS and episode.payload["person"] != self._reader.person
+    def _build_timeline(self, *, is_large: bool) -> list[RoomStep]:
+        """List when things happened. A large room leaves out the answers of other people's twins."""
+        steps = []
+        for episode in self.episodes:
+            match episode.event:
+                case TurnTaken() | CandidatesParsed():
+                    continue
+                case CandidatesProposed(proposed=answer) | PositionTaken(position=answer) | BallotCast(ballot=answer):
+                    person = answer.person
+                case _:
+                    person = None
+            if not is_large or person in (None, self._reader.person):
+                count = self.history.find_record(episode.version).number
+                steps.append(RoomStep(kind=episode.event.kind, count=count, person=person, at=episode.occurred_at))
+        return steps
 
     def publish_event(self, episode: Episode) -> dict[str, Any] | None:
         """Return what the event stream shows of one of `episodes`, or None if it is hidden."""
@@ -218,84 +218,72 @@ class RoomView:
     def publish_own_event(self, episode: Episode) -> Episode | None:
         """Return one of the reader's own `episodes` for their export, or None if the room hides it.
 
-        A revised ballot or a move can cite the evidence of others, so those are published as in the room.
+        A ballot or a move can cite the evidence of others, so those are published as in the room.
         """
         published_round = self.find_round(episode)
-        if episode.kind is EpisodeKind.BALLOT:
-            published = published_round.publish_ballot(parse_payload(SealedBallot, episode.payload))
-        elif episode.kind is EpisodeKind.MOVE:
-            published = published_round.publish_move(parse_payload(Move, episode.payload))
-        else:
-            return episode
-        if published is None:
-            return None
-        return episode.model_copy(update={"payload": episode.payload | published.model_dump(mode="json")})
+        match episode.event:
+            case BallotCast(ballot=ballot):
+                return episode.replace(event=BallotCast(ballot=published_round.publish_ballot(ballot)))
+            case MoveMade(move=move):
+                published = published_round.publish_move(move)
+                return episode.replace(event=MoveMade(move=published)) if published else None
+            case _:
+                return episode
 
-    def list_own_groups(self) -> Iterator[Episode]:
-        """Yield the `groups` events for the reader's export, with only their own group as the map shows it."""
-        person = self._reader.person
-        for record in self.history.ballot_records:
-            if grouping := record.grouping:
-                shown = self.get_round(record).publish_groups()
-                group = next((each.model_dump() for each in shown.groups if each.you), None) if shown else None
-                payload = {"person": person, "group": group, "representative": person in grouping.representatives}
-                yield record.events["groups"].model_copy(update={"payload": payload})
+    def list_own_groups(self) -> Iterator[dict[str, object]]:
+        """Yield the reader's own opinion group on each ballot, as the map shows it, for their export."""
+        for episode in select(self.episodes, GroupsFormed):
+            shown = self.get_round(self.history.find_record(episode.version)).publish_groups()
+            group = next((each.model_dump() for each in shown.groups if each.you), None) if shown else None
+            yield {
+                "room": parse_owner(episode.stream),
+                "at": episode.occurred_at.isoformat(),
+                "group": group,
+                "representative": self._reader.person in episode.event.grouping.representatives,
+            }
 
-    def _publish_payload(self, episode: Episode, published_round: PublishedRound) -> dict[str, Any] | None:
-        payload, person = episode.payload, episode.payload.get("person")
-        context = {name: payload[name] for name in ("proposal", "project", "question") if name in payload}
-        match episode.kind:
-            case EpisodeKind.POSITION | EpisodeKind.BALLOT if published_round.hides_answer(person):
-                return None
-            case EpisodeKind.BALLOT if payload["round"] == "revision" and published_round.is_visible(person):
-                return (
-                    published_round.publish_ballot(parse_payload(SealedBallot, payload)).model_dump(mode="json")
-                    | context
-                )
-            case EpisodeKind.BALLOT:  # `unsealed` brings the sealed ones
-                return {"person": person, "round": payload["round"], "sealed": True}
-            case EpisodeKind.POSITION:
-                return {
-                    "person": person,
-                    "candidates": payload.get("candidates", {}) if published_round.is_visible(person) else {},
-                }
-            case EpisodeKind.UNSEALED:
-                return {
-                    "round": payload["round"],
-                    "ballots": [
-                        each.model_dump(mode="json") for each in published_round.list_ballots("ballot:sealed:")
-                    ],
-                }
-            case EpisodeKind.MOVE:
-                move = published_round.publish_move(parse_payload(Move, payload))
-                return move.model_dump(mode="json") if move else None
-            case EpisodeKind.VERSION:
-                return published_round.publish_version(parse_payload(ProposalVersion, payload)).model_dump(mode="json")
-            case EpisodeKind.TALLY | EpisodeKind.VERDICT:
-                return (
-                    published_round.publish_verdict(parse_payload(Verdict, payload)).model_dump(mode="json") | context
-                )
-            case EpisodeKind.SUBMISSION:
-                is_public = payload["kind"] in SIGNED_KINDS or published_round.is_visible(person)
-                return {"person": person if is_public else None, "kind": payload["kind"]}
-            case EpisodeKind.WAITING:  # its questions hold each twin's advice
-                return published_round.publish_waiting(parse_payload(Waiting, payload)).model_dump(mode="json")
-            case EpisodeKind.PROJECT_CONTEXT | EpisodeKind.CONCESSIONS | EpisodeKind.TURN | EpisodeKind.GROUPS:
+    def _publish_payload(self, episode: Episode, shown: PublishedRound) -> dict[str, Any] | None:
+        match episode.event:
+            case RoomOpened(config=config):
+                return config.model_dump(mode="json", exclude={"opener"}) | {"hash": config.hash}
+            case CandidatesProposed(proposed=proposed) if not shown.hides_answer(proposed.person):
+                candidates = proposed.model_dump(mode="json")["candidates"] if shown.is_visible(proposed.person) else {}
+                return {"person": proposed.person, "candidates": candidates}
+            case PositionTaken(position=position) if not shown.hides_answer(position.person):
+                return {"person": position.person}
+            case BallotCast(ballot=ballot) if not shown.hides_answer(ballot.person):  # `unsealed` brings its content
+                return {"person": ballot.person, "sealed": True}
+            case BallotsUnsealed():
+                return {"ballots": [each.model_dump(mode="json") for each in shown.list_ballots()]}
+            case MoveMade(move=move):
+                published = shown.publish_move(move)
+                return published.model_dump(mode="json") if published else None
+            case ProposalAmended(version=version):
+                return shown.publish_version(version).model_dump(mode="json")
+            case VotesTallied(verdict=verdict) | VerdictReached(verdict=verdict):
+                return shown.publish_verdict(verdict).model_dump(mode="json")
+            case Submitted(submission=submission):
+                is_public = is_signed(submission) or shown.is_visible(submission.person)
+                return {"person": submission.person if is_public else None, "kind": submission.kind}
+            case WaitStarted(waiting=waiting):
+                return shown.publish_waiting(waiting).model_dump(mode="json")
+            case ContextRead() | ConcessionsCounted() | TurnTaken() | GroupsFormed():
                 return {}  # only their effects show
-            case kind:
-                return (
-                    {name: value for name, value in payload.items() if name not in ("opener", "incremental")}
-                    if kind in _PUBLIC_KINDS
-                    else None
-                )
+            case PoolBuilt(pool=content) | TwinAbsent(absence=content):
+                return content.model_dump(mode="json")
+            case RoundFailed() | DebateEnded() | RoundStarted() | WaitExpired() | ActionRecorded():
+                return episode.event.model_dump(mode="json", exclude={"kind", "incremental"})
+            case _:
+                return None
 
     def _summarise_round(self, record: RoundRecord) -> RoundSummary:
-        event = record.events["verdict"]
-        verdict = parse_payload(Verdict, event.payload)
+        episode = record.verdict_episode
+        assert episode is not None
+        verdict = episode.event.verdict
         issues = self.history.get_config(record).proposal.issues
         return RoundSummary(
             count=record.number,
-            at=event.occurred_at,
+            at=episode.occurred_at,
             outcome=verdict.outcome,
             winner=format_option(verdict.winner, issues) if verdict.winner else None,
             changed=self.get_round(record).describe_change(verdict),
@@ -304,26 +292,13 @@ class RoomView:
 
 def _list_disclosing(episodes: Sequence[Episode]) -> set[str]:
     """Return the participants who sent the room anything that is not secret."""
-    answers = (each.payload for each in episodes if each.kind in _ANSWER_KINDS)
-    people = {each["person"] for each in answers if each.get("sources") or not each.get("secret")}
-    people.update(each.payload["speaker"] for each in episodes if each.kind is EpisodeKind.MOVE)
+    people = set[str]()
+    for episode in episodes:
+        match episode.event:
+            case CandidatesProposed(proposed=proposed) if proposed.sources or not proposed.secret:
+                people.add(proposed.person)
+            case PositionTaken(position=answer) | BallotCast(ballot=answer) if not answer.secret:
+                people.add(answer.person)
+            case MoveMade(move=move):
+                people.add(move.speaker)
     return people & list_all_participants(episodes).keys()
-
-
-def _publish_key(episode: Episode) -> str:
-    """A submission's key is a hash of its content, from which a vote could be guessed."""
-    return f"submission:{episode.version}" if episode.kind is EpisodeKind.SUBMISSION else episode.key
-
-
-def _find_phase(history: RoomHistory) -> str:
-    """Return the phase after the last event. An absence does not advance it."""
-    if history.completed_rounds and not history.is_settled:
-        return "recount"
-    if history.has_new_submissions:
-        return "positions"
-    if (waiting := history.current.waiting) is not None:
-        return "understanding" if waiting.payload["what"] == "understanding" else "waiting"
-    last = next((event for event in reversed(history.current.events.values()) if event.kind in _PHASES), None)
-    if last is None:
-        return "positions"
-    return "revision" if last.kind is EpisodeKind.BALLOT and last.payload["round"] == "revision" else _PHASES[last.kind]

@@ -3,11 +3,12 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from negotiation.history import RoomHistory, RoundRecord
 from negotiation.publication import RoomPermissions
-from parley.ballots import Move, SealedCandidates
+from negotiation.state import RoomHistory, RoundRecord
+from parley.ballots import Move
 from parley.disclosure import Permissions
-from parley.journal import Episode, EpisodeKind
+from parley.events.room import CandidatesProposed, MoveMade, RoomOpened, Submitted
+from parley.journal import Episode
 from parley.options import Candidate
 from serving.erasure.payloads import map_strings, walk_objects
 
@@ -29,7 +30,7 @@ def withdraw_proposals(episodes: Sequence[Episode], permissions: RoomPermissions
 
     Candidates that a person supplied, and the current winner, are never withdrawn.
     """
-    if not any(episode.payload.get("sources") or episode.payload.get("choices") for episode in episodes):
+    if not any(map(_proposes_candidates, episodes)):
         return episodes
     withdrawn = _find_withdrawn(episodes, permissions)
     if not withdrawn:
@@ -55,14 +56,22 @@ def withdraw_proposals(episodes: Sequence[Episode], permissions: RoomPermissions
     return [episodes[0], *map(rewrite, episodes[1:])]
 
 
+def _proposes_candidates(episode: Episode) -> bool:
+    event = episode.event
+    if isinstance(event, CandidatesProposed):
+        return bool(event.proposed.sources)
+    return isinstance(event, MoveMade) and bool(event.move.choices)
+
+
 def _find_withdrawn(episodes: Sequence[Episode], permissions: RoomPermissions) -> dict[str, set[str]]:
     """Return the labels, by ID, of the candidates that nobody who proposed them may name any more."""
     history = RoomHistory(episodes)
-    winner = history.completed_rounds[-1].events["verdict"].payload["winner"] if history.completed_rounds else None
-    given = [episode.payload for episode in episodes if episode.kind in (EpisodeKind.CHARTER, EpisodeKind.SUBMISSION)]
+    verdict = history.completed_rounds[-1].verdict if history.completed_rounds else None
+    winner = verdict.winner.model_dump(mode="json") if verdict and verdict.winner else None
+    given = [each.event.model_dump(mode="json") for each in episodes if isinstance(each.event, RoomOpened | Submitted)]
     kept, withdrawn = {each.get("id") for each in walk_objects([winner, *given])}, dict[str, set[str]]()
     for record in history.rounds:
-        for person, position in record.read(SealedCandidates, "candidates:").items():
+        for person, position in record.candidates.items():
             named = permissions.get(record.number, {}).get(person, Permissions()).named
             unnamed = {source.candidate for source in position.sources if named.isdisjoint(source.evidence)}
             for candidate in (each for proposed in position.candidates.values() for each in proposed):
@@ -81,7 +90,7 @@ def _find_withdrawn(episodes: Sequence[Episode], permissions: RoomPermissions) -
 
 def _list_debated_candidates(record: RoundRecord) -> Iterator[tuple[Move, Candidate]]:
     """Yield each candidate that no twin had proposed before the debate, with the first move that names it."""
-    positions = record.read(SealedCandidates, "candidates:").values()
+    positions = record.candidates.values()
     seen = {each.id for position in positions for proposed in position.candidates.values() for each in proposed}
     for move in record.moves:
         for candidate in (each for choice in move.choices for each in choice.candidates if each.id not in seen):

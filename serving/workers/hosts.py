@@ -20,8 +20,7 @@ from actors.twin import Twin
 from actors.twin_actor import OpenFactory, TwinActor
 from actors.voting.evaluation import may_rule_out
 from memory.journal.registry import Person
-from negotiation.config import parse_config, read_config
-from negotiation.journal import RoomJournal
+from negotiation.journal import RoomJournal, find_opening
 from negotiation.mediation.job import build_mediator
 from negotiation.room import FailingRoom, Room, is_transient
 from negotiation.room_actor import RoomHost
@@ -180,17 +179,17 @@ class HostedRoomFactory:
         """
         adapters, twins = await self._connect()
         await adapters.llm.refresh()
-        opening = await adapters.journal.find(room_address(room), "charter")
+        opening = await find_opening(adapters.journal, room_address(room))
         if opening is None:  # The config is written before a room is started
             raise Fenced(f"the room {room} was deleted")
         with bind_scope(room=room, transaction=opening.transaction_id), span("room", "", root=True):
             journal = RoomJournal(room, adapters.journal, adapters.leases, adapters.clock, owner=f"pid-{os.getpid()}")
             try:
-                instance = await _build_room(parse_config(opening.payload), adapters, twins, journal)
+                instance = await _build_room(opening.event.config, adapters, twins, journal)
             except Exception as error:
                 if is_transient(error):
                     raise
-                instance = FailingRoom(read_config(opening.payload), journal, error)
+                instance = FailingRoom(opening.event.config, journal, error)
             yield instance
 
 

@@ -16,15 +16,17 @@ from ingestion.connectors.web.ssrf import AddressGuard, Resolver, WebAddress, re
 from ingestion.parsers.base import RejectedInputError
 from memory.journal.events import PostgresJournal
 from memory.subscriptions.webhooks import WebhookDelivery, WebhookStore
+from negotiation.journal import find_opening
 from parley import settings
 from parley.clock import SystemClock
-from parley.identity import derive_id, parse_owner
+from parley.events.room import VerdictReached
+from parley.identity import derive_id
 from parley.journal import Episode
 from parley.options import Choice
 from parley.outcomes import Outcome
+from parley.proposals import Proposal
 from parley.records import Value
 from parley.resilience.backoff import Backoff
-from parley.verdicts import Verdict
 
 log = logging.getLogger(__name__)
 
@@ -88,10 +90,11 @@ class WebhookSender:
     async def _deliver(self, delivery: WebhookDelivery) -> None:
         """Send one delivery. The body is rebuilt for each attempt, so that erased data is never sent."""
         verdict, address = await self._journal.find_by_id(delivery.event), WebAddress.parse(delivery.url)
-        if verdict is None or address is None:
+        opening = await find_opening(self._journal, verdict.stream) if verdict else None
+        if verdict is None or opening is None or address is None:
             await self._webhooks.record_result(delivery, "The verdict no longer exists.", None)
             return
-        body = _build_event(verdict).model_dump_json().encode()
+        body = _build_event(verdict.narrow(VerdictReached), opening.event.config.proposal).model_dump_json().encode()
         try:
             async with WebClient(self._fetcher) as pages:
                 response = await pages.post(address, body, _build_signed_headers(delivery, body))
@@ -115,20 +118,20 @@ class WebhookSender:
         await self._webhooks.record_result(delivery, error, delay_s)
 
 
-def _build_event(event: Episode) -> RoomDecidedEvent:
-    verdict = Verdict.model_validate(event.payload, extra="ignore")
+def _build_event(episode: Episode[VerdictReached], proposal: Proposal) -> RoomDecidedEvent:
+    verdict = episode.event.verdict
     decision = DecisionPayload(
-        room_id=parse_owner(event.stream),
-        proposal_id=event.payload["proposal"],
-        project=event.payload["project"],
-        question=event.payload["question"],
+        room_id=proposal.room,
+        proposal_id=proposal.id,
+        project=proposal.project,
+        question=proposal.question,
         outcome=verdict.outcome,
         provisional=verdict.provisional,
         winner=verdict.winner.label if verdict.winner else None,
         choices=verdict.winner.choices if verdict.winner else (),
         count=verdict.count,
     )
-    return RoomDecidedEvent(timestamp=event.occurred_at, data=decision)
+    return RoomDecidedEvent(timestamp=episode.occurred_at, data=decision)
 
 
 def _build_signed_headers(delivery: WebhookDelivery, body: bytes) -> dict[str, str]:

@@ -100,7 +100,7 @@ def test_erased_person_is_in_no_file_and_verdicts_remain(owner: ApiClient, isola
     assert_problem(owner.http.get(f"/twin/{her}/profile"), 404)
     for was in rooms:
         now = owner.room(was["room_id"])
-        assert now["verdict"]["outcome"] == was["verdict"]["outcome"] and now["charter_hash"] == was["charter_hash"]
+        assert now["verdict"]["outcome"] == was["verdict"]["outcome"] and now["config_hash"] == was["config_hash"]
         assert now["verdict"]["certificate"]["present"] == 2  # her ballot still counts, but is shown to nobody
         votes = owner.http.get(f"/proposals/{was['proposal_id']}/status").json()["votes"]
         assert [each["person"] for each in votes] == [ben]

@@ -65,7 +65,7 @@ def test_verdict_follows_a_dealbreaker_and_its_removal(client: ApiClient) -> Non
     after = client.decide("changing", DINNER, people, issues=MENU, seed=1)
     assert get_winner(after) == "Sushi"
     assert list_vetoes(after) == set()
-    assert certificate(after)["charter_hash"] == certificate(before)["charter_hash"]
+    assert certificate(after)["config_hash"] == certificate(before)["config_hash"]
 
 
 DAYS = [
@@ -101,7 +101,7 @@ def test_verdict_follows_calendars(client: ApiClient) -> None:
 def strip_room_identity(state: dict[str, Any]) -> dict[str, Any]:
     """Everything of a decision but the room's own ids and times."""
     config = {key: value for key, value in state["charter"].items() if key != "proposal"}
-    kept = {key: state[key] for key in ("question", "participants", "charter_hash", "options", "verdict")}
+    kept = {key: state[key] for key in ("question", "participants", "config_hash", "options", "verdict")}
     ballots = {(ballot["person"], ballot["round"]): ballot for ballot in state["ballots"]}
     debate = [(move["speaker"], move["kind"], move["option"], move["evidence"]) for move in state["talk"]]
     return kept | {"charter": config, "ballots": ballots, "talk": debate}

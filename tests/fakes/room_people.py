@@ -7,11 +7,11 @@ from datetime import UTC, datetime
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.context.round_context import ProjectRecords
-from negotiation.history import RoomHistory
 from negotiation.journal import RoomJournal, build_opening
-from negotiation.people.submissions import BallotPaper, Submission
+from negotiation.people.submissions import BallotPaper
 from negotiation.publication import Reader, list_cited_evidence
 from negotiation.room import Room
+from negotiation.state import RoomHistory
 from parley.ballots import IssueStance, Move, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
 from parley.clock import FixedClock
 from parley.debate import Speech, Turn
@@ -22,6 +22,7 @@ from parley.options import Candidate, Choice, Option, make_option
 from parley.proposals import Proposal
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.rooms.config import RoomConfig
+from parley.rooms.submissions import Submission
 from parley.verdicts import Verdict
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from serving.projection.recounts import build_submission_draft
@@ -70,7 +71,7 @@ class ScriptedTwin:
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         await self._enter("sealed")
         stances = tuple(self._stance(option.id, _candidates(option)) for option in options)
-        return SealedBallot(person=self.person, round="sealed", stances=stances)
+        return SealedBallot(person=self.person, stances=stances)
 
     async def speak(self, turn: Turn) -> Speech:
         await self._enter("talk")

@@ -7,7 +7,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.chat.tool_schemas import CastVote, OpenRoom
-from negotiation.history import RoomHistory
+from negotiation.state import RoomHistory
 from parley.identity import parse_owner
 from serving.chat_workspace import ChatWorkspace
 from serving.twin_host import open_twin_factory

@@ -46,4 +46,4 @@ async def test_failing_setup_is_retried_then_aborted(
     episodes = await adapters.journal.read(address)
     state = RoomView(episodes).build_state()
     assert state.verdict is not None and state.verdict.outcome == "set_aside" and cause in state.verdict.explanation
-    assert (state.question, state.charter_hash) == ("Which one?", opening.payload["hash"])
+    assert (state.question, state.config_hash) == ("Which one?", opening.payload["hash"])

@@ -22,9 +22,9 @@ from memory.notifications.inbox import InboxStore
 from memory.notifications.outbox import NotificationOutbox
 from memory.postgres import Postgres
 from negotiation.journal import RoomSuspended
-from negotiation.people.submissions import Submission
 from parley.journal import Draft
 from parley.processes import find_free_port
+from parley.rooms.submissions import Joined, Left, RecountRequested, Submission
 from parley.settings import Settings
 from serving.erasure.journal import JournalErasure
 from serving.erasure.receipts import ErasureTarget
@@ -56,7 +56,7 @@ class Group:
         self.room.journal, self.room.leases = self.journal, PostgresLeases(self.postgres)
 
     async def count(self, *liked: str, submission: Submission | None = None, **anas: Any) -> None:
-        await self.room.submit(submission or Submission(kind="recount"))
+        await self.room.submit(submission or RecountRequested())
         likes = dict.fromkeys(liked, 5)
         with suppress(RoomSuspended):
             await self.room.room(ScriptedTwin(self.ana, likes, **anas), ScriptedTwin(self.ben, likes)).run()
@@ -229,11 +229,11 @@ async def test_late_joiner_gets_the_invitation_and_a_cancellation_on_leaving(gro
     await group.confirm(cy)
     await group.count("fri")
     await group.deliver()
-    await group.room.submit(Submission(kind="join", person=cy, name="Cy"))
+    await group.room.submit(Joined(person=cy, name="Cy"))
     assert summarise(await group.deliver()) == [("Invited",)]
     await group.room.room(*(ScriptedTwin(uid, {"fri": 5}) for uid in (group.ana, group.ben, cy))).run()
     assert summarise(await group.deliver()) == [("Decided", "REQUEST", 12, "CONFIRMED")]
-    await group.count("fri", submission=Submission(kind="leave", person=cy))
+    await group.count("fri", submission=Left(person=cy))
     assert summarise(await group.deliver()) == [("Changed", "CANCEL", 12, "CANCELLED")]
 
 

@@ -79,7 +79,7 @@ async def _build_task(state: RoomState, call: OperationCall) -> Task:
     """A task stays completed during a recount, because A2A does not reopen tasks."""
     context = await ReceiptStore(call.replica.adapters.postgres).find_context(state.room_id) or state.project
     task = Task(id=state.room_id, context_id=context, status=TaskStatus(state=TaskState.TASK_STATE_WORKING))
-    task.status.timestamp.FromDatetime(max(state.times.values()))
+    task.status.timestamp.FromDatetime(max(step.at for step in state.timeline))
     if state.verdict:
         task.status.state = _ENDINGS.get(state.verdict.outcome, TaskState.TASK_STATE_COMPLETED)
     elif state.phase == "understanding":

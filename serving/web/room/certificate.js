@@ -65,7 +65,7 @@ export function renderCertificate(state) {
       h("li", h("details", { id: "explanation" }, h("summary", "Full explanation"), h("p", explanation))),
       h(
         "li.spread",
-        h("small", joinParts(`Configuration ${certificate.charter_hash.slice(0, 12)}`, nameRule(certificate.rule))),
+        h("small", joinParts(`Configuration ${certificate.config_hash.slice(0, 12)}`, nameRule(certificate.rule))),
         quietButton("Download the record", save),
       ),
     ),

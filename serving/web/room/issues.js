@@ -84,10 +84,10 @@ export function createIssueEditor(given) {
  * Whether the user opened the room, is a planner of its project or is (or was) the local owner.
  * @param {Room} state
  */
-export const canManage = ({ me, charter, project }) =>
+export const canManage = ({ me, config, project }) =>
   me.owner ||
   me.plans.includes(project) ||
-  (charter.opened_by ? me.person === charter.opened_by : me.operator && me.auth.has_session);
+  (config.opened_by ? me.person === config.opened_by : me.operator && me.auth.has_session);
 
 /** @param {Room} state */
 export const correctButton = (state) =>

@@ -54,8 +54,8 @@ export const isLow = (turnout) => Boolean(turnout) && turnout.answered < turnout
 export const describeTurnout = ({ answered, expected }) =>
   `${answered} of ${expected} ${answered === 1 ? "has" : "have"} answered`;
 /** @param {Room} state */
-export const isCollecting = ({ verdict, charter }) =>
-  verdict ? isLow(verdict.turnout) : charter.expected > charter.proposal.participants.length;
+export const isCollecting = ({ verdict, config }) =>
+  verdict ? isLow(verdict.turnout) : config.expected > config.proposal.participants.length;
 
 /** @param {number} chosen */
 export const groupSizeField = (chosen) =>
@@ -77,13 +77,13 @@ export const renderTurnout = (turnout, action) =>
 /** @param {Room} state */
 const needsAnswers = (state) => isCollecting(state) || ["no_opinion", "no_candidates"].includes(state.verdict?.outcome);
 /** @param {Room} state */
-const isVoter = ({ isParticipant, me, charter: { electorate } }) =>
+const isVoter = ({ isParticipant, me, config: { electorate } }) =>
   isParticipant && (!electorate?.length || electorate.includes(me.uid));
 /** @param {Room} state */
 export const hasBallot = (state) =>
   isVoter(state) &&
   !isCancelled(state) &&
-  Boolean(state.charter.expected || needsAnswers(state) || state.voted.includes(state.me.uid));
+  Boolean(state.config.expected || needsAnswers(state) || state.voted.includes(state.me.uid));
 
 const announceChange = () => dispatchEvent(new Event("room-changed"));
 
@@ -126,33 +126,33 @@ export function createParticipation() {
   };
   /** @param {Room} state */
   const update = async (state) => {
-    const { me, room_id, project, participants, voted, charter, verdict } = (current = state);
+    const { me, room_id, project, participants, voted, config, verdict } = (current = state);
     const [hasVoted, isActive, isMember] = [
       voted.includes(me.uid),
       !isCancelled(state),
       me.uid && me.projects.includes(project),
     ];
     const mayInvite = isActive && isMember && canManage(state);
-    const maySit = isActive && isMember && !me.owner && charter.open_to_members && !Object.hasOwn(state.names, me.uid);
+    const maySit = isActive && isMember && !me.owner && config.open_to_members && !Object.hasOwn(state.names, me.uid);
     const isAsked =
       needsAnswers(state) ||
       Boolean(
         verdict?.without_opinion.includes(me.uid) ||
         verdict?.questions.some(({ person, kind }) => person === me.uid && kind === "opinion"),
       );
-    present(cards.link, mayInvite, isCollecting(state) && participants.length < charter.expected);
+    present(cards.link, mayInvite, isCollecting(state) && participants.length < config.expected);
     present(cards.ballot, hasBallot(state), !hasVoted && isAsked);
     present(cards.people, isActive, isCollecting(state) && participants.length > 1);
     redraw(seat, maySit, () => maySit && renderSeatOffer(state));
     redraw(link, mayInvite, () => mayInvite && renderInvitationLink(me, project, state.question, room_id));
     redraw(nextSteps, hasVoted, () => hasVoted && renderNextSteps(state));
-    redraw(people, [participants, voted, state.optional, charter.expected], () => renderPeople(state));
+    redraw(people, [participants, voted, state.optional, config.expected], () => renderPeople(state));
     const sections =
       hasBallot(state) &&
       (verdict || state.waiting) &&
       (await get("/rooms/{id}/ballots/{uid}", { id: room_id, uid: me.uid }));
     if (state !== current) return;
-    if (sections) redraw(rows, sections, () => ballot.render(sections, charter.proposal.timezone));
+    if (sections) redraw(rows, sections, () => ballot.render(sections, config.proposal.timezone));
   };
   return { element: h(".stack.participation", seat, cards.link, cards.ballot, nextSteps, cards.people), update };
 }
@@ -194,7 +194,7 @@ const hasOnlyVotes = ({ entries }) => !entries.some(({ value }) => value);
 
 /** @param {Room} state */
 function renderPeople(state) {
-  const { me, participants, voted, name, charter, room_id } = state;
+  const { me, participants, voted, name, config, room_id } = state;
   /** @param {string} uid */
   const remove = (uid) =>
     openFormDialog(
@@ -221,7 +221,7 @@ function renderPeople(state) {
         put("/rooms/{id}/expected", { id: room_id, body: { expected: Number(data.get("expected")) } }).then(
           announceChange,
         ),
-      groupSizeField(charter.expected),
+      groupSizeField(config.expected),
       submitButton("Save"),
     );
   return [
@@ -232,7 +232,7 @@ function renderPeople(state) {
     canManage(state) &&
       actions(
         me.uid && button("Add a member", () => openAddDialog(state)),
-        charter.expected && button("Change group size", resize),
+        config.expected && button("Change group size", resize),
       ),
   ];
 }

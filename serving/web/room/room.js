@@ -30,7 +30,7 @@ const PHASES = [
   ["Question", ["understanding"]],
   ["Options", ["positions", "recount"]],
   ["Ballots", ["ballots", "waiting"]],
-  ["Debate", ["talk", "revision"]],
+  ["Debate", ["talk"]],
   ["Count", ["tally", "ratify"]],
   ["Verdict", ["done"]],
 ];
@@ -218,7 +218,7 @@ function draw(parts, state) {
   );
   redraw(
     parts.standings,
-    [options, ballots, totals, absences, state.winner, totals.length || state.times],
+    [options, ballots, totals, absences, state.winner, totals.length || state.timeline],
     () => options.length > 0 && renderStandings(state),
   );
   redraw(

@@ -25,7 +25,8 @@ const findTotal = ({ totals }, option) => totals.find((total) => total.option ==
  */
 const isSecret = (state, uid) => state.totals.length > 0 && !findLatestBallot(state, uid) && hasVoted(state, uid);
 /** @param {Room} state @param {string} uid */
-const hasVoted = ({ times, count }, uid) => `${count > 1 ? `${count}/` : ""}ballot:sealed:${uid}` in times;
+const hasVoted = ({ timeline, count }, uid) =>
+  timeline.some((step) => step.kind === "ballot" && step.count === count && step.person === uid);
 /** @param {Room} state */
 const hasTotals = (state) =>
   isLarge(state.participants) ? state.totals.length > 0 : state.participants.some((uid) => isSecret(state, uid));

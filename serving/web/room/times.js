@@ -34,8 +34,8 @@ export const isDated = ({ start, attributes }) => Boolean(start || attributes?.r
  * "Tue 16 Mar 2027, 09:00–10:00 your time". Empty for whole days, and for a single time in the viewer's own zone.
  * @param {Partial<Api.Candidate>} candidate @param {Api.RoomState} state
  */
-export function describeLocalTime(candidate, { charter }) {
-  const roomZone = charter.proposal.timezone;
+export function describeLocalTime(candidate, { config }) {
+  const roomZone = config.proposal.timezone;
   const { start, end } = candidate.start ? candidate : findFirst(candidate.attributes?.recurrence ?? {}, roomZone);
   if (!end) return "";
   if (!candidate.start) return `first on ${formatRange(start, end)} your time`;

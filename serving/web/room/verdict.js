@@ -107,7 +107,7 @@ export function renderVerdict(state) {
         button("Add to my calendar", () => download("/rooms/{id}.ics", { id: state.room_id }, "decision.ics"), {
           class: "primary",
         }),
-      !state.charter.expected && voteButton(state),
+      !state.config.expected && voteButton(state),
       pending.some(({ kind }) => kind === "unused") &&
         canManage(state) &&
         button("Decide without that part", () => put("/rooms/{id}/understanding", { id: state.room_id, body: {} })),

@@ -16,7 +16,7 @@ export function voteButton(state) {
     isParticipant,
     options,
     me,
-    charter: { electorate },
+    config: { electorate },
   } = state;
   const isVoter = isParticipant && (!electorate?.length || electorate.includes(me.uid));
   return isVoter && !isCancelled(state) && options.length > 0 && button("Vote myself", () => openVoteDialog(state));

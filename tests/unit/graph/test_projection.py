@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from graph import ontology
-from graph.projection import build_personal_facts, build_project_entities, build_project_facts
+from graph.projection import build_personal_facts, build_project_facts, build_proposal_nodes
 from parley.journal import Episode, EpisodeKind
 from parley.profile.facts import PersonalFact, Relationship
 from parley.profile.food import Allergy, Diet
@@ -231,14 +231,14 @@ def test_room_config_and_verdict_set_proposal_status() -> None:
         "regrets": [],
         "seed": 1,
         "tied": [],
-        "charter_hash": "h",
+        "config_hash": "h",
         "predicted_share": 0,
     }
     verdict = {"outcome": "decided", "winner": POOL.payload["options"][0], "explanation": "why"}
     result = make_event(
         EpisodeKind.VERDICT, "room/r1", n=9, **verdict, certificate=certificate, proposal="p1", question="Where?"
     )
-    before, after = build_project_entities("trip", [opened, result])
+    before, after = build_proposal_nodes("trip", [opened, result])
     assert (before.key, before.name, before.attributes["status"]) == ("p1", "Where?", "open")
     assert (after.key, after.attributes["status"], after.attributes["winner"]) == ("p1", "decided", "The sea")
     assert str(before.attributes["as_of"]) < str(after.attributes["as_of"])

@@ -31,7 +31,7 @@ def ballot(person: str, options: Sequence[Option], scores: Sequence[float], **mo
         )
         for option, score in zip(options, scores, strict=True)
     )
-    return SealedBallot(person=person, round="sealed", stances=stances).model_copy(update=more)
+    return SealedBallot(person=person, stances=stances).model_copy(update=more)
 
 
 def make_inputs(
@@ -189,7 +189,7 @@ def test_tie_break_is_seeded_and_reported() -> None:
     verdict = count(inputs)
     assert {get_label(inputs, option) for option in verdict.certificate.tied} == {"a", "b"}
     assert "A random tie-break chose among: a; b" in verdict.explanation
-    assert (verdict.certificate.seed, verdict.certificate.charter_hash) == (3, inputs.config.hash)
+    assert (verdict.certificate.seed, verdict.certificate.config_hash) == (3, inputs.config.hash)
 
 
 def test_no_quorum_names_absentees() -> None:
@@ -246,7 +246,6 @@ def test_blank_ballot_is_reported() -> None:
     inputs = make_inputs({"ana": (5, 1, 0), "ben": (5, 1, 0)})
     blank = SealedBallot(
         person="cara",
-        round="sealed",
         stances=tuple(SealedStance(option=option.id, score=2.5, confidence=0) for option in inputs.options),
     )
     verdict = count(TallyInput(inputs.config, inputs.proposal, {}, inputs.options, [*inputs.ballots, blank]))

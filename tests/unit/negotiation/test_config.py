@@ -9,10 +9,10 @@ from negotiation.config import read_config
 from negotiation.journal import build_opening
 from negotiation.options.candidates import fill_open_issues
 from negotiation.parsing.offline.completion import complete_proposal
-from negotiation.people.submissions import Submission
 from negotiation.understanding import describe_understanding
 from parley.errors import RequestError
 from parley.questions.request import IssueRequest, OptionRequest
+from parley.rooms.submissions import IssuesReviewed
 from tests.fakes.room_people import OPENED_AT, RoomHarness, make_candidates, make_config
 
 PEOPLE = ("ana", "ben", "cara", "dan")
@@ -180,7 +180,7 @@ def test_a_proposed_option_gets_its_price_and_the_time_of_the_occasion() -> None
 async def test_unused_parts_are_shown_until_the_planner_confirms() -> None:
     harness = RoomHarness(make_config(PEOPLE, {"question": "Roma or Lotus? It must allow dogs."}))
     assert "not used: It must allow dogs" in describe_understanding(harness.config).text
-    await harness.submit(Submission(kind="understanding"))
+    await harness.submit(IssuesReviewed())
     confirmed = (await harness.history()).get_config()
     assert (confirmed.unused, confirmed.hash) == ((), harness.config.hash)
 

@@ -14,7 +14,6 @@ from actors.moves.interface import MoveRequest
 from actors.moves.offline import OfflinePolicy
 from negotiation.debate import run_group_chat
 from negotiation.journal import RoomJournal
-from negotiation.people.submissions import Submission
 from negotiation.publication import Reader
 from negotiation.room import Room
 from negotiation.tally.audit import AuditedParticipant
@@ -32,6 +31,7 @@ from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
+from parley.rooms.submissions import RecountRequested
 from parley.schedule import Recurrence
 from parley.terms import Claim
 from parley.verdicts import Verdict
@@ -363,7 +363,7 @@ async def test_stored_revisions_still_read_and_hold_in_a_recount() -> None:
     for key, (kind, payload) in stored.items():
         await room.journal.append([Draft(stream="room/r1", kind=kind, key=key, occurred_at=NOW, payload=payload)], "t")
     assert [each.text for each in view_openly(await room.events()).build_state().talk] == ["Fine."]
-    await room.submit(Submission(kind="recount"))
+    await room.submit(RecountRequested())
     assert summarise(await room.run())[0] == "Pizza"
 
 

@@ -4,9 +4,9 @@ from datetime import UTC, datetime
 
 import pytest
 
-from negotiation.people.submissions import Submission
 from parley.journal import Draft, EpisodeKind
 from parley.profile.bookings import Booking
+from parley.rooms.submissions import AttendanceChanged, Joined, Left, RecountRequested
 from serving.views.calendar_events import FeedEvent, build_calendar_events
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 
@@ -64,8 +64,8 @@ async def test_joining_or_leaving_an_accepted_split_is_no_change_for_the_others(
     twins += [ScriptedTwin(uid, {"fri": 5}, frozenset({"tue"})) for uid in ("dev", "eli")]
     await harness.room(*twins).run()
     await accept(harness)
-    await harness.submit(Submission(kind="leave", person="cleo"))
-    await harness.submit(Submission(kind="join", person="finn", name="Finn"))
+    await harness.submit(Left(person="cleo"))
+    await harness.submit(Joined(person="finn", name="Finn"))
     verdict = await harness.room(*twins).run()
     assert (verdict.outcome, verdict.questions) == ("split", ())
     statuses = [(await read_booking(harness, uid))[1].status for uid in ("ana", "cleo", "finn")]
@@ -76,11 +76,11 @@ async def test_making_a_person_optional_does_not_overrule_their_no_to_a_change()
     harness = RoomHarness(make_config(["ana", "ben"], WHEN))
     await harness.room(ScriptedTwin("ana", {"tue": 5}), ScriptedTwin("ben", {"tue": 5})).run()
     await accept(harness)
-    await harness.submit(Submission(kind="recount"))
+    await harness.submit(RecountRequested())
     twins = ScriptedTwin("ana", {"tue": 0, "fri": 5}), ScriptedTwin("ben", {"tue": 3, "fri": 3})
     asked = {each.person: each for each in (await harness.room(*twins).run()).questions}
     await harness.submit(harness.paper.parse_answer(asked["ana"], "yes"))
     await harness.submit(harness.paper.parse_answer(asked["ben"], "no"))
-    await harness.submit(Submission(kind="optional", person="ben"))
+    await harness.submit(AttendanceChanged(kind="optional", person="ben"))
     verdict = await harness.room(*twins).run()
     assert verdict.winner and verdict.winner.label == "Tuesday"

@@ -12,13 +12,13 @@ from negotiation.groups.clustering import cluster_points, project_votes
 from negotiation.groups.grouping import form_clusters
 from negotiation.groups.opinion_map import build_opinion_map
 from negotiation.groups.representatives import Nominee, select_representatives
-from negotiation.history import RoomHistory
 from negotiation.journal import RoomJournal
 from negotiation.mediation.interface import MediationRequest
 from negotiation.options.opinions import Opinions
 from negotiation.publication import Reader
 from negotiation.room import Room
-from parley.ballots import SealedBallot, SealedPosition
+from negotiation.state import RoomHistory
+from parley.ballots import SealedPosition
 from parley.debate import Speech
 from parley.journal import Draft, EpisodeKind
 from parley.proposals import Proposal
@@ -110,7 +110,7 @@ async def test_everybody_votes_on_a_compromise_that_one_person_dislikes() -> Non
     await room.room(*twins).run()
     record = (await room.history()).current
     assert "tram" in [each.label for each in record.options]
-    assert [len(each.read(SealedBallot, "ballot:sealed:")) for each in (*record.earlier, record)] == [30, 30]
+    assert [len(each.sealed_ballots) for each in (*record.earlier, record)] == [30, 30]
 
 
 async def test_resumed_room_keeps_the_journaled_representatives() -> None:

@@ -7,13 +7,13 @@ from datetime import timedelta
 import pytest
 
 from negotiation.context.round_context import RoundContext
-from negotiation.people.submissions import Submission
 from negotiation.publication import Reader
 from parley.ballots import SealedBallot, SealedPosition
 from parley.errors import RequestError
 from parley.journal import Draft, EpisodeKind
 from parley.options import Option
 from parley.proposals import Proposal
+from parley.rooms.submissions import IssuesReviewed, Joined, ProfileChanged, RecountRequested
 from serving.views.calendar_events import build_calendar_events
 from serving.views.room_view import RoomView
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, decide, issue, make_config, veto, view_openly
@@ -151,7 +151,7 @@ async def test_recount_asks_only_the_twins_of_those_who_submitted() -> None:
     assert unchanged.winner and (unchanged.winner.label, unchanged.certificate.present) == ("b", 29)
     assert await harness.journal.head("twin/p05") == 1
 
-    await harness.submit(Submission(kind="join", person="p29", name="P29"))  # three vetoes are now a tenth
+    await harness.submit(Joined(person="p29", name="P29"))  # three vetoes are now a tenth
     changed = await harness.room(*(crowd := make_crowd(a=3))).run()
     assert [each.person for each in crowd if each.asked] == ["p29"]
     assert changed.winner and (changed.winner.label, changed.certificate.present) == ("a", 30)
@@ -160,7 +160,7 @@ async def test_recount_asks_only_the_twins_of_those_who_submitted() -> None:
     view = view_openly(await harness.events())
     assert [len(view.build_state(all_ballots=each).ballots) for each in (False, True)] == [24, 30]
 
-    await harness.submit(Submission(kind="recount"))
+    await harness.submit(RecountRequested())
     await harness.room(*(crowd := make_crowd(a=3))).run()
     assert all(each.asked for each in crowd)
 
@@ -169,7 +169,7 @@ async def test_events_do_not_show_whose_profile_caused_a_recount() -> None:
     harness = RoomHarness(make_config(PEOPLE, POLL | {"vetoes": "any"}))
     await harness.room(*make_crowd()).run()
     seen = len(await harness.events())
-    await harness.submit(Submission(kind="memory", person="p00"))
+    await harness.submit(ProfileChanged(person="p00"))
     verdict = await harness.room(*make_crowd(a=1)).run()
     assert verdict.winner and verdict.winner.label == "b"
     for reader in ("p00", "p01"):
@@ -184,7 +184,7 @@ async def test_accepted_decision_reports_its_own_overruled_people() -> None:
     payload = {"status": "accepted", "count": 1}
     accept = Draft(stream="room/r1", kind=EpisodeKind.ACTION, key="action:1", occurred_at=OPENED_AT, payload=payload)
     await harness.journal.append([accept], "t")
-    await harness.submit(Submission(kind="recount"))
+    await harness.submit(RecountRequested())
     converted = (ScriptedTwin(person, {"a": 3, "b": 5}) for person in PEOPLE[2:])
     verdict = await harness.room(*make_crowd(PEOPLE[:2], a=2), *converted).run()
     assert verdict.winner and verdict.certificate.veto_rule
@@ -196,7 +196,7 @@ async def test_confirmation_as_a_round_begins_asks_no_twin_twice(monkeypatch: py
 
     async def confirm_meanwhile(context: RoundContext) -> None:
         if not context.journal.history.submissions:
-            await harness.submit(Submission(kind="understanding"))
+            await harness.submit(IssuesReviewed())
             await context.journal.catch_up()
 
     monkeypatch.setattr(RoundContext, "load", confirm_meanwhile)

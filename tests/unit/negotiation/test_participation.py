@@ -4,11 +4,11 @@ import pytest
 
 from negotiation.people.ballot_form import BallotForm
 from negotiation.people.participation import apply_submissions, check_can_leave
-from negotiation.people.submissions import Submission
 from negotiation.tally.explanation import state_outcome
 from parley.ballots import SealedStance
 from parley.errors import RequestError
 from parley.rooms.config import RoomConfig
+from parley.rooms.submissions import Joined, Left, Submission
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 
@@ -16,11 +16,11 @@ CHOICE = {"issues": [issue("meal", "a", "b")], "mode": "poll"}
 
 
 def join(person: str) -> Submission:
-    return Submission(kind="join", person=person, name=person.title())
+    return Joined(person=person, name=person.title())
 
 
 def leave(person: str) -> Submission:
-    return Submission(kind="leave", person=person)
+    return Left(person=person)
 
 
 def make_form(config: RoomConfig) -> BallotForm:

@@ -9,12 +9,12 @@ import pytest
 from negotiation.journal import RoomJournal
 from negotiation.outcomes.changes import needs_recount
 from negotiation.people.mandate import Mandate
-from negotiation.people.submissions import Mark, Submission
 from negotiation.room import Room
 from parley.attributes import OptionAttributes
 from parley.options import Candidate
 from parley.outcomes import PendingCheck
 from parley.rooms.config import RoomTerms
+from parley.rooms.submissions import IssuesReviewed, Mark, ProfileChanged, Submission
 from parley.verdicts import Verdict
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config
@@ -82,7 +82,7 @@ async def test_an_unused_part_of_the_question_waits_for_the_planner() -> None:
     harness = RoomHarness(make_harness().config.model_copy(update={"unused": ("nothing sad",)}))
     first = await harness.room(ScriptedTwin("ana"), *FANS).run()
     assert first.explanation.startswith("Provisional: a. Not taken into account: “nothing sad”.")
-    await harness.submit(Submission(kind="understanding"))
+    await harness.submit(IssuesReviewed())
     assert summarise(await harness.room(ScriptedTwin("ana"), *FANS).run()) == ("a", False)
 
 
@@ -197,7 +197,7 @@ async def test_an_erased_persons_proposal_loses_its_ingredients_with_its_name() 
 async def test_an_own_vote_does_not_cover_an_unknown_that_was_learned_after_it() -> None:
     harness = make_harness()
     await harness.submit(harness.paper.parse_vote("ana", None, {"a": 4}))
-    await harness.submit(Submission(kind="memory", person="ana"))
+    await harness.submit(ProfileChanged(person="ana"))
     first = await harness.room(UNSURE, *FANS).run()
     assert summarise(first) == ("a", True)
     await harness.submit(harness.paper.parse_answer(first.questions[0], "yes"))

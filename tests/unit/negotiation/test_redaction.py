@@ -29,7 +29,7 @@ def test_scores_tier_removes_reasons() -> None:
     stance = SealedStance(
         option="o", score=4, confidence=1, reasons=("I like it", QUOTE), unknowns=("the price",), evidence=("e1",)
     )
-    ballot = SealedBallot(person="ana", round="sealed", stances=(stance,))
+    ballot = SealedBallot(person="ana", stances=(stance,))
     (redacted,) = redact_ballot(ballot, "reasons").stances
     assert (redacted.reasons, redacted.unknowns, redacted.evidence, redacted.score) == (
         ("I like it",),
@@ -48,5 +48,5 @@ def test_scores_tier_removes_reasons() -> None:
 
 def test_scores_tier_hides_veto_reason() -> None:
     stance = SealedStance(option="o", score=0, confidence=1, veto=veto("e1", "a dealbreaker about food"))
-    (redacted,) = redact_ballot(SealedBallot(person="ana", round="sealed", stances=(stance,)), "scores").stances
+    (redacted,) = redact_ballot(SealedBallot(person="ana", stances=(stance,)), "scores").stances
     assert redacted.veto == veto("e1", "a dealbreaker")

@@ -98,7 +98,7 @@ async def test_room_with_invalid_config_is_readable(refused: dict[str, object]) 
     stored = opening.payload | {"proposal": opening.payload["proposal"] | refused}
     state = view_openly([opening.model_copy(update={"payload": stored}), *events]).build_state()
     assert state.verdict and state.verdict.model_copy(update={"summary": None}) == verdict
-    assert (state.question, state.charter_hash) == ("Which one?", FILMS.hash)
+    assert (state.question, state.config_hash) == ("Which one?", FILMS.hash)
 
 
 async def test_outage_is_retried_with_backoff() -> None:

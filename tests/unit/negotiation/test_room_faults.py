@@ -27,21 +27,21 @@ def stances(**more: object) -> list[SealedStance]:
 @pytest.mark.parametrize(
     ("ballot", "why"),
     [
-        (SealedBallot(person="ben", round="sealed", stances=tuple(stances())), "in the name of ben"),
+        (SealedBallot(person="ben", stances=tuple(stances())), "in the name of ben"),
         (SealedBallot(person="ana", round="revision", stances=tuple(stances())), "where a sealed one"),
-        (SealedBallot(person="ana", round="sealed", stances=tuple(stances()[:1])), "no stance on 1 of 2"),
-        (SealedBallot(person="ana", round="sealed", stances=(*stances(), stances()[0])), "two stances"),
+        (SealedBallot(person="ana", stances=tuple(stances()[:1])), "no stance on 1 of 2"),
+        (SealedBallot(person="ana", stances=(*stances(), stances()[0])), "two stances"),
         (
-            SealedBallot(person="ana", round="sealed", stances=(*stances(), stances(option="z")[0])),
+            SealedBallot(person="ana", stances=(*stances(), stances(option="z")[0])),
             "not an option of this room",
         ),
-        (SealedBallot(person="ana", round="sealed", stances=tuple(stances(veto=veto(" ")))), "cites no evidence"),
+        (SealedBallot(person="ana", stances=tuple(stances(veto=veto(" ")))), "cites no evidence"),
         (
-            SealedBallot(person="ana", round="sealed", stances=tuple(stances(veto=veto("he wrote so")))),
+            SealedBallot(person="ana", stances=tuple(stances(veto=veto("he wrote so")))),
             "cites no evidence",
         ),
-        (SealedBallot(person="ana", round="sealed", stances=tuple(stances(evidence=("her words",)))), "not an id"),
-        (SealedBallot(person="ana", round="sealed", stances=tuple(stances(cost=-1.0))), "a cost"),
+        (SealedBallot(person="ana", stances=tuple(stances(evidence=("her words",)))), "not an id"),
+        (SealedBallot(person="ana", stances=tuple(stances(cost=-1.0))), "a cost"),
     ],
 )
 def test_invalid_ballot_is_rejected(ballot: SealedBallot, why: str) -> None:

@@ -10,7 +10,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from graph.projection import build_project_facts
-from negotiation.history import RoomHistory
+from negotiation.state import RoomHistory
 from parley.journal import Draft, Episode, EpisodeKind
 from parley.records import Fence
 from parley.rooms.config import Autonomy, Mode

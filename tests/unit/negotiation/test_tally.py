@@ -32,7 +32,6 @@ def ballots(scores: Scores, costs: Scores = ()) -> list[SealedBallot]:
     return [
         SealedBallot(
             person=f"p{n:02}",
-            round="sealed",
             stances=tuple(
                 SealedStance(
                     option=option,

@@ -7,14 +7,15 @@ from typing import Any, Self, cast
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.debate import take_turns
-from negotiation.history import RoomHistory
 from negotiation.journal import RoomJournal
-from negotiation.people.submissions import BallotPaper, Submission
+from negotiation.people.submissions import BallotPaper
 from negotiation.publication import Reader
 from negotiation.room import Room
+from negotiation.state import RoomHistory
 from parley.disclosure import DisclosureChange
 from parley.identity import room_address
 from parley.questions.request import IssueRequest, OptionRequest
+from parley.rooms.submissions import Submission
 from parley.verdicts import Verdict
 from serving.projection.recounts import build_submission_draft
 from serving.schemas.rooms import RoomState

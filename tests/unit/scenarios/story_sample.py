@@ -56,7 +56,7 @@ def make_ballot(person: str, **change: float) -> SealedBallot:
         )
         for each, score in SCORES[person].items()
     )
-    return SealedBallot(person=person, round="sealed", stances=stances)
+    return SealedBallot(person=person, stances=stances)
 
 
 FIRST_BALLOTS = tuple(map(make_ballot, PEOPLE))
@@ -91,7 +91,7 @@ VERDICT = Verdict(
         ),
         seed=7,
         tied=(),
-        charter_hash="5f0c1a7be2d94c33",
+        config_hash="5f0c1a7be2d94c33",
         predicted_share=0.0,
     ),
 )

@@ -187,5 +187,5 @@ async def test_a_private_taste_that_counts_makes_the_ballot_secret_and_gives_no_
     ana = await make_twin(make_entry(like("karaoke"), private=True), allowed=["p"])
     harness = RoomHarness(config)
     await harness.room(cast(Any, ana), RoomPerson("ben")).run()
-    ballot = (await harness.history()).current.read(SealedBallot, "ballot:sealed:")["ana"]
+    ballot = (await harness.history()).current.sealed_ballots["ana"]
     assert ballot.secret and ballot.stances[0].score > 4 and not ballot.stances[0].reasons

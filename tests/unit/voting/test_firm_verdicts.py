@@ -8,7 +8,6 @@ import pytest
 
 from actors.voting.answers import record_answer
 from actors.voting.voter import Voter, cast_ballot
-from negotiation.people.submissions import Submission
 from negotiation.tally.audit import AuditedParticipant
 from parley.attributes import OptionAttributes, Price
 from parley.ballots import SealedBallot, SealedPosition
@@ -19,6 +18,7 @@ from parley.profile.time import Availability
 from parley.proposals import Proposal
 from parley.questions.choice import ChoiceIssue
 from parley.questions.subset import SubsetIssue
+from parley.rooms.submissions import ProfileChanged
 from parley.schedule import Recurrence
 from parley.verdicts import Verdict
 from scenarios.simulation.room import build_episode, build_profile_draft
@@ -129,7 +129,7 @@ async def test_an_own_vote_does_not_lift_an_allergy_that_was_entered_after_it() 
     long_ago = config.proposal.model_copy(update={"asked_at": NOW - timedelta(days=1000)})
     harness, ana = RoomHarness(config.model_copy(update={"proposal": long_ago})), AuditedParticipant(twin, twin, config)
     await harness.submit(harness.paper.parse_vote("ana", "peanuts", {}))
-    await harness.submit(Submission(kind="memory", person="ana"))
+    await harness.submit(ProfileChanged(person="ana"))
     asked = await run_round(harness, ana)
     assert asked.winner and asked.winner.label == "rice"
     await harness.submit(harness.paper.parse_answer(asked.questions[0], "yes"))

@@ -3,10 +3,10 @@
 from actors.voting.probing import MAX_USES
 from negotiation.config import parse_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
-from negotiation.people.submissions import Submission
 from parley.attributes import OptionAttributes
 from parley.proposals import MAX_SMALL_ROOM
 from parley.questions.request import IssueRequest, OptionRequest
+from parley.rooms.submissions import IssuesReviewed, Joined
 from parley.verdicts import Verdict
 from tests.unit.privacy.group import Group
 
@@ -22,7 +22,7 @@ async def test_a_veto_holds_however_many_friends_join() -> None:
     group = await Group.create(vera=ALLERGY, omar="I love rice.", **dict.fromkeys(friends, ""))
     room = await group.decide("Peanut stew", "Rice", participants=("vera", "omar"), mode="poll")
     for friend in friends:
-        join = Submission(kind="join", person=friend, name=friend)
+        join = Joined(person=friend, name=friend)
         vote = (await group.get_paper(room)).parse_vote(friend, None, {"Peanut stew": 5, "Rice": 3})
         assert summarise(await group.submit(room, join, vote)) == ("Rice", False), friend
 
@@ -43,7 +43,7 @@ def build_menu(label: str = "Curry", **attributes: list[str]) -> tuple[IssueRequ
 async def edit(group: Group, room: str, issues: tuple[IssueRequest, ...]) -> Verdict:
     config = (await group.get_history(room)).get_config()
     parsed = await parse_correction(config, issues, OfflineQuestionParser())
-    return await group.submit(room, Submission(kind="understanding", issues=parsed.issues))
+    return await group.submit(room, IssuesReviewed(issues=parsed.issues))
 
 
 async def test_a_vote_lifts_no_veto_against_an_option_that_was_edited_later() -> None:

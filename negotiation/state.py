@@ -1,0 +1,458 @@
+"""A room's state, as a pure function of its events. Nothing here reads a store, a clock or natural language.
+
+A room consists of rounds: a submission leads to a new one. Within a round, each version of the proposal has its own
+positions, pool and ballots.
+"""
+
+from bisect import bisect_right
+from collections.abc import Iterable
+from dataclasses import dataclass, field, replace
+from typing import Literal, assert_never
+
+from negotiation.options.amendments import add_candidates, add_terms, list_amendable
+from negotiation.options.candidates import fill_open_issues
+from negotiation.people.participation import apply_submissions
+from negotiation.people.submissions import Submissions
+from negotiation.vetoes import overrule_ballot
+from parley.ballots import Absence, Move, ProposalVersion, SealedBallot, SealedCandidates, SealedPosition, TwinPhase
+from parley.context import ProjectContext
+from parley.context_checks import apply_context, fill_shortlists
+from parley.events.room import (
+    ActionRecorded,
+    ActionStatus,
+    BallotCast,
+    BallotsUnsealed,
+    CandidatesParsed,
+    CandidatesProposed,
+    ConcessionsCounted,
+    ContextRead,
+    DebateEnded,
+    GroupsFormed,
+    MoveMade,
+    PoolBuilt,
+    PositionTaken,
+    ProposalAmended,
+    RoomEvent,
+    RoomOpened,
+    RoundFailed,
+    RoundStarted,
+    Submitted,
+    TurnTaken,
+    TwinAbsent,
+    VerdictReached,
+    VotesTallied,
+    WaitExpired,
+    WaitStarted,
+)
+from parley.journal import Episode
+from parley.options import Option
+from parley.outcomes import Question
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.rooms.config import RoomConfig
+from parley.rooms.groups import Grouping
+from parley.rooms.pool import Pool
+from parley.rooms.submissions import CandidateAnswer, RoomCancelled, Vote
+from parley.rooms.waiting import Waiting, WaitKind
+from parley.verdicts import Verdict
+
+RoomPhase = Literal["understanding", "positions", "ballots", "talk", "ratify", "waiting", "done", "recount"]
+
+
+@dataclass
+class RoundRecord:
+    """What has happened in one round. Twins' answers are by person ID, in the order of their arrival.
+
+    Positions, pool, ballots and groups are those of the proposal's latest version.
+
+    Attributes:
+        number: The round number, from 1.
+        input_version: The round includes the submissions up to this stream version.
+        first_event: The stream version at which the round, or its latest version, began.
+        is_incremental: It took over the answers and the debate of the round before.
+        earlier: The round as it stood at the end of each earlier version.
+        context: The project context, if this round read it.
+        parsed: The issues in which the parser completed added candidates.
+        overruled_options: The IDs of the options whose vetoes do not block them.
+        absences: By phase and person.
+        moves: The debate on all versions, with the names of secret speakers.
+        versions: How the debate changed the proposal, oldest first.
+        waiting: The wait that has not expired, if any.
+        questions: What the round asked people, by question ID.
+    """
+
+    number: int = 1
+    input_version: int = 0
+    first_event: int = 1
+    is_incremental: bool = False
+    earlier: list["RoundRecord"] = field(default_factory=list)
+    context: ProjectContext | None = None
+
+    candidates: dict[str, SealedCandidates] = field(default_factory=dict)
+    parsed: tuple[Issue, ...] = ()
+    positions: dict[str, SealedPosition] = field(default_factory=dict)
+    pool: Pool | None = None
+    sealed_ballots: dict[str, SealedBallot] = field(default_factory=dict)
+    is_unsealed: bool = False
+    overruled_options: tuple[str, ...] = ()
+    grouping: Grouping | None = None
+    absences: dict[tuple[TwinPhase, str], Absence] = field(default_factory=dict)
+
+    moves: tuple[Move, ...] = ()
+    turns: tuple[TurnTaken, ...] = ()
+    is_debated: bool = False
+    versions: tuple[ProposalVersion, ...] = ()
+
+    waiting: Waiting | None = None
+    questions: dict[str, Question] = field(default_factory=dict)
+    failures: tuple[RoundFailed, ...] = ()
+    tally: Verdict | None = None
+    verdict_episode: Episode[VerdictReached] | None = None
+
+    @property
+    def version(self) -> int:
+        """The number of the proposal's current version, from 1."""
+        return len(self.versions) + 1
+
+    @property
+    def changes(self) -> list[Move]:
+        """The moves that make up the current version."""
+        return [move for version in self.versions for move in version.changes]
+
+    @property
+    def options(self) -> list[Option]:
+        """The options put to the vote; empty until the pool is built."""
+        return list(self.pool.options) if self.pool else []
+
+    @property
+    def ballots(self) -> dict[str, SealedBallot]:
+        """The sealed ballots as they count: an overruled veto is a score of 0."""
+        return {who: overrule_ballot(each, self.overruled_options) for who, each in self.sealed_ballots.items()}
+
+    @property
+    def verdict(self) -> Verdict | None:
+        """The round's verdict, or None if it has not reached one."""
+        return self.verdict_episode.event.verdict if self.verdict_episode else None
+
+    @property
+    def phase(self) -> RoomPhase:
+        """How far the round has come."""
+        if self.waiting:
+            return "understanding" if self.waiting.what == "understanding" else "waiting"
+        if self.verdict:
+            return "done"
+        if self.tally:
+            return "ratify"
+        if self.is_unsealed:
+            return "talk"
+        return "ballots" if self.pool else "positions"
+
+    def list_answers(self, person: str) -> list[SealedCandidates | SealedPosition | SealedBallot]:
+        """Return what a person's twin sent, on all versions of the proposal."""
+        answers: list[SealedCandidates | SealedPosition | SealedBallot | None] = [self.candidates.get(person)]
+        for record in (*self.earlier, self):
+            answers += [record.positions.get(person), record.sealed_ballots.get(person)]
+        return [answer for answer in answers if answer is not None]
+
+    def list_vetoers(self, option: Option) -> set[str]:
+        """Return who vetoed an option, overruled or not. Without a ballot on it, a veto against a part counts."""
+        stances = {who: ballot.find_stance(option.id) for who, ballot in self.sealed_ballots.items()}
+        vetoers = {who for who, stance in stances.items() if stance and stance.veto}
+        for who, position in self.positions.items():
+            if stances.get(who) is None and _vetoes_part(position, option):
+                vetoers.add(who)
+        return vetoers
+
+
+class RoomHistory:
+    """The rounds and submissions of a room, built from its events in stream order.
+
+    Attributes:
+        last: The latest event.
+        action: The latest record of what was done about the decision.
+        concessions: In how many earlier rooms each participant gave way. Never publish it.
+        first_waits: The event with which each kind of wait first began. Its deadline holds in later rounds.
+    """
+
+    def __init__(self, episodes: Iterable[Episode] = ()) -> None:
+        self.opening: RoomConfig | None = None
+        self.rounds = [RoundRecord()]
+        self.submissions: list[Episode[Submitted]] = []
+        self.last: Episode | None = None
+        self.action: Episode[ActionRecorded] | None = None
+        self.concessions: dict[str, int] = {}
+        self.first_waits: dict[WaitKind, Episode[WaitStarted]] = {}
+        self.expired_waits: set[WaitKind] = set()
+        self._included: dict[int, Submissions] = {}  # both caches are by the number of submissions
+        self._configs: dict[int, RoomConfig] = {}
+        for episode in episodes:
+            apply_event(self, episode)
+
+    @property
+    def version(self) -> int:
+        """The stream version of the last event, or 0."""
+        return self.last.version if self.last else 0
+
+    @property
+    def current(self) -> RoundRecord:
+        """The latest round."""
+        return self.rounds[-1]
+
+    @property
+    def ballot_records(self) -> list[RoundRecord]:
+        """One record for each version of each round, oldest first."""
+        return [each for record in self.rounds for each in (*record.earlier, record)]
+
+    @property
+    def completed_rounds(self) -> list[RoundRecord]:
+        """The rounds that reached a verdict, oldest first."""
+        return [record for record in self.rounds if record.verdict]
+
+    @property
+    def has_new_submissions(self) -> bool:
+        """Whether a submission arrived after the current round began."""
+        return bool(self.submissions) and self.submissions[-1].version > self.current.input_version
+
+    @property
+    def is_cancelled(self) -> bool:
+        """Whether a cancellation has been submitted."""
+        return any(isinstance(each.event.submission, RoomCancelled) for each in self.submissions)
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether the current round has a verdict and no submission is pending."""
+        return self.current.verdict is not None and not self.has_new_submissions
+
+    @property
+    def phase(self) -> RoomPhase:
+        """What the room is doing."""
+        if self.completed_rounds and not self.is_settled:
+            return "recount"
+        return "positions" if self.has_new_submissions else self.current.phase
+
+    @property
+    def status(self) -> ActionStatus | None:
+        """What was last done about the decision."""
+        return self.action.event.status if self.action else None
+
+    def find_record(self, version: int) -> RoundRecord:
+        """Return the round, at its version of the proposal, in which the event with this stream version occurred."""
+        for latest in reversed(self.rounds):
+            for record in reversed((*latest.earlier, latest)):
+                if record.number == latest.number and record.first_event <= version:
+                    return record
+        raise ValueError(f"{version} is not a stream version")
+
+    def get_option(self, id: str, record: RoundRecord) -> Option:
+        """Return an option of a round, or else of the latest one before it that had this ID."""
+        return next(each for one in reversed(self.rounds[: record.number]) for each in one.options if each.id == id)
+
+    def get_submissions(self, record: RoundRecord | None = None) -> Submissions:
+        """Return the submissions that a round includes, or all if None."""
+        count = self._count_submissions(record)
+        if count not in self._included:
+            by_id = {str(each.id): each.event.submission for each in self.submissions[:count]}
+            self._included[count] = Submissions(by_id, self._get_opening().proposal.issues)
+        return self._included[count]
+
+    def get_config(self, record: RoundRecord | None = None) -> RoomConfig:
+        """Return the configuration with its corrections and participants as of a round, or the latest if None."""
+        count = self._count_submissions(record)
+        if count not in self._configs:
+            submissions = (each.event.submission for each in self.submissions[:count])
+            self._configs[count] = apply_submissions(self._get_opening(), submissions)
+        config, context = self._configs[count], self.get_context(record)
+        if context == config.proposal.project_context:
+            return config
+        return config.replace(proposal=config.proposal.with_context(context))
+
+    def get_context(self, record: RoundRecord | None = None) -> ProjectContext:
+        """Return the project context as it was last read up to a round, or in any round if None."""
+        for each in reversed(self.rounds[: (record or self.current).number]):
+            if each.context is not None:
+                return each.context
+        return self._get_opening().proposal.project_context
+
+    def build_proposal(self, record: RoundRecord) -> Proposal:
+        """Build what a round votes on: the latest version, without what the context or a claim rules out."""
+        allowed = add_terms(apply_context(self.merge_candidates(record)), record.changes)
+        return allowed.replace(version=record.version)
+
+    def merge_candidates(self, record: RoundRecord) -> Proposal:
+        """Build a round's proposal, with every candidate that twins, the mediator and people have added."""
+        merged = self.merge_unparsed_candidates(record)
+        parsed = {issue.name: issue for issue in record.parsed}
+        return merged.with_issues(parsed.get(issue.name, issue) for issue in merged.issues)
+
+    def merge_unparsed_candidates(self, record: RoundRecord) -> Proposal:
+        """Like `merge_candidates`, but with the added candidates exactly as they were proposed."""
+        asked = self.get_config(record).proposal
+        by_twins = [each.candidates for each in record.candidates.values()]
+        submissions = self.get_submissions(record).values()
+        by_people = [each.proposed for each in submissions if isinstance(each, Vote | CandidateAnswer)]
+        filled = fill_open_issues(fill_shortlists(asked), [*by_twins, *by_people])
+
+        lists = {issue.name for issue in list_amendable(asked) if issue not in asked.open_issues}
+        approved = ({name: each[name] for name in each.keys() & lists} for each in by_people)
+        merged = add_candidates(filled, record.changes, approved)
+
+        added = []
+        for issue in merged.issues:
+            if issue.name in lists:
+                added += [(issue.name, x.id) for x in issue.candidates if not filled.find_candidate(issue.name, x.id)]
+        return merged.replace(added=added)
+
+    def find_question(self, id: str) -> Question | None:
+        """Return the question with this ID as it was last asked, or None if no round asked it."""
+        return next((each.questions[id] for each in reversed(self.rounds) if id in each.questions), None)
+
+    def list_open_questions(self, person: str | None = None) -> list[Question]:
+        """Return one person's or all unanswered questions from the latest round that is waiting or complete."""
+        answered = self.get_submissions().settled_questions
+        for record in reversed(self.rounds):
+            if record.verdict or record.waiting:
+                asked = record.questions.values()
+                return [each for each in asked if person in (None, each.person) and each.id not in answered]
+        return []
+
+    def list_overruled(self, record: RoundRecord, verdict: Verdict | None = None) -> set[str]:
+        """Return who vetoed the winner of a round, or of its uncommitted `verdict`. Never publish it."""
+        verdict = verdict or record.verdict
+        if verdict is None or verdict.winner is None:
+            return set()
+        rounds = [each for each in self.rounds[: record.number] if each.is_unsealed]
+        if not any(self.get_config(each).veto_limit for each in reversed(rounds)):
+            return set()
+        return rounds[-1].list_vetoers(verdict.winner)  # an accepted decision outlasts a round that failed
+
+    def _get_opening(self) -> RoomConfig:
+        if self.opening is None:
+            raise LookupError("the room has not been opened")
+        return self.opening
+
+    def _count_submissions(self, record: RoundRecord | None) -> int:
+        if record is None:
+            return len(self.submissions)
+        return bisect_right(self.submissions, record.input_version, key=lambda each: each.version)
+
+
+def apply_event(history: RoomHistory, episode: Episode) -> None:
+    """Advance a room's state by the next event of its stream."""
+    history.last = episode
+    event, record = episode.event, history.current
+    if not isinstance(event, RoomEvent):  # it has been erased
+        return
+    match event:
+        case RoomOpened(config=config):
+            history.opening = config
+        case ContextRead(context=context):
+            record.context = context
+        case ConcessionsCounted(rooms=rooms):
+            history.concessions = rooms
+        case CandidatesProposed(proposed=proposed):
+            record.candidates[proposed.person] = proposed
+        case CandidatesParsed(issues=issues):
+            record.parsed = issues
+        case PositionTaken(position=position):
+            record.positions[position.person] = position
+        case PoolBuilt(pool=pool):
+            record.pool = pool
+            if record.is_incremental and not _have_same_options(record, history.rounds[-2]):
+                record.sealed_ballots = {}  # everybody votes again
+        case BallotCast(ballot=ballot):
+            record.sealed_ballots[ballot.person] = ballot
+        case TwinAbsent(absence=absence):
+            record.absences[absence.phase, absence.person] = absence
+        case BallotsUnsealed(overruled=overruled):
+            record.is_unsealed, record.overruled_options = True, overruled
+        case GroupsFormed(grouping=grouping):
+            record.grouping = grouping
+        case MoveMade(move=move):
+            record.moves += (move,)
+        case TurnTaken():
+            record.turns += (event,)
+        case DebateEnded():
+            record.is_debated = True
+        case ProposalAmended(version=version):
+            _begin_version(record, version, episode.version)
+        case VotesTallied(verdict=verdict):
+            record.tally = verdict
+        case WaitStarted(what=what, questions=questions):
+            record.waiting = event.waiting
+            record.questions |= {each.id: each for each in questions}
+            history.first_waits.setdefault(what, episode.narrow(WaitStarted))
+        case WaitExpired(what=what):
+            record.waiting = None
+            history.expired_waits.add(what)
+        case RoundFailed():
+            record.failures += (event,)
+        case VerdictReached(verdict=verdict):
+            record.verdict_episode = episode.narrow(VerdictReached)
+            record.questions |= {each.id: each for each in verdict.questions}
+        case ActionRecorded():
+            history.action = episode.narrow(ActionRecorded)
+        case Submitted():
+            history.submissions.append(episode.narrow(Submitted))
+        case RoundStarted():
+            history.rounds.append(_begin_round(history, event, episode.version))
+        case _:
+            assert_never(event)
+
+
+def _begin_version(record: RoundRecord, version: ProposalVersion, first_event: int) -> None:
+    """Keep the last ballot in `earlier`, and clear what is collected once per version."""
+    record.earlier = [*record.earlier, replace(record, questions=dict(record.questions))]
+    record.first_event = first_event
+    record.versions += (version,)
+    record.positions, record.sealed_ballots = {}, {}
+    record.pool = record.grouping = None
+    record.is_unsealed = record.is_debated = False
+    record.parsed, record.overruled_options = (), ()
+    record.absences = {key: each for key, each in record.absences.items() if each.phase in ("candidates", "talk")}
+
+
+def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) -> RoundRecord:
+    if not event.incremental:
+        return RoundRecord(event.number, event.input_version, first_event)
+    last, asked_again = history.current, _list_asked_again(history, event.input_version)
+    return RoundRecord(
+        event.number,
+        event.input_version,
+        first_event,
+        is_incremental=True,
+        earlier=last.earlier,
+        context=last.context,
+        candidates=dict(last.candidates),
+        parsed=last.parsed,
+        positions={who: each for who, each in last.positions.items() if who not in asked_again},
+        sealed_ballots={who: each for who, each in last.sealed_ballots.items() if who not in asked_again},
+        moves=last.moves,
+        turns=last.turns,
+        is_debated=last.is_debated,
+        versions=last.versions,
+    )
+
+
+def _list_asked_again(history: RoomHistory, input_version: int) -> set[str]:
+    """Return whose twins were absent or still importing in the current round, and whom a new submission concerns."""
+    last = history.current
+    people = {absence.person for absence in last.absences.values()}
+    for answer in (*last.candidates.values(), *last.positions.values()):
+        if answer.importing:
+            people.add(answer.person)
+    for episode in history.submissions:
+        person = episode.event.submission.person
+        if person and last.input_version < episode.version <= input_version:
+            people.add(person)
+    return people
+
+
+def _have_same_options(one: RoundRecord, other: RoundRecord) -> bool:
+    return {option.id for option in one.options} == {option.id for option in other.options}
+
+
+def _vetoes_part(position: SealedPosition, option: Option) -> bool:
+    for issue in position.stances:
+        if any(stance.veto and (issue.issue, stance.option) in option.parts for stance in issue.stances):
+            return True
+    return False

@@ -1,0 +1,242 @@
+"""The events of a room's stream, in the order in which they usually occur."""
+
+from typing import Literal
+
+from pydantic import AwareDatetime
+
+from parley.ballots import Absence, Move, ProposalVersion, SealedBallot, SealedCandidates, SealedPosition
+from parley.context import ProjectContext
+from parley.cost import Cost
+from parley.debate import StopReason
+from parley.events.base import Event
+from parley.fallback import Fallback
+from parley.outcomes import Question
+from parley.questions import Issue
+from parley.rooms.config import RoomConfig
+from parley.rooms.groups import Grouping
+from parley.rooms.pool import Pool
+from parley.rooms.submissions import Submission
+from parley.rooms.waiting import Waiting, WaitKind
+from parley.verdicts import Verdict
+
+ActionStatus = Literal["accepted", "done", "cancelled"]
+
+
+class RoomOpened(Event):
+    """The first event of every room. It starts round 1."""
+
+    kind: Literal["opened"] = "opened"
+    config: RoomConfig
+
+
+class ContextRead(Event):
+    """The project's rules for this question, if they differ from those that the room knew."""
+
+    kind: Literal["project_context"] = "project_context"
+    context: ProjectContext
+
+
+class ConcessionsCounted(Event):
+    """In how many earlier `rooms` each participant gave way. It derives from secret ballots: never publish it."""
+
+    kind: Literal["concessions"] = "concessions"
+    rooms: dict[str, int]
+
+
+class CandidatesProposed(Event):
+    """A twin's candidates for the open issues."""
+
+    kind: Literal["candidates"] = "candidates"
+    proposed: SealedCandidates
+
+
+class CandidatesParsed(Event):
+    """The `issues` whose added candidates state times or prices, as the parser read them."""
+
+    kind: Literal["parsed"] = "parsed"
+    issues: tuple[Issue, ...]
+
+
+class PositionTaken(Event):
+    """A twin's stances on all candidates."""
+
+    kind: Literal["position"] = "position"
+    position: SealedPosition
+
+
+class PoolBuilt(Event):
+    """The options are put to the vote."""
+
+    kind: Literal["pool"] = "pool"
+    pool: Pool
+
+
+class BallotCast(Event):
+    """A twin's ballot, with its person's own input applied."""
+
+    kind: Literal["ballot"] = "ballot"
+    ballot: SealedBallot
+
+
+class TwinAbsent(Event):
+    """A twin gave no valid answer in time."""
+
+    kind: Literal["absence"] = "absence"
+    absence: Absence
+
+
+class BallotsUnsealed(Event):
+    """Everybody has voted or is absent. `overruled` holds the IDs of the options whose vetoes do not block them."""
+
+    kind: Literal["unsealed"] = "unsealed"
+    overruled: tuple[str, ...] = ()
+
+
+class GroupsFormed(Event):
+    """A large room has found its opinion groups and their representatives."""
+
+    kind: Literal["groups"] = "groups"
+    grouping: Grouping
+
+
+class MoveMade(Event):
+    """A valid move in the debate, with the name of its speaker even if that is secret."""
+
+    kind: Literal["move"] = "move"
+    move: Move
+
+
+class TurnTaken(Event):
+    """One call to a speaker, even a silent one. It keeps a resumed room from calling again.
+
+    Attributes:
+        version: The version of the proposal that was being debated.
+        moves: The numbers of the round's moves that it produced, from 1.
+        restated: The speaker only repeated moves from before a recount.
+        rejected: The number of discarded moves, by reason.
+    """
+
+    kind: Literal["turn"] = "turn"
+    speaker: str
+    version: int
+    moves: tuple[int, ...]
+    restated: bool
+    cost: Cost
+    fallback: Fallback | None
+    rejected: dict[str, int]
+
+
+class DebateEnded(Event):
+    """The debate on the current version of the proposal is over."""
+
+    kind: Literal["debated"] = "debated"
+    ended_by: StopReason
+
+
+class ProposalAmended(Event):
+    """The debate changed the proposal, so positions and ballots are collected again."""
+
+    kind: Literal["version"] = "version"
+    version: ProposalVersion
+
+
+class VotesTallied(Event):
+    """The result of the round's count, before the room commits to it."""
+
+    kind: Literal["tally"] = "tally"
+    verdict: Verdict
+
+
+class WaitStarted(Event):
+    """The room waits for people. The `questions` hold each twin's advice, and are only for their person."""
+
+    kind: Literal["waiting"] = "waiting"
+    what: WaitKind
+    until: AwareDatetime
+    questions: tuple[Question, ...] = ()
+
+    @property
+    def waiting(self) -> Waiting:
+        """For what and for whom the room waits."""
+        people = {question.person for question in self.questions}
+        return Waiting(what=self.what, people=tuple(sorted(people)), until=self.until)
+
+
+class WaitExpired(Event):
+    """The room goes on without the input, and does not wait for that kind again."""
+
+    kind: Literal["waited"] = "waited"
+    what: WaitKind
+
+
+class RoundFailed(Event):
+    """An internal error: the API's error `code` and the exception's type, but no message or user text."""
+
+    kind: Literal["failure"] = "failure"
+    code: str
+    error: str
+
+
+class VerdictReached(Event):
+    """The round's result takes effect."""
+
+    kind: Literal["verdict"] = "verdict"
+    verdict: Verdict
+
+
+class ActionRecorded(Event):
+    """What was done about the decision. `person` recorded it; None stands for a program."""
+
+    kind: Literal["action"] = "action"
+    status: ActionStatus
+    note: str = ""
+    person: str | None = None
+
+
+class Submitted(Event):
+    """An input from outside the room. It can arrive at any time, and counts from the next round."""
+
+    kind: Literal["submission"] = "submission"
+    submission: Submission
+
+
+class RoundStarted(Event):
+    """A round after the first.
+
+    Attributes:
+        number: From 2.
+        input_version: It includes the submissions up to this stream version.
+        incremental: It keeps the debate, and the answers of the twins that no new submission concerns.
+    """
+
+    kind: Literal["round"] = "round"
+    number: int
+    input_version: int
+    incremental: bool = False
+
+
+RoomEvent = (
+    RoomOpened
+    | ContextRead
+    | ConcessionsCounted
+    | CandidatesProposed
+    | CandidatesParsed
+    | PositionTaken
+    | PoolBuilt
+    | BallotCast
+    | TwinAbsent
+    | BallotsUnsealed
+    | GroupsFormed
+    | MoveMade
+    | TurnTaken
+    | DebateEnded
+    | ProposalAmended
+    | VotesTallied
+    | WaitStarted
+    | WaitExpired
+    | RoundFailed
+    | VerdictReached
+    | ActionRecorded
+    | Submitted
+    | RoundStarted
+)

@@ -1,0 +1,177 @@
+"""What people and the server submit to a room. Each submission leads to a new round."""
+
+from collections.abc import Mapping
+from typing import Annotated, ClassVar, Literal
+
+from pydantic import Field
+
+from parley.options import Candidate
+from parley.questions import Issue
+from parley.records import Value
+
+MAX_SCORE = 5.0
+
+
+class Mark(Value):
+    """A person's input on one candidate: `chosen` over the others, `scored`, `fine` or `impossible`.
+
+    Attributes:
+        evidence: What the person was asked about: constraint IDs, or a `PendingReason`.
+    """
+
+    issue: str
+    candidate: str
+    says: Literal["chosen", "scored", "fine", "impossible"]
+    score: float = MAX_SCORE
+    evidence: tuple[str, ...] = ()
+
+    @property
+    def target(self) -> tuple[str, str]:
+        """The issue's name and the candidate's ID."""
+        return self.issue, self.candidate
+
+    @property
+    def is_rating(self) -> bool:
+        """Whether it says how much the person likes the candidate, rather than whether it is possible."""
+        return self.says in ("chosen", "scored")
+
+
+class Vote(Value):
+    """A person's own vote. It replaces their earlier one.
+
+    Attributes:
+        scores: From 0 to 5, for whole options, by ID.
+        proposed: New candidates, by issue name.
+    """
+
+    kind: Literal["vote"] = "vote"
+    person: str
+    marks: tuple[Mark, ...] = ()
+    scores: Mapping[str, float] = Field(default_factory=dict)
+    proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
+
+
+class RoomAnswer(Value):
+    """A person's answer to the question with the ID `question`. It replaces their earlier answer to it."""
+
+    kind: Literal["answer"] = "answer"
+    person: str
+    question: str
+
+
+class CandidateAnswer(RoomAnswer):
+    """Which candidates are wanted or possible. `proposed` holds new ones, by issue name."""
+
+    about: Literal["candidates"] = "candidates"
+    marks: tuple[Mark, ...] = ()
+    proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
+
+
+class ApprovalAnswer(RoomAnswer):
+    """Whether the person's twin may vote as it would."""
+
+    about: Literal["approval"] = "approval"
+    approves: bool
+
+
+class ConfirmationAnswer(RoomAnswer):
+    """Whether the person confirms a claim, a commitment, or the change of an accepted decision."""
+
+    about: Literal["confirmation"] = "confirmation"
+    confirms: bool
+
+
+class ProfileChanged(Value):
+    """The person's twin has learned something that bears on the room."""
+
+    kind: Literal["memory"] = "memory"
+    person: str
+
+
+class Joined(Value):
+    """A person takes a seat, under a display name. If they are `optional`, they need not attend."""
+
+    kind: Literal["join"] = "join"
+    person: str
+    name: str
+    optional: bool = False
+
+
+class Left(Value):
+    """A person leaves the room or is removed from it."""
+
+    kind: Literal["leave"] = "leave"
+    person: str
+
+
+class AttendanceChanged(Value):
+    """Whether a participant has to attend."""
+
+    kind: Literal["optional", "required"]
+    person: str
+
+
+class _AboutRoom(Value):
+    """A submission that concerns no single person."""
+
+    person: ClassVar[None] = None
+
+
+class GroupSizeChanged(_AboutRoom):
+    """How many people the room expects. None: no particular number."""
+
+    kind: Literal["expect"] = "expect"
+    expected: int | None
+
+
+class IssuesReviewed(_AboutRoom):
+    """The planner replaces the room's issues, or confirms them if `issues` is empty."""
+
+    kind: Literal["understanding"] = "understanding"
+    issues: tuple[Issue, ...] = ()
+
+
+class ContextChanged(_AboutRoom):
+    """The project's context has changed."""
+
+    kind: Literal["context"] = "context"
+
+
+class RecountRequested(_AboutRoom):
+    """Somebody asks for a count with what the twins know now."""
+
+    kind: Literal["recount"] = "recount"
+
+
+class BookingRefused(_AboutRoom):
+    """A verdict could not be committed, because of a `BookingConflict`."""
+
+    kind: Literal["retry"] = "retry"
+
+
+class RoomCancelled(_AboutRoom):
+    """The room is cancelled for good."""
+
+    kind: Literal["cancel"] = "cancel"
+
+
+type Submission = Annotated[
+    Vote
+    | Annotated[CandidateAnswer | ApprovalAnswer | ConfirmationAnswer, Field(discriminator="about")]
+    | ProfileChanged
+    | Joined
+    | Left
+    | AttendanceChanged
+    | GroupSizeChanged
+    | IssuesReviewed
+    | ContextChanged
+    | RecountRequested
+    | BookingRefused
+    | RoomCancelled,
+    Field(discriminator="kind"),
+]
+
+
+def is_signed(submission: Submission) -> bool:
+    """Return whether a submission's person is shown even if their ballot is secret."""
+    return isinstance(submission, Vote | Joined | Left | AttendanceChanged)
