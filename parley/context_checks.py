@@ -8,7 +8,7 @@ from itertools import islice, product
 from textwrap import shorten
 from zoneinfo import ZoneInfo
 
-from parley.attributes import Price
+from parley.attributes import OptionAttributes, Price
 from parley.context import (
     ContextCheck,
     ContextRule,
@@ -47,8 +47,8 @@ def fill_shortlists(proposal: Proposal) -> Proposal:
             listed = tuple(Candidate(id=id, label=label) for id, label in labels.items())
             for issue in proposal.issues:
                 if issue.name in rule.issues and not issue.candidates:
-                    issues[issue.name] = issue.model_copy(update={"candidates": listed})
-    return proposal.model_copy(update={"issues": tuple(issues.values())})
+                    issues[issue.name] = issue.with_candidates(listed)
+    return proposal.with_issues(issues.values())
 
 
 def add_facts(proposal: Proposal) -> Proposal:
@@ -63,7 +63,7 @@ def apply_context(proposal: Proposal) -> Proposal:
     issues: list[Issue] = []
     for issue in add_facts(proposal).issues:
         allowed = (each for each in issue.candidates if not _is_violated(_check_candidate(proposal, issue, each)))
-        issues.append(_limit_set(proposal, issue.model_copy(update={"candidates": tuple(allowed)})))
+        issues.append(_limit_set(proposal, issue.with_candidates(allowed)))
     return proposal.close(issues if all(each.candidates for each in issues) else ())
 
 
@@ -228,8 +228,8 @@ def _limit_set(proposal: Proposal, issue: Issue) -> Issue:
             costs = [float(_estimate_cost(proposal, each, rule.value.limit)[0]) for each in issue.candidates]
             total = sum(each.price or 0 for each in issue.candidates)
             if any(costs) and (issue.budget is None or budget * total < issue.budget * sum(costs)):
-                priced = (x.model_copy(update={"price": cost}) for x, cost in zip(issue.candidates, costs, strict=True))
-                issue = issue.model_copy(update={"candidates": tuple(priced), "budget": budget})
+                priced = (x.replace(price=cost) for x, cost in zip(issue.candidates, costs, strict=True))
+                issue = issue.replace(candidates=tuple(priced), budget=budget)
     return issue
 
 
@@ -241,19 +241,21 @@ def _add_facts(proposal: Proposal, issue: Issue, candidate: Candidate) -> Candid
             continue
         is_named = collect_name_stems(rule.value.option) <= collect_name_stems(candidate.label)
         if is_named or _find_judgement(rule, candidate) == "met":
-            old, new = candidate.attributes, rule.value.attributes
-            merged = {
-                "prices": old.prices if is_plan else new.prices or old.prices,
-                "recurrence": new.recurrence or old.recurrence,
-                "categories": new.categories or old.categories,
-                "contains": (*new.contains, *old.contains)[:50],
-                "free_from": tuple(each for each in (*new.free_from, *old.free_from) if each not in new.contains)[:50],
-                "diets": old.diets | new.diets,
-                "access": old.access | new.access,
-            }
-            changes = {"facts": (*candidate.facts, rule.quote), "attributes": old.model_copy(update=merged)}
-            candidate = candidate.model_copy(update=changes)
+            attributes = _merge_attributes(candidate.attributes, rule.value.attributes, keep_prices=is_plan)
+            candidate = candidate.replace(facts=(*candidate.facts, rule.quote), attributes=attributes)
     return candidate
+
+
+def _merge_attributes(old: OptionAttributes, new: OptionAttributes, *, keep_prices: bool) -> OptionAttributes:
+    return OptionAttributes(
+        prices=old.prices if keep_prices else new.prices or old.prices,
+        recurrence=new.recurrence or old.recurrence,
+        categories=new.categories or old.categories,
+        contains=(*new.contains, *old.contains)[:50],
+        free_from=tuple(each for each in (*new.free_from, *old.free_from) if each not in new.contains)[:50],
+        diets=old.diets | new.diets,
+        access=old.access | new.access,
+    )
 
 
 def _check_unread(proposal: Proposal, chosen: Sequence[_Part]) -> list[ContextCheck]:
@@ -269,7 +271,7 @@ def _check_unread(proposal: Proposal, chosen: Sequence[_Part]) -> list[ContextCh
             related.append(ContextCheck.cite(note, "not_applied"))
             continue
         for sentence in split_quotable(note.quote):
-            cited = note.model_copy(update={"quote": shorten(sentence, _MAX_QUOTE_LENGTH, placeholder="…")})
+            cited = note.replace(quote=shorten(sentence, _MAX_QUOTE_LENGTH, placeholder="…"))
             amounts = parse_prices(sentence) if has_prices else []
             if labels := [each.label for issue, each in chosen if _may_rule_out(sentence, amounts, issue, each)]:
                 doubts += (ContextCheck.cite(cited, "unknown", label) for label in labels)

@@ -34,11 +34,11 @@ class Candidate(Value):
     label: str = Field(min_length=1, max_length=300)
     start: AwareDatetime | None = None
     end: AwareDatetime | None = None
-    facts: tuple[str, ...] = Field(default=(), exclude_if=lambda facts: not facts)
-    price: float | None = Field(default=None, exclude_if=lambda price: price is None)
-    ceiling: float | None = Field(default=None, exclude_if=lambda ceiling: ceiling is None)
-    fallback: bool = Field(default=False, exclude_if=lambda fallback: not fallback)
-    attributes: OptionAttributes = Field(default=OptionAttributes(), exclude_if=lambda each: each == OptionAttributes())
+    facts: tuple[str, ...] = ()
+    price: float | None = None
+    ceiling: float | None = None
+    fallback: bool = False
+    attributes: OptionAttributes = OptionAttributes()
 
     @property
     def description(self) -> str:

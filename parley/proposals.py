@@ -53,19 +53,19 @@ class Proposal(Value):
     asked_at: AwareDatetime
     timezone: str = "UTC"
     context: tuple[str, ...] = ()
-    project_context: ProjectContext = Field(default=ProjectContext(), exclude_if=lambda each: each == ProjectContext())
-    names: dict[PersonId, str] = Field(default_factory=dict, exclude_if=lambda names: not names)
-    hours: dict[PersonId, float] = Field(default_factory=dict, exclude_if=lambda hours: not hours)
-    bargaining: bool = Field(default=False, exclude_if=lambda bargaining: not bargaining)
-    rules: RoomRules = Field(default=RoomRules(), exclude_if=lambda rules: rules == RoomRules())
-    disclosure: DisclosureTier = Field(default="reasons", exclude_if=lambda tier: tier == "reasons")
-    opened_by: PersonId | None = Field(default=None, exclude_if=lambda person: person is None)
-    optional: tuple[PersonId, ...] = Field(default=(), exclude_if=lambda people: not people)
-    proposed: tuple[str, ...] = Field(default=(), exclude_if=lambda labels: not labels)
-    version: int = Field(default=1, exclude_if=lambda version: version == 1)
-    added: tuple[tuple[str, str], ...] = Field(default=(), exclude_if=lambda added: not added)
-    claims: tuple[Claim, ...] = Field(default=(), exclude_if=lambda claims: not claims)
-    commitments: tuple[Commitment, ...] = Field(default=(), exclude_if=lambda commitments: not commitments)
+    project_context: ProjectContext = ProjectContext()
+    names: dict[PersonId, str] = Field(default_factory=dict)
+    hours: dict[PersonId, float] = Field(default_factory=dict)
+    bargaining: bool = False
+    rules: RoomRules = RoomRules()
+    disclosure: DisclosureTier = "reasons"
+    opened_by: PersonId | None = None
+    optional: tuple[PersonId, ...] = ()
+    proposed: tuple[str, ...] = ()
+    version: int = 1
+    added: tuple[tuple[str, str], ...] = ()
+    claims: tuple[Claim, ...] = ()
+    commitments: tuple[Commitment, ...] = ()
 
     @property
     def is_large(self) -> bool:
@@ -74,7 +74,7 @@ class Proposal(Value):
 
     def with_context(self, context: ProjectContext) -> "Proposal":
         """Return a copy with another project context."""
-        return self.model_copy(update={"project_context": context})
+        return self.replace(project_context=context)
 
     def get_name(self, person: str) -> str:
         """Return the display name for a person ID, or the capitalised ID if there is none."""
@@ -142,8 +142,8 @@ class Proposal(Value):
 
     def close(self, issues: Iterable[Issue]) -> "Proposal":
         """Return the proposal with those of `issues` that have candidates, and with none of them open."""
-        rules = self.rules.model_copy(update={"other_options_welcome": False})
-        return self.model_copy(update={"issues": tuple(each for each in issues if each.candidates), "rules": rules})
+        rules = self.rules.replace(other_options_welcome=False)
+        return self.replace(issues=tuple(each for each in issues if each.candidates), rules=rules)
 
     def may_miss(self, person: str, issue: Issue) -> bool:
         """Return whether a time may be chosen at which the person is not free. Nobody may miss their own task."""

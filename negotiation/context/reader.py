@@ -45,18 +45,16 @@ class ContextReader:
         asked = [rule for rule in context.rules if _needs_judgement(rule, proposal, set(new))]
         if self.model is None or context.judged is None or not asked:
             return context
-        context = context.model_copy(update={"judged": (*context.judged, *new.values())})
+        judged = (*context.judged, *new.values())
         result = await READ_CONTEXT.within(self.timeout_s).run(self.model, proposal, asked)
-        if result.value is None:
-            return _report(context, result.fallback)
-        drafts = result.value
+        drafts = result.value or ()
 
         def extend(rule: ContextRule) -> ContextRule:
             own = (draft for draft in drafts if rule in asked and draft.source == asked.index(rule) + 1)
             added = (each for draft in own for each in list_judgements(draft, proposal) if each.label in new)
-            return rule.model_copy(update={"judgements": (*rule.judgements, *added)})
+            return rule.replace(judgements=(*rule.judgements, *added))
 
-        return context.model_copy(update={"rules": tuple(map(extend, context.rules))})
+        return _report(context.replace(judged=judged, rules=tuple(map(extend, context.rules))), result.fallback)
 
 
 async def _draft_rules(

@@ -35,4 +35,4 @@ def name_issue(proposal: Proposal) -> Proposal:
         name = parse_question(ParseRequest(question=proposal.question, asked_at=proposal.asked_at)).issues[0].name
     except RequestError:
         return proposal
-    return proposal.model_copy(update={"issues": (proposal.issues[0].model_copy(update={"name": name}),)})
+    return proposal.with_issues((proposal.issues[0].replace(name=name),))

@@ -34,7 +34,7 @@ def verify_rule(draft: DraftRule, source: ContextSource, proposal: Proposal) -> 
         quote = " ".join(draft.quote.split())
         if not quote or fold_text(quote) not in fold_text(" ".join(source.quote.split())):
             raise ValueError("the quote is not in its source")
-        source = source.model_copy(update={"quote": quote, "value": _convert_value(draft, source.quote)})
+        source = source.replace(quote=quote, value=_convert_value(draft, source.quote))
     issues = tuple(proposal.issues[number - 1].name for number in draft.issues)
     return ContextRule(**dict(source), issues=issues, judgements=list_judgements(draft, proposal))
 

@@ -32,7 +32,7 @@ def add_candidates(
     issues = {issue.name: issue for issue in proposal.issues}
     for added in (*approved, *({each.issue: each.candidates for each in move.choices} for move in moves)):
         issues |= {name: issues[name].extend(each) for name, each in added.items() if name in issues}
-    return proposal.model_copy(update={"issues": tuple(issues.values())})
+    return proposal.with_issues(issues.values())
 
 
 def add_terms(proposal: Proposal, changes: Sequence[Move]) -> Proposal:
@@ -43,11 +43,11 @@ def add_terms(proposal: Proposal, changes: Sequence[Move]) -> Proposal:
     claims = tuple(each for each in {x.claim.key: x.claim for x in changes if x.claim}.values() if each.counts)
     closed = {x.target for x in claims if (found := proposal.find_target(x)) and rules_out(x.fact, [found], proposal)}
     issues = (
-        issue.model_copy(update={"candidates": tuple(x for x in issue.candidates if (issue.name, x.id) not in closed)})
+        issue.with_candidates(x for x in issue.candidates if (issue.name, x.id) not in closed)
         for issue in proposal.issues
     )
     commitments = tuple(move.commitment for move in changes if move.commitment)
-    return proposal.close(issues).model_copy(update={"claims": claims, "commitments": commitments})
+    return proposal.close(issues).replace(claims=claims, commitments=commitments)
 
 
 def is_available(option: Option, proposal: Proposal) -> bool:
@@ -71,7 +71,7 @@ def keep_compromises(opinions: Opinions) -> Proposal:
     proposal = opinions.proposal
     if not proposal.added:
         return proposal
-    return proposal.model_copy(update={"issues": tuple(_keep_compromises(each, opinions) for each in proposal.issues)})
+    return proposal.with_issues(_keep_compromises(each, opinions) for each in proposal.issues)
 
 
 def _keep_compromises(issue: Issue, opinions: Opinions) -> Issue:
@@ -94,9 +94,7 @@ def _keep_compromises(issue: Issue, opinions: Opinions) -> Issue:
     }
     if len(opinions.proposal.issues) == 1 and any(min(scores[id]) >= NO_OPINION for id in kept - listed):
         kept -= {id for id, each in scores.items() if min(each) < NO_OPINION}
-    return (
-        issue.model_copy(update={"candidates": tuple(x for x in issue.candidates if x.id in kept)}) if kept else issue
-    )
+    return issue.with_candidates(x for x in issue.candidates if x.id in kept) if kept else issue
 
 
 def _improves_on(scores: Sequence[float], rival: Sequence[float]) -> bool:

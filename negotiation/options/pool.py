@@ -81,7 +81,7 @@ def _compose_with_tasks(
     issues = opinions.proposal.issues
     rests, exact = [make_option(())], True
     if others := tuple(issue for issue in issues if issue.subject_kind != "task"):
-        rests, exact = _compose(Opinions(opinions.proposal.model_copy(update={"issues": others}), positions), rule)
+        rests, exact = _compose(Opinions(opinions.proposal.with_issues(others), positions), rule)
     assignments = solve_assignment(opinions, keep=min(_MAX_ASSIGNMENTS, MAX_COMPOSED // max(1, len(rests))))
     place = {issue.name: at for at, issue in enumerate(issues)}
     resolved = ((*assignment, *rest.choices) for assignment in assignments.found for rest in rests)

@@ -32,8 +32,7 @@ def select_members(issue: SubsetIssue, opinions: Opinions) -> tuple[Member, ...]
         selected = _add_acceptable_items(selected, members, issue)
     unselected = {"in": "optional", "optional": "optional"} if issue.seats is None else {}
     return tuple(
-        each.model_copy(update={"status": "in" if each.id in selected else unselected.get(each.status, "out")})
-        for each in members
+        each.replace(status="in" if each.id in selected else unselected.get(each.status, "out")) for each in members
     )
 
 

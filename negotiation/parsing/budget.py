@@ -11,8 +11,8 @@ def mark_as_budget(issue: Issue) -> Issue:
     """Make each option of "What may it cost: €35 or €60?" a ceiling on the other issues' prices."""
     if not all(each.attributes.prices for each in issue.candidates):
         return issue
-    limits = (each.model_copy(update={"ceiling": float(each.attributes.prices[0].amount)}) for each in issue.candidates)
-    return issue.model_copy(update={"candidates": tuple(limits)})
+    limits = (each.replace(ceiling=float(each.attributes.prices[0].amount)) for each in issue.candidates)
+    return issue.with_candidates(limits)
 
 
 def apply_budget(parsed: ParsedQuestion, group_size: int) -> ParsedQuestion:
@@ -32,16 +32,16 @@ def apply_budget(parsed: ParsedQuestion, group_size: int) -> ParsedQuestion:
     unused = parsed.unused
     if parsed.budget and not _is_guaranteed(issues, limit, group_size):
         unused = (*unused, parsed.budget.quote)
-    return parsed.model_copy(update={"issues": issues, "unused": unused})
+    return parsed.replace(issues=issues, unused=unused)
 
 
 def _price_issue(issue: Issue, limit: Price, group_size: int) -> Issue:
     if not isinstance(issue, ListIssue):
         return issue
-    priced = tuple(each.model_copy(update={"price": _get_cost(each, limit, group_size)}) for each in issue.candidates)
+    priced = tuple(each.replace(price=_get_cost(each, limit, group_size)) for each in issue.candidates)
     if all(each.price is None for each in priced) or all((each.price or 0) > float(limit.amount) for each in priced):
         return issue
-    return issue.model_copy(update={"candidates": priced, "budget": float(limit.amount)})
+    return issue.replace(candidates=priced, budget=float(limit.amount))
 
 
 def _is_guaranteed(issues: tuple[Issue, ...], limit: Price, group_size: int) -> bool:

@@ -45,6 +45,16 @@ class ParseRequest(Value):
         """The local date on which the question was asked."""
         return self.asked_at.astimezone(self.zone).date()
 
+    def in_zone(self, timezone: str) -> "ParseRequest":
+        """Return the request with its times read in this IANA zone."""
+        return self if timezone == self.timezone else self.replace(timezone=timezone)
+
+    def about(self, text: str, *issues: IssueRequest) -> "ParseRequest":
+        """Return a request to parse another text, for the same people and time, without project context."""
+        return ParseRequest(
+            question=text, issues=issues, participants=self.participants, asked_at=self.asked_at, timezone=self.timezone
+        )
+
     def find_participant(self, name: str) -> str | None:
         """Return the one participant who has this ID, name or first name."""
         if name in self.participants:

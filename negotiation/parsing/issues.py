@@ -30,6 +30,7 @@ _DEFAULT_WINDOW = timedelta(days=27)
 _WORKING_DAY = (9 * 60, 17 * 60)
 _AFTER_WORK = 19 * 60
 _MAX_MEETING_MINUTES = 4 * 60
+_ONLY_A_TIME = OptionAttributes(categories=("time",))
 
 
 class TimeWindow(NamedTuple):
@@ -54,39 +55,45 @@ class TimeWindow(NamedTuple):
     rrule: str | None = None
 
 
-def make_candidate(label: str, facts: Sequence[str], when: When, attributes: OptionAttributes) -> Candidate:
+def make_candidate(
+    label: str, facts: Sequence[str], when: When, attributes: OptionAttributes, *, fallback: bool = False
+) -> Candidate:
     """Build a candidate. Its ID is its start if it is only a time, and otherwise its label.
 
     Args:
         facts: Details beyond the label, such as "outdoors".
         when: Its time: one interval, a recurrence, or None.
+        fallback: It is a second choice.
     """
     label = " ".join(label.split())[:300]
+    id, start, end = label.casefold()[:128], None, None
     if isinstance(when, Interval):
-        key = f"{when.start:%Y-%m-%dT%H:%M}".removesuffix("T00:00")
-        key = key if attributes.categories == ("time",) else label.casefold()[:128]
-        return Candidate(id=key, label=label, facts=tuple(facts), start=when.start, end=when.end, attributes=attributes)
-    attributes = attributes.model_copy(update={"recurrence": when})
-    return Candidate(id=label.casefold()[:128], label=label, facts=tuple(facts), attributes=attributes)
-
-
-def make_choice(name: str, candidates: Sequence[Candidate], when: When = None, *, is_subset: bool = False) -> Issue:
-    """Build an issue that chooses among the candidates. It is a `day` issue if all of them are only times.
-
-    Args:
-        name: The issue's name.
-        when: The time of the occasion, which candidates that are proposed later inherit.
-        is_subset: Several candidates are selected instead of one. This takes precedence over `day`.
-    """
-    are_times = bool(candidates) and all(
-        (each.start or each.series) and each.attributes.categories == ("time",) for each in candidates
+        start, end = when.start, when.end
+        if attributes.categories == ("time",):
+            id = f"{start:%Y-%m-%dT%H:%M}".removesuffix("T00:00")
+    else:
+        attributes = attributes.replace(recurrence=when)
+    return Candidate(
+        id=id, label=label, start=start, end=end, facts=tuple(facts), fallback=fallback, attributes=attributes
     )
-    occasion = None if are_times else when
-    if is_subset:
-        return SubsetIssue(name=name, candidates=_make_distinct(candidates), occasion=occasion)
-    if are_times:
+
+
+def make_choice(name: str, candidates: Sequence[Candidate], occasion: When) -> ChoiceIssue | TimeIssue:
+    """Build the choice of one candidate, for an occasion. If all of them are only times, it is the choice of a time."""
+    if _are_times(candidates):
         return TimeIssue(name=name, candidates=_make_distinct(candidates))
     return ChoiceIssue(name=name, candidates=_make_distinct(candidates), occasion=occasion)
+
+
+def make_subset(
+    name: str, candidates: Sequence[Candidate], occasion: When, *, seats: int | None = None, personal: bool = False
+) -> SubsetIssue:
+    """Build the choice of several candidates. The arguments are the fields of `SubsetIssue`."""
+    if _are_times(candidates):
+        occasion = None
+    return SubsetIssue(
+        name=name, candidates=_make_distinct(candidates), occasion=occasion, seats=seats, personal=personal
+    )
 
 
 def make_task(task: Candidate, hours: float | None, people: Iterable[str], request: ParseRequest) -> Issue:
@@ -99,9 +106,7 @@ def make_task(task: Candidate, hours: float | None, people: Iterable[str], reque
     """
     uids = sorted(set(people) or request.participants)
     candidates = tuple(Candidate(id=uid, label=request.participants[uid]) for uid in uids)
-    subject = _make_subject(task).model_copy(
-        update={"attributes": task.attributes.model_copy(update={"categories": ("task",)})}
-    )
+    subject = _make_subject(task).with_attributes(categories=("task",))
     return AssignmentIssue(name=task.label[:190], candidates=candidates, hours=hours, subject=subject)
 
 
@@ -111,11 +116,11 @@ def make_yes_no(plan: Candidate) -> YesNoIssue:
 
 
 def make_proposal_question(
-    intent: Intent, request: ParseRequest, parsed_by: Literal["rules", "model"]
+    intent: Intent, request: ParseRequest, parsed_by: Literal["rules", "model"], title: str = ""
 ) -> ParsedQuestion:
     """Mark a question as being about a whole proposal, whose items `negotiation.plans` then reads."""
     issue = make_yes_no(Candidate(id="plan", label=shorten(request.question, 190, placeholder="…")))
-    return ParsedQuestion(issues=(issue,), timezone=request.timezone, parsed_by=parsed_by, intent=intent)
+    return ParsedQuestion(issues=(issue,), timezone=request.timezone, parsed_by=parsed_by, intent=intent, title=title)
 
 
 def make_open_time(name: str, window: TimeWindow, request: ParseRequest) -> Issue:
@@ -148,8 +153,8 @@ def number_duplicates(issues: Iterable[Issue]) -> tuple[Issue, ...]:
     """Give every issue its own name: "day", "day (2)"."""
     named: dict[str, Issue] = {}
     for issue in issues:
-        name = f"{issue.name} ({len(named) + 1})" if issue.name in named else issue.name
-        named[name] = issue.model_copy(update={"name": name})
+        name = f"{issue.name[:190]} ({len(named) + 1})" if issue.name in named else issue.name
+        named[name] = issue.replace(name=name)
     return tuple(named.values())
 
 
@@ -162,6 +167,12 @@ def _make_subject(candidate: Candidate) -> Candidate:
     return candidate.replace(id=derive_subject_id(candidate.label))
 
 
+def _are_times(candidates: Sequence[Candidate]) -> bool:
+    return bool(candidates) and all(
+        (each.start or each.series) and each.attributes.categories == ("time",) for each in candidates
+    )
+
+
 def _make_distinct(candidates: Sequence[Candidate]) -> tuple[Candidate, ...]:
     labels, seen = Counter(each.label.casefold() for each in candidates), Counter[str]()
     distinct = []
@@ -169,7 +180,7 @@ def _make_distinct(candidates: Sequence[Candidate]) -> tuple[Candidate, ...]:
         seen[each.id] += 1
         key = each.id if seen[each.id] == 1 else f"{each.id[:120]} ({seen[each.id]})"
         label = each.label if labels[each.label.casefold()] == 1 else each.description[:300]
-        distinct.append(each.model_copy(update={"id": key, "label": label}))
+        distinct.append(each.replace(id=key, label=label))
     return tuple(distinct)
 
 
@@ -193,8 +204,10 @@ def _list_slots(window: TimeWindow, days: Sequence[date], zone: ZoneInfo) -> lis
     slots = [_make_hour_slot(day, (at, at + window.minutes), zone) for day in starts for at in minutes]
     if len(days) > 14 and len(slots) > MAX_CANDIDATES:  # spread them over the whole window
         return [slots[index * len(slots) // MAX_CANDIDATES] for index in range(MAX_CANDIDATES)]
-    evenings = (_make_hour_slot(day, (_AFTER_WORK, _AFTER_WORK + window.minutes), zone) for day in starts)
-    return slots if window.hours else [*slots, *(each.model_copy(update={"fallback": True}) for each in evenings)]
+    if not window.hours:
+        evening = (_AFTER_WORK, _AFTER_WORK + window.minutes)
+        slots += [_make_hour_slot(day, evening, zone, fallback=True) for day in starts]
+    return slots
 
 
 def _repeat_slot(slot: Candidate, window: TimeWindow) -> Candidate:
@@ -204,15 +217,15 @@ def _repeat_slot(slot: Candidate, window: TimeWindow) -> Candidate:
     rule = f"{window.rrule};BYDAY={WEEKDAY_CODES[start.weekday()]}"
     series = Recurrence.model_validate({"rrule": rule, "first_day": start.date(), "last_day": window.last, **hours})
     label = f"{start:%A}s, {start:%H:%M} to {end:%H:%M}" if hours else f"{start:%A}s"
-    return make_candidate(label, (), series, slot.attributes).model_copy(update={"fallback": slot.fallback})
+    return make_candidate(label, (), series, slot.attributes, fallback=slot.fallback)
 
 
 def _make_day_slot(first: date, last: date, zone: ZoneInfo) -> Candidate:
     label = " to ".join(f"{day:%A} {day.day} {day:%B}" for day in sorted({first, last})) + f" {last:%Y}"
-    return make_candidate(label, (), span_days(first, last, zone), OptionAttributes(categories=("time",)))
+    return make_candidate(label, (), span_days(first, last, zone), _ONLY_A_TIME)
 
 
-def _make_hour_slot(day: date, hours: Hours, zone: ZoneInfo) -> Candidate:
+def _make_hour_slot(day: date, hours: Hours, zone: ZoneInfo, *, fallback: bool = False) -> Candidate:
     start, end = (time(minutes // 60 % 24, minutes % 60) for minutes in hours)
     label = f"{day:%A} {day.day} {day:%B %Y}, {start:%H:%M} to {end:%H:%M}"
-    return make_candidate(label, (), span_hours(day, start, end, zone), OptionAttributes(categories=("time",)))
+    return make_candidate(label, (), span_hours(day, start, end, zone), _ONLY_A_TIME, fallback=fallback)

@@ -28,6 +28,7 @@ from negotiation.parsing.issues import (
     make_choice,
     make_open_time,
     make_proposal_question,
+    make_subset,
     make_task,
     make_yes_no,
     number_duplicates,
@@ -266,9 +267,7 @@ class LlmQuestionParser(QuestionParser):
         except LlmTruncated:
             if (halves := _halve(request.issues)) is None:
                 raise
-        first, second = [
-            await self.parse(request.model_copy(update={"issues": half, "context": ()})) for half in halves
-        ]
+        first, second = [await self.parse(request.about(request.question, *half)) for half in halves]
         return _join(first, second, is_one_issue=len(request.issues) == 1)
 
     async def _ask(self, request: ParseRequest) -> ParsedQuestion:
@@ -300,16 +299,16 @@ def _halve(issues: tuple[IssueRequest, ...]) -> list[tuple[IssueRequest, ...]] |
     if not issues or len(options := issues[0].options) < 8:
         return None
     middle = len(options) // 2
-    return [(issues[0].model_copy(update={"options": half}),) for half in (options[:middle], options[middle:])]
+    return [(issues[0].replace(options=half),) for half in (options[:middle], options[middle:])]
 
 
 def _join(first: ParsedQuestion, second: ParsedQuestion, *, is_one_issue: bool) -> ParsedQuestion:
     issues = first.issues + second.issues
     if is_one_issue:
-        issues = (issues[0].model_copy(update={"candidates": issues[0].candidates + issues[1].candidates}),)
+        issues = (issues[0].with_candidates(issues[0].candidates + issues[1].candidates),)
     unused = tuple(dict.fromkeys(first.unused + second.unused))
     rejected = dict(Counter(first.rejected) + Counter(second.rejected))
-    return first.model_copy(update={"issues": issues, "unused": unused, "rejected": rejected})
+    return first.replace(issues=issues, unused=unused, rejected=rejected)
 
 
 def _write_input(request: ParseRequest) -> str:
@@ -354,12 +353,10 @@ class _Converter:
 
     def convert(self, draft: QuestionDraft) -> ParsedQuestion:
         if draft.timezone:
-            self._request = self._request.model_copy(update={"timezone": _load_zone(draft.timezone).key})
+            self._request = self._request.in_zone(_load_zone(draft.timezone).key)
         given, budget = self._request.issues, draft.budget
         if draft.intent != "decision" and may_be_proposal(self._request):
-            return make_proposal_question(draft.intent, self._request, "model").model_copy(
-                update={"title": draft.title or ""}
-            )
+            return make_proposal_question(draft.intent, self._request, "model", draft.title or "")
         if not draft.issues or (given and len(draft.issues) != len(given)):
             raise ValueError(f"return {len(given) or 'one or more'} issues")
         if given:
@@ -408,9 +405,10 @@ class _Converter:
             self._convert_option(option, f"{self._source}\n{text}", shared)
             for option, text in zip(draft.options, texts, strict=True)
         ]
-        issue = make_choice(draft.name, candidates, shared, is_subset=draft.pick == "some")
         if draft.pick == "some":
-            issue = issue.model_copy(update={"seats": draft.seats, "personal": draft.personal})
+            issue = make_subset(draft.name, candidates, shared, seats=draft.seats, personal=draft.personal)
+        else:
+            issue = make_choice(draft.name, candidates, shared)
         return mark_as_budget(issue) if draft.is_budget else issue
 
     def _convert_option(self, draft: DraftOption, source: str, shared: When = None) -> Candidate:

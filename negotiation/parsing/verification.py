@@ -24,7 +24,7 @@ from parley.text.words import split_words
 
 def restore_written_values(parsed: ParsedQuestion, request: ParseRequest) -> ParsedQuestion:
     """Correct the subjects of all issues, and count each correction in `rejected`. Given values are left alone."""
-    verifier = Verifier(request.replace(timezone=parsed.timezone), parsed.rejected)
+    verifier = Verifier(request.in_zone(parsed.timezone), parsed.rejected)
     issues: list[Issue] = []
     for index, issue in enumerate(parsed.issues):
         given = request.issues[index].options if request.issues else ()
@@ -84,7 +84,7 @@ def _verify_nights(price: Price, source: str) -> Price:
     """An invented number of nights could make any stay look cheap."""
     words = split_words(digitise_counts(digitise_numbers(source.lower())))
     is_valid = price.nights is None or str(price.nights) in words
-    return price if is_valid else price.model_copy(update={"nights": None})
+    return price if is_valid else price.replace(nights=None)
 
 
 def _keeps_price(parsed: Sequence[Price], written: Sequence[Price]) -> bool:

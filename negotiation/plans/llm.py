@@ -67,14 +67,15 @@ async def read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan 
     for attempt in range(2):
         answer = await model.complete(messages, schema=PlanDraft)
         try:
-            reading = _convert(PlanDraft.model_validate_json(answer), sentences, request, previous or Plan())
-            return reading.model_copy(update={"rejected": {"invalid_answer": attempt}})
+            return _convert(PlanDraft.model_validate_json(answer), sentences, request, previous or Plan(), attempt)
         except (ValueError, OverflowError, RequestError) as error:
             messages = request_repair(messages, answer, str(error))
     raise LlmError("The model's answer did not match the plan.")
 
 
-def _convert(draft: PlanDraft, sentences: Mapping[int, str], request: ParseRequest, previous: Plan) -> PlanReading:
+def _convert(
+    draft: PlanDraft, sentences: Mapping[int, str], request: ParseRequest, previous: Plan, invalid_answers: int
+) -> PlanReading:
     if unknown := set(draft.kept) - {each.id for each in previous.items}:
         raise ValueError(f"{min(unknown)!r} is not an ID in `previous`")
     kept = Plan(items=tuple(each for each in previous.items if each.id in draft.kept))
@@ -82,7 +83,7 @@ def _convert(draft: PlanDraft, sentences: Mapping[int, str], request: ParseReque
     def convert(item: DraftItem) -> Candidate:
         source = [*(sentences.get(number, "") for number in item.sentences), *(x.description for x in previous.items)]
         try:
-            return convert_option(item, request.model_copy(update={"question": "\n".join(source)}))
+            return convert_option(item, request.about("\n".join(source)))
         except ValueError as error:
             raise ValueError(f"in the sentences that {item.label!r} cites: {error}") from error
 
@@ -101,4 +102,5 @@ def _convert(draft: PlanDraft, sentences: Mapping[int, str], request: ParseReque
         dates=dates,
         total=total,
         unread=(*(previous.unread if draft.kept else ()), *unread),
+        rejected={"invalid_answer": invalid_answers},
     )

@@ -57,7 +57,7 @@ def _amend(previous: Plan, request: ParseRequest) -> PlanReading:
     """Only a new date and price are understood, so the text also stays unread."""
     text, total, dates = request.question, previous.stated_total, previous.dates
     if len(prices := parse_prices(text)) == 1:
-        price = prices[0].model_copy(update={"per": prices[0].per or (total and total.attributes.prices[0].per)})
+        price = prices[0].replace(per=prices[0].per or (total and total.attributes.prices[0].per))
         total = make_candidate(price.description, (), None, OptionAttributes(prices=(price,)))
     words = remove_prices(text).split()[:MAX_ITEM_WORDS]
     phrases = (" ".join(words[start:end]) for start in range(len(words)) for end in range(len(words), start, -1))
@@ -91,12 +91,12 @@ def _trim(phrase: str) -> str:
 def _make_item(text: str, context: str, request: ParseRequest) -> Candidate:
     """A day that cannot be placed is marked as a time, so that twins do not assume that they are free."""
     (when,) = place_items([ListItem(text)], context, request)
-    attributes = OptionAttributes(prices=tuple(parse_prices(text)[:8]))
-    if is_time(text, request.today) and not attributes.prices:
-        attributes = OptionAttributes(categories=("time",))
+    prices, categories = tuple(parse_prices(text)[:8]), ()
+    if is_time(text, request.today) and not prices:
+        categories = ("time",)
     elif when is None and read_time(text, request.today).has_days:
-        attributes = attributes.model_copy(update={"categories": ("time", "other")})
-    return make_candidate(text, (), when, attributes)
+        categories = ("time", "other")
+    return make_candidate(text, (), when, OptionAttributes(categories=categories, prices=prices))
 
 
 def _is_only_a_price(text: str) -> bool:

@@ -1,4 +1,4 @@
-"""Combine a plan's text and typed terms into the one yes/no issue of its room."""
+"""Combine a plan's text and typed terms into the one issue of its room."""
 
 import asyncio
 from collections import Counter
@@ -9,7 +9,7 @@ from negotiation.parsing.given import check_time
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.issues import derive_subject_id
 from negotiation.parsing.job import build_parser
-from negotiation.parsing.verification import restore_written_values
+from negotiation.parsing.verification import Verifier
 from negotiation.plans.interface import PlanReading, PlanRequest
 from negotiation.plans.llm import read_with_llm
 from negotiation.plans.offline import read_offline
@@ -21,7 +21,6 @@ from parley.ports import ChatModel
 from parley.profile.time import Availability
 from parley.proposals import Proposal
 from parley.questions import Issue
-from parley.questions.choice import ChoiceIssue
 from parley.questions.plan import MAX_PLAN_ITEMS, PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Plan, PlanIssue
 from parley.questions.request import IssueRequest
 from parley.schedule import Interval
@@ -42,29 +41,31 @@ async def parse_plan(
         RequestError: A time is invalid, or there are too many items (400).
     """
     check_time(given.title, given.start, given.end)
-    request = request.model_copy(update={"question": given.text, "issues": ()})
+    request = request.about(given.text)
     earlier, dates = previous.plan if previous else None, _make_dates(given, request.timezone)
     result = await READ_PLAN.run(model, request, earlier, dates.label if dates else "")
     reading, fallback = result.value, result.fallback
     items, rejected = list(reading.items), Counter(reading.rejected)
     if given.items:
-        issues = (IssueRequest(name="plan", options=given.items),)
-        typed = await build_parser(model).parse(request.model_copy(update={"question": "", "issues": issues}))
+        listed = IssueRequest(name="plan", options=given.items)
+        typed = await build_parser(model).parse(request.about("", listed))
         items += typed.issues[0].candidates
         fallback, rejected = fallback or typed.fallback, rejected + Counter(typed.rejected)
     if len(items) > MAX_PLAN_ITEMS:
         raise RequestError(
             f"The plan has {len(items)} items.", 400, f"Split it into plans of {MAX_PLAN_ITEMS} or fewer."
         )
-    parts = [each.model_copy(update={"id": f"item-{number}"}) for number, each in enumerate(items, 1)]
+    parts = [each.replace(id=f"item-{number}") for number, each in enumerate(items, 1)]
     if dates := dates or reading.dates:
         attributes = OptionAttributes(categories=("time",), recurrence=dates.attributes.recurrence)
-        parts.append(dates.model_copy(update={"id": PLAN_DATES, "attributes": attributes}))
+        parts.append(dates.replace(id=PLAN_DATES, attributes=attributes))
     stated = (given.price,) if given.price else reading.total.attributes.prices if reading.total else ()
     parts += _make_total(stated, items, len(request.participants))
-    plan = Plan(text=given.text, items=tuple(parts), unread=reading.unread if parts else (given.text,))
+    revises, version = None, 1
     if previous and earlier:
-        plan = plan.model_copy(update={"revises": previous.room, "version": earlier.version + 1})
+        revises, version = previous.room, earlier.version + 1
+    unread = reading.unread if parts else (given.text,)
+    plan = Plan(text=given.text, items=tuple(parts), unread=unread, revises=revises, version=version)
     return ParsedQuestion(
         issues=(_make_issue(given.title, plan),),
         timezone=request.timezone,
@@ -91,14 +92,11 @@ READ_PLAN = Job("parse", llm=_read_with_llm, offline=_read_offline)
 def _verify(reading: PlanReading, request: ParseRequest, previous: Plan) -> PlanReading:
     """Restore the prices and dates that are plainly written in an item. A revision need not repeat a stay's length."""
     stays = (f"{x.nights} nights" for item in previous.items for x in item.attributes.prices if x.nights)
-    request = request.model_copy(update={"question": "\n".join([request.question, *stays])})
-    groups = (reading.items, [reading.dates], [reading.total])
-    issues = tuple(ChoiceIssue(name="plan", candidates=tuple(filter(None, each))) for each in groups)
-    parsed = ParsedQuestion(issues=issues, timezone=request.timezone, parsed_by="model", rejected=reading.rejected)
-    parsed = restore_written_values(parsed, request)
-    items, dates, total = (each.candidates for each in parsed.issues)
-    fields = {"items": items, "dates": next(iter(dates), None), "total": next(iter(total), None)}
-    return reading.model_copy(update=fields | {"rejected": parsed.rejected})
+    verifier = Verifier(request.about("\n".join([request.question, *stays])), reading.rejected)
+    items = tuple(map(verifier.restore, reading.items))
+    dates = reading.dates and verifier.restore(reading.dates)
+    total = reading.total and verifier.restore(reading.total)
+    return PlanReading(items=items, dates=dates, total=total, unread=reading.unread, rejected=verifier.rejected)
 
 
 def _make_dates(given: PlanRequest, timezone: str) -> Candidate | None:
@@ -116,7 +114,7 @@ def _make_total(stated: Sequence[Price], items: Sequence[Candidate], people: int
         return [Candidate(id=PLAN_SUM, label=f"Sum: {summed.description}", attributes=attributes)] if summed else []
     prices, label = tuple(stated[:7]), f"Total: {stated[0].description}"
     if summed and _get_share(summed, people) > _get_share(stated[0], people):
-        prices += (summed.model_copy(update={"disputed": True}),)
+        prices += (summed.replace(disputed=True),)
         label += f" (the items add up to {summed.description})"
     return [Candidate(id=PLAN_TOTAL, label=label, attributes=OptionAttributes(prices=prices))]
 

@@ -49,4 +49,4 @@ def _complete_candidates(issue: ListIssue, kind: IssueKind, new: set[str], propo
 def _complete_candidate(candidate: Candidate, parsed: Candidate, issue: ListIssue) -> Candidate:
     at_occasion = make_candidate(parsed.label, (), issue.occasion, OptionAttributes())
     completed = merge_candidate(merge_candidate(candidate, parsed), at_occasion)
-    return completed.model_copy(update={"facts": candidate.facts, "ceiling": candidate.ceiling})
+    return completed.replace(facts=candidate.facts, ceiling=candidate.ceiling)

@@ -40,9 +40,9 @@ def normalise_notation(request: ParseRequest) -> tuple[ParseRequest, list[str]]:
         label = rewrite(option.label)
         return option.replace(label=label) if len(label) <= MAX_LABEL_LENGTH else option
 
-    issues = tuple(x.model_copy(update={"options": tuple(map(rewrite_option, x.options))}) for x in request.issues)
+    issues = tuple(x.replace(options=tuple(map(rewrite_option, x.options))) for x in request.issues)
     ambiguous = [x[0] for x in dates if month_first is None and 12 >= int(x[1]) != int(x[2]) <= 12]
-    return request.model_copy(update={"question": rewrite(request.question), "issues": issues}), ambiguous
+    return request.replace(question=rewrite(request.question), issues=issues), ambiguous
 
 
 def _spell_date(match: re.Match[str], *, month_first: bool) -> str:

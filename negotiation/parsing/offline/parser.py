@@ -12,6 +12,7 @@ from negotiation.parsing.issues import (
     make_choice,
     make_open_time,
     make_proposal_question,
+    make_subset,
     make_task,
     make_yes_no,
     number_duplicates,
@@ -91,7 +92,7 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
     given_issues, (request, unread) = request.issues, normalise_notation(request)
     unread += find_unread_zones(request)
     zone = find_zone(request.question, request.timezone)
-    request = request.model_copy(update={"timezone": zone, "question": complete_positions(request.question)})
+    request = request.replace(timezone=zone, question=complete_positions(request.question))
     intent, _ = split_proposal(request.question)
     if intent != "decision" and may_be_proposal(request):
         return make_proposal_question(intent, request, "rules")
@@ -217,14 +218,17 @@ class _IssueBuilder:
             return [
                 make_open_time(topic.name, find_window(topic.name, self._context, self._request.today), self._request)
             ]
-        is_subset = topic.kind == "some" or bool(topic.seats)
-        issue = make_choice(
-            self._get_name(topic), self._make_candidates(topic.items), self._occasion, is_subset=is_subset
-        )
-        if is_subset and not (self._request.issues and topic.items):
-            personal = bool(search(r"\b(?:profiles?|fields|directory)\b", f"{topic.name} {self._context}"))
-            issue = issue.model_copy(update={"seats": topic.seats, "personal": personal})
+        issue = self._build_list(topic)
         return [mark_as_budget(issue) if topic.kind == "budget" else issue]
+
+    def _build_list(self, topic: IssueOutline) -> Issue:
+        name, candidates = self._get_name(topic), self._make_candidates(topic.items)
+        if topic.kind != "some" and not topic.seats:
+            return make_choice(name, candidates, self._occasion)
+        if self._request.issues and topic.items:
+            return make_subset(name, candidates, self._occasion)
+        personal = bool(search(r"\b(?:profiles?|fields|directory)\b", f"{topic.name} {self._context}"))
+        return make_subset(name, candidates, self._occasion, seats=topic.seats, personal=personal)
 
     def find_unused(self, issues: Sequence[Issue]) -> Iterator[str]:
         """Yield what may restrict the result.

@@ -76,7 +76,7 @@ class RuleReader:
 
     def _take(self, clause: str) -> bool:
         if search(_WELCOME, remove("^(?:and|but) ", clause)):
-            self.rules = self.rules.model_copy(update={"other_options_welcome": True})
+            self.rules = self.rules.replace(other_options_welcome=True)
             return True
         if len(split(r"[,;]| and ", clause)) > 1:
             return False
@@ -106,5 +106,5 @@ class RuleReader:
         if search(r"\b(?:no|not|nobody)\b", clause) and not search(_AT_MOST, clause):
             return False
         bounds = ["min"] if search("least", clause) else ["min", "max"] if search("exactly", clause) else ["max"]
-        self.rules = self.rules.model_copy(update={f"{bound}_tasks_each": counts[0] for bound in bounds})
+        self.rules = self.rules.replace(**{f"{bound}_tasks_each": counts[0] for bound in bounds})
         return True

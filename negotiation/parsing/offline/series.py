@@ -80,4 +80,4 @@ def apply_cadence(recurrence: Recurrence, cadence: Cadence, earliest: date) -> R
     last = recurrence.last_day
     if cadence.length:
         last = (recurrence.first_day or earliest) + cadence.length - timedelta(days=1)
-    return start_series(recurrence.model_copy(update={"rrule": rule, "last_day": last}), earliest)
+    return start_series(recurrence.replace(rrule=rule, last_day=last), earliest)

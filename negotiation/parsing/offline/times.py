@@ -156,10 +156,10 @@ def place_items(items: Sequence[ListItem], context: str, request: ParseRequest) 
             own = own._replace(dates=period)
         day = own if own.has_days else day
         hours = own.hours or _read_hours(item.text, today) or _read_hours(context, today)
-        local = request.model_copy(update={"timezone": find_zone(item.text, request.timezone)})
+        local = request.in_zone(find_zone(item.text, request.timezone))
         when = _place_item((day or own)._replace(hours=hours), text, context, local)
         is_foreign = isinstance(when, Recurrence) and local.timezone != request.timezone
-        times.append(when.model_copy(update={"timezone": local.timezone}) if when and is_foreign else when)
+        times.append(when.replace(timezone=local.timezone) if when and is_foreign else when)
     return times
 
 
@@ -212,7 +212,7 @@ def find_written_date(candidate: Candidate, request: ParseRequest) -> Interval |
     pattern = read_time(text, request.today)
     if search(r"\b(?:0?\d|1[0-2])/(?:0?\d|1[0-2])/", text):  # the day or the month may come first
         return None
-    request = request.model_copy(update={"timezone": find_zone(candidate.description, request.timezone)})
+    request = request.in_zone(find_zone(candidate.description, request.timezone))
     if len(pattern.dates) != 1 or pattern.dates[0].first == date.min or pattern.dates[0].last == date.max:
         return None
     is_exact = len(pattern.hours) == 1 and search(r"\d ?[ap]m\b|\b(?:0\d|1[3-9]|2\d):\d\d", text)
