@@ -84,7 +84,7 @@ def keeps_limits(opinions: Opinions, choices: Sequence[Choice]) -> bool:
 
 def _are_simultaneous(one: AssignmentIssue, other: AssignmentIssue) -> bool:
     """A task that is dated only by its day can be done before or after another."""
-    times = [(task.start, task.end) for task in (one.subject, other.subject) if task and task.start and task.end]
+    times = [(task.start, task.end) for task in (one.subject, other.subject) if task.start and task.end]
     fixed = sorted((start, end) for start, end in times if end - start < _WHOLE_DAY)
     return len(fixed) == 2 and fixed[1][0] < fixed[0][1]
 

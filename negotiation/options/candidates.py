@@ -33,14 +33,7 @@ def fill_open_issues(proposal: Proposal, added: Iterable[Mapping[str, tuple[Cand
 def _merge_candidates(
     issue: ListIssue, timezone: str, added: Iterable[Mapping[str, tuple[Candidate, ...]]]
 ) -> tuple[Candidate, ...]:
-    proposed = [
-        [
-            normalised
-            for candidate in _deduplicate(own.get(issue.name, ()))
-            if (normalised := issue.normalise(candidate, timezone)) is not None
-        ]
-        for own in added
-    ]
+    proposed = [_normalise(issue, own.get(issue.name, ()), timezone) for own in added]
     by_id: dict[str, Candidate] = {}
     for candidate in sorted(chain(*proposed), key=lambda each: (each.id, len(each.label), each.label, str(each.start))):
         by_id.setdefault(candidate.id, candidate)
@@ -59,5 +52,8 @@ def _merge_candidates(
     return tuple(sorted(kept, key=lambda each: each.id))
 
 
-def _deduplicate(candidates: Iterable[Candidate]) -> list[Candidate]:
-    return list({candidate.id: candidate for candidate in candidates}.values())
+def _normalise(issue: ListIssue, proposed: Iterable[Candidate], timezone: str) -> list[Candidate]:
+    """Drop one proposer's duplicates, and whatever cannot answer the issue."""
+    distinct = {candidate.id: candidate for candidate in proposed}
+    normalised = (issue.normalise(candidate, timezone) for candidate in distinct.values())
+    return list(filter(None, normalised))

@@ -1,7 +1,7 @@
 """The pool of options that a room votes on: the twins' proposals and composed compromises."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import combinations
 from math import prod
 from random import Random
@@ -9,14 +9,13 @@ from random import Random
 from negotiation.options.amendments import is_available, keep_compromises
 from negotiation.options.assignment import keeps_limits, solve_assignment
 from negotiation.options.composition import MAX_COMPOSED, combine_choices, compose_options, shortlist_choices
-from negotiation.options.opinions import Opinions, exceeds_ceiling, list_acceptable, overlaps, share_attendee
+from negotiation.options.opinions import Opinions, exceeds_ceiling, overlaps, share_attendee
 from negotiation.options.schedule import build_cost_table, solve_schedule
-from negotiation.options.subsets import select_members
+from negotiation.options.solvers import build_solver
 from parley.ballots import SealedPosition
-from parley.options import Candidate, Choice, Option, make_option
+from parley.options import Choice, Option, make_option
 from parley.proposals import Proposal
 from parley.questions import Issue
-from parley.questions.subset import SubsetIssue
 from parley.rooms.pool import Pool
 from parley.verdicts import Rule
 
@@ -48,7 +47,7 @@ def build_pool(
     opinions = Opinions(proposal, positions)
     composed, exact = _compose_with_tasks(opinions, positions, rule) if proposal.tasks else _compose(opinions, rule)
     allowed = (option for option in _collect_proposals(proposal, positions) if keeps_limits(opinions, option.choices))
-    proposed = [adapted for option in allowed for adapted in _adapt_to_subsets(option, opinions)]
+    proposed = _adapt_proposals(allowed, opinions)
     drafted = filter(None, (resolve_package(each, opinions) for each in packages))
     available = {each.id: each for each in [*drafted, *proposed, *composed] if is_available(each, proposal)}
     options = sorted(available.values(), key=lambda each: each.id)
@@ -57,20 +56,15 @@ def build_pool(
 
 
 def resolve_package(option: Option, opinions: Opinions) -> Option | None:
-    """Rebuild an option from the room's candidates, or return None if it is incomplete or breaks a rule of the room.
-
-    A set with seats or a budget is shared out proportionally, so no draft may compete with it for a majority.
-    """
+    """Rebuild an option from the room's candidates, or return None if it is incomplete or breaks a rule."""
     proposal = keep_compromises(opinions)
     issues = {issue.name: issue for issue in proposal.issues}
     choices = _resolve_choices(option, issues)
     if choices is None or not (_is_feasible(choices, issues, proposal) and keeps_limits(opinions, choices)):
         return None
     for choice, issue in zip(choices, proposal.issues, strict=True):
-        if not issue.has_avoidable_items:
-            allowed = list_choices(issue, opinions, issue.candidates)
-            if all(set(each.candidates) != set(choice.candidates) for each in allowed):
-                return None
+        if not build_solver(issue, opinions).allows(choice):
+            return None
     return make_option(choices) if is_available(make_option(choices), proposal) else None
 
 
@@ -80,7 +74,8 @@ def _compose_with_tasks(
     """Combine the best task assignments with the options for the other issues."""
     issues = opinions.proposal.issues
     rests, exact = [make_option(())], True
-    if others := tuple(issue for issue in issues if issue.subject_kind != "task"):
+    others = opinions.proposal.shared_issues
+    if others:
         rests, exact = _compose(Opinions(opinions.proposal.with_issues(others), positions), rule)
     assignments = solve_assignment(opinions, keep=min(_MAX_ASSIGNMENTS, MAX_COMPOSED // max(1, len(rests))))
     place = {issue.name: at for at, issue in enumerate(issues)}
@@ -91,26 +86,18 @@ def _compose_with_tasks(
 
 
 def _compose(opinions: Opinions, rule: Rule) -> tuple[list[Option], bool]:
-    issues = opinions.proposal.issues
-    allowed = {issue.name: list_acceptable(issue, opinions) for issue in issues}
-    all_choices = [list_choices(issue, opinions, _list_votable(issue, allowed[issue.name])) for issue in issues]
+    solvers = [build_solver(issue, opinions) for issue in opinions.proposal.issues]
+    all_choices = [solver.list_votable() for solver in solvers]
     if prod(len(issue_choices) for issue_choices in all_choices) <= MAX_COMPOSED:
         combined = combine_choices(opinions, all_choices)
         return [combined.build_option(m) for m in range(len(combined))], True
     if not opinions.people:  # no positions to compose from
         return [], True
-    choices = [list_choices(issue, opinions, allowed[issue.name]) for issue in issues]
+    choices = [solver.solve() for solver in solvers]
     if rule == "least_cost":
         schedules = solve_schedule(build_cost_table(opinions, choices), keep=MAX_COMPOSED)
         return [make_option(resolved) for resolved in schedules.found], schedules.exact
     return compose_options(opinions, combine_choices(opinions, shortlist_choices(opinions, choices))), True
-
-
-def _list_votable(issue: Issue, allowed: tuple[Candidate, ...]) -> Sequence[Candidate]:
-    """Keep vetoed candidates so that ballots can report them, except in a subset."""
-    if isinstance(issue, SubsetIssue):
-        return allowed
-    return sorted(issue.candidates, key=lambda each: each.id)
 
 
 def _collect_proposals(proposal: Proposal, positions: Mapping[str, SealedPosition]) -> list[Option]:
@@ -152,27 +139,13 @@ def _is_feasible(resolved: tuple[Choice, ...], issues: Mapping[str, Issue], prop
     )
 
 
-def list_choices(issue: Issue, opinions: Opinions, candidates: Sequence[Candidate]) -> tuple[Choice, ...]:
-    """Return one choice per candidate, or for a subset issue the single choice of its selected items."""
-    members = select_members(issue, opinions) if isinstance(issue, SubsetIssue) else ()
-    if selected := {member.id for member in members if member.status == "in"}:
-        return (Choice(issue=issue.name, candidates=tuple(each for each in candidates if each.id in selected)),)
-    return tuple(Choice(issue=issue.name, candidates=(candidate,)) for candidate in candidates)
-
-
-def _adapt_to_subsets(proposed: Option, opinions: Opinions) -> list[Option]:
-    """Keep a twin's proposal from competing with a subset that was decided item by item.
-
-    It is dropped unless it has a vetoed item. That item is added to the subset, so the twin hears why it loses.
-    """
-    sets = {issue.name: issue for issue in opinions.proposal.issues if isinstance(issue, SubsetIssue)}
-    choices: list[Choice] = []
-    is_kept = not sets
-    for choice in proposed.choices:
-        if (issue := sets.get(choice.issue)) is not None:
-            vetoed = [each for each in choice.candidates if opinions.list_vetoers(issue, each.id)][:1]
-            selected = list_choices(issue, opinions, list_acceptable(issue, opinions))[0].candidates
-            choice = Choice(issue=issue.name, candidates=(*vetoed, *(each for each in selected if each not in vetoed)))
-            is_kept = is_kept or bool(vetoed)
-        choices.append(choice)
-    return [make_option(choices)] if is_kept else []
+def _adapt_proposals(proposals: Iterable[Option], opinions: Opinions) -> list[Option]:
+    """Keep twins' proposals from competing with a decisive solver. Only those stay that lose to a veto anyway."""
+    solvers = [build_solver(issue, opinions) for issue in opinions.proposal.issues]
+    adapted: list[Option] = []
+    for option in proposals:
+        parts = list(zip(solvers, option.choices, strict=True))
+        decided = [(solver, choice) for solver, choice in parts if solver.is_decisive]
+        if not decided or any(solver.list_vetoed(choice) for solver, choice in decided):
+            adapted.append(make_option(solver.adapt(choice) for solver, choice in parts))
+    return adapted

@@ -7,10 +7,12 @@ group its part. Sequential proportional approval (Thiele, 1895) then spends what
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from math import inf
+from typing import override
 
 from negotiation.options.equal_shares import select_by_equal_shares
 from negotiation.options.opinions import Opinions
-from parley.options import NO_OPINION, Candidate
+from negotiation.options.solver import Solver
+from parley.options import NO_OPINION, Candidate, Choice
 from parley.outcomes import Member
 from parley.questions.subset import SubsetIssue
 
@@ -18,6 +20,34 @@ DEFAULT_SEATS = 10
 
 _EPSILON = 1e-9
 _OPINION_MARGIN = 0.25  # Scores closer than this to neutral are neither support nor opposition.
+
+
+class SubsetSolver(Solver[SubsetIssue]):
+    """Offers the one set that `select_members` finds."""
+
+    is_decisive = True
+
+    @override
+    def solve(self) -> list[Choice]:
+        candidates = {each.id: each for each in self.issue.candidates}
+        selected = [candidates[member.id] for member in self.list_members() if member.status == "in"]
+        return [self.issue.choose(*selected)] if selected else super().solve()
+
+    @override
+    def allows(self, drafted: Choice) -> bool:
+        """Seats and money are shared out proportionally, so only a set without such limits can be redrafted."""
+        return not self.issue.is_limited or super().allows(drafted)
+
+    @override
+    def adapt(self, proposed: Choice) -> Choice:
+        """Add the first vetoed item to the selected set, so that its proposer hears why it loses."""
+        vetoed = self.list_vetoed(proposed)[:1]
+        selected = [each for each in self.solve()[0].candidates if each not in vetoed]
+        return self.issue.choose(*vetoed, *selected)
+
+    @override
+    def list_members(self) -> tuple[Member, ...]:
+        return select_members(self.issue, self.opinions)
 
 
 def select_members(issue: SubsetIssue, opinions: Opinions) -> tuple[Member, ...]:

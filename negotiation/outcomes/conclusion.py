@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from negotiation.options.opinions import Opinions
-from negotiation.options.subsets import select_members
+from negotiation.options.solvers import build_solver
 from negotiation.outcomes.classification import classify_tally
 from negotiation.outcomes.infeasible import find_remedy
 from negotiation.outcomes.provisional import Confirmations
@@ -18,7 +18,6 @@ from parley.context import ContextCheck
 from parley.context_checks import check_choices, list_joint_violations
 from parley.options import Option
 from parley.outcomes import Member
-from parley.questions.subset import SubsetIssue
 from parley.verdicts import RoundResult, Verdict
 
 
@@ -65,8 +64,9 @@ def _cite_context(inputs: TallyInput, chosen: Sequence[Option]) -> tuple[Context
 
 def _list_members(inputs: TallyInput, winner: Option) -> tuple[Member, ...]:
     opinions = Opinions(inputs.proposal, inputs.positions)
-    sets = [issue for issue in inputs.proposal.issues if isinstance(issue, SubsetIssue)]
-    members = tuple(each for issue in sets for each in select_members(issue, opinions))
+    members: tuple[Member, ...] = ()
+    for issue in inputs.proposal.issues:
+        members += build_solver(issue, opinions).list_members()
     if any(move.package == winner.id for move in inputs.moves):  # a drafted set won
         return tuple(_set_status(each, is_in=(each.issue, each.id) in winner.parts) for each in members)
     return members
