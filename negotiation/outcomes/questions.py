@@ -86,19 +86,12 @@ def _ask_opinions(inputs: TallyInput, issues: Sequence[Issue], people: Sequence[
 
 
 def _build_opinion_question(person: str, issue: Issue, asked: Proposal) -> Question:
-    answers = issue.list_answers()
-    if issue.subject_kind == "task":
-        text = f"Who should take on “{issue.name}”?"
-    elif len(asked.issues) == 1:
-        text = f"What would you choose: “{asked.question}”"
-    else:
-        text = f"What would you choose for “{issue.name}”?"
     return Question(
         id=_derive_question_id(person, issue.name),
         person=person,
         kind="opinion",
-        text=text,
-        answers=answers,
+        text=issue.ask_opinion(asked.question if len(asked.issues) == 1 else None),
+        answers=issue.list_answers(),
         issue=issue.name,
     )
 

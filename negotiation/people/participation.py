@@ -1,13 +1,11 @@
 """Changes to who takes part in a room. Each is a submission, so that earlier rounds keep their participants."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 
 from parley.errors import RequestError
 from parley.events.room import RoomOpened, Submitted
 from parley.journal import Episode, select
-from parley.options import Candidate
 from parley.proposals import MAX_SMALL_ROOM
-from parley.questions import Issue
 from parley.rooms.config import MAX_PARTICIPANTS, RoomConfig
 from parley.rooms.submissions import AttendanceChanged, GroupSizeChanged, IssuesReviewed, Joined, Left, Submission
 
@@ -100,7 +98,7 @@ def list_all_participants(room: Sequence[Episode]) -> dict[str, str]:
 def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) -> RoomConfig:
     """A majority quorum stays a majority. Any other stays the same number, as far as there are voters."""
     before, names = config.proposal, {person: config.names.get(person, person) for person in sorted(people)}
-    issues = tuple(_update_assignees(each, before.participants, names) for each in before.issues)
+    issues = tuple(each.regroup(before.participants, names) for each in before.issues)
     hours = {person: limit for person, limit in before.hours.items() if person in people}
     proposal = before.model_copy(update={"participants": (*names,), "names": names, "issues": issues, "hours": hours})
     voters = sum(map(config.is_elector, people))
@@ -109,14 +107,3 @@ def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) 
     proposal = proposal.model_copy(update={"optional": config.optional})
     quorum = config.find_majority(people) if is_majority else min(config.quorum, voters)
     return config.model_copy(update={"proposal": proposal, "quorum": quorum})
-
-
-def _update_assignees(issue: Issue, before: Sequence[str], names: Mapping[str, str]) -> Issue:
-    """Offer a task to everybody if it was offered to everybody, or if all of its candidates have left."""
-    if issue.subject_kind != "task" or not issue.candidates:
-        return issue
-    kept = {each.id: each for each in issue.candidates if each.id in names}
-    if not kept or len(issue.candidates) == len(before):
-        time = issue.candidates[0].model_dump(include={"start", "end"})
-        kept = {person: kept.get(person) or Candidate(id=person, label=name, **time) for person, name in names.items()}
-    return issue.model_copy(update={"candidates": (*kept.values(),)})

@@ -1,8 +1,8 @@
 """Who does it? A question that gives a task to one participant."""
 
 import re
-from collections.abc import Collection
-from typing import Literal, override
+from collections.abc import Collection, Mapping
+from typing import Literal, Self, override
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
@@ -39,6 +39,19 @@ class AssignmentIssue(SubjectIssue):
         return candidate.id == person
 
     @override
+    def regroup(self, before: Collection[str], names: Mapping[str, str]) -> Self:
+        """Offer the task to everybody if it was offered to everybody, or if all of its candidates have left."""
+        if not self.candidates:
+            return self
+        kept = {each.id: each for each in self.candidates if each.id in names}
+        if kept and len(self.candidates) != len(before):
+            return self.with_candidates(kept.values())
+        start, end = self.candidates[0].start, self.candidates[0].end
+        return self.with_candidates(
+            kept.get(person) or Candidate(id=person, label=name, start=start, end=end) for person, name in names.items()
+        )
+
+    @override
     def check(self, participants: Collection[str]) -> None:
         super().check(participants)
         outsiders = self.assignees.difference(participants)
@@ -63,6 +76,10 @@ class AssignmentIssue(SubjectIssue):
             return f"{self.name}: {choice.label}"
         namesakes = sum(each.label.split()[:1] == name_parts[:1] for each in self.candidates)
         return f"{name_parts[0] if namesakes == 1 else choice.label} {self.name}"
+
+    @override
+    def ask_opinion(self, question: str | None) -> str:
+        return f"Who should take on “{self.name}”?"
 
     @override
     def _list_details(self, zone: ZoneInfo) -> list[str]:

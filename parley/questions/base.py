@@ -4,7 +4,7 @@ A candidate is what can win, and a subject is what a twin judges. In a `ListIssu
 A `SubjectIssue` has one subject, such as a task, and its candidates mean nothing without it: Ana, or "yes".
 """
 
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 from statistics import fmean
 from typing import ClassVar, Self, override
@@ -69,6 +69,15 @@ class BaseIssue(Value):
     def declines(self, candidate: Candidate) -> bool:
         """Return whether the candidate stands for doing nothing."""
         return False
+
+    def regroup(self, before: Collection[str], names: Mapping[str, str]) -> Self:
+        """Return the issue after people have joined or left.
+
+        Args:
+            before: The IDs of the earlier participants.
+            names: The current participants' names, by ID.
+        """
+        return self
 
     def check(self, participants: Collection[str]) -> None:
         """Raise RequestError (400) unless the issue can be put to the people with these IDs."""
@@ -193,8 +202,14 @@ class BaseIssue(Value):
         """Name a choice within the label of an option."""
         return choice.label
 
+    def ask_opinion(self, question: str | None) -> str:
+        """Ask a person whose twin has no opinion. `question` is the room's, if it has no other issue."""
+        if question is None:
+            return f"What would you choose for “{self.name}”?"
+        return f"What would you choose: “{question}”"
+
     def list_answers(self) -> tuple[str, ...]:
-        """Return the answers to offer a person who is asked directly."""
+        """Return the answers to offer with `ask_opinion`."""
         return tuple(candidate.label for candidate in self.candidates)
 
     def list_warnings(self, now: datetime) -> list[str]:
