@@ -25,7 +25,7 @@ groups:
         expr: time() - parley_last_success_timestamp_seconds{task="reconcile"} > 3 * 3600
         for: 10m
         annotations:
-          summary: No reconciliation has succeeded for three hours. See GET /reconciliation and GET /dead-letters.
+          summary: No reconciliation has succeeded for three hours. See GET /ingestion and GET /dead-letters.
       - alert: ParleyNeverReconciled
         expr: absent(parley_last_success_timestamp_seconds{task="reconcile"})
         for: 3h

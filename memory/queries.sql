@@ -112,7 +112,7 @@ FROM chat_message c
 JOIN event e ON e.id = c.id
 WHERE c.person = %(person)s AND c.session_id = %(session_id)s
 ORDER BY c.version DESC
-LIMIT %(last)s;
+LIMIT %(last)s OFFSET %(offset)s;
 
 -- name: last_turn
 SELECT (SELECT turn FROM chat_message WHERE person = %(person)s AND session_id = %(session_id)s ORDER BY version DESC LIMIT 1),
@@ -410,12 +410,12 @@ SELECT uid, name, aliases, timezone FROM person
 WHERE %(uids)s::text[] IS NULL OR uid = ANY(%(uids)s)
 ORDER BY uid;
 
--- name: clear_confidences
-DELETE FROM confidence WHERE person = %(person)s;
+-- name: remove_confidence
+DELETE FROM confidence WHERE person = %(person)s AND project = %(project)s;
 
--- name: put_confidences
-INSERT INTO confidence (person, project, transaction_id)
-SELECT %(person)s, project, %(transaction_id)s FROM unnest(%(projects)s::text[]) AS project;
+-- name: add_confidence
+INSERT INTO confidence (person, project, transaction_id) VALUES (%(person)s, %(project)s, %(transaction_id)s)
+ON CONFLICT DO NOTHING;
 
 -- name: confidences
 SELECT n, project FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (person, n) JOIN confidence USING (person);
@@ -655,7 +655,7 @@ ON CONFLICT (id) DO UPDATE SET
 SELECT id, person, source, name, task, args, code, reason, attempts, at FROM dead_letter
 WHERE (%(person)s::text IS NULL OR person = %(person)s) AND (%(id)s::text IS NULL OR id = %(id)s)
 ORDER BY at, id
-LIMIT %(limit)s;
+LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: take_dead_letter
 DELETE FROM dead_letter WHERE id = %(id)s RETURNING task, args, person;

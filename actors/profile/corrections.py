@@ -127,7 +127,7 @@ def _regrade_value(value: ProfileValue, change: Change) -> ProfileValue:
             index = levels.index(value.level) + (1 if change == "stronger" else -1)
             return value.model_copy(update={"level": levels[index]}) if 0 <= index < len(levels) else value
         case _:
-            advice = "Edit it with PUT /twin/{uid}/profile/entries/{entry}."
+            advice = "Edit it with `replaces` in POST /twin/{uid}/profile/entries."
             raise RequestError("Only preferences, opinions, skills and choices have a strength.", 422, advice)
 
 

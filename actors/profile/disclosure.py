@@ -58,7 +58,7 @@ class DisclosurePolicy:
     Args:
         fold: The person's journal.
         project: The project's ID.
-        trusted: Private entries count in this project (`PUT /people/{uid}/confidences`).
+        trusted: Private entries count in this project.
         settings: Used instead of the stored settings.
         proposal: The question of the room in which the twin votes, if any.
     """

@@ -287,9 +287,11 @@ class DocumentStore:
         rows = await self._postgres.fetch_all("documents_of", person=person, sha256=sha256)
         return [parse_row(StoredDocument, row) for row in rows]
 
-    async def list_dead_letters(self, person: str | None = None, limit: int | None = 200) -> list[DeadLetter]:
+    async def list_dead_letters(
+        self, person: str | None = None, limit: int | None = 200, offset: int = 0
+    ) -> list[DeadLetter]:
         """List dead letters, oldest first. None means everyone for `person` and no limit for `limit`."""
-        rows = await self._postgres.fetch_all("dead_letters", person=person, id=None, limit=limit)
+        rows = await self._postgres.fetch_all("dead_letters", person=person, id=None, limit=limit, offset=offset)
         return [parse_row(DeadLetter, row) for row in rows]
 
     async def count_dead_letters(self, person: str | None = None) -> int:

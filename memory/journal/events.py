@@ -16,7 +16,7 @@ from pydantic_core import PydanticSerializationError, from_json, to_json
 
 from memory.postgres import SQL, Connection, Postgres
 from parley.batching import Batcher
-from parley.errors import Fenced, RequestError
+from parley.errors import Fenced, RequestError, SyncError
 from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported
@@ -254,9 +254,9 @@ class PostgresJournal:
         """Return an event with its earlier equal statements, corrections and retractions, oldest first."""
         return await self._query_events("trail_of_entry", id=id)
 
-    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode[ChatTurn]]:
-        """Return the last turns of a chat session with this person's twin, oldest first."""
-        turns = await self._query_events("last_turns", person=person, session_id=session_id, last=last)
+    async def read_turns(self, person: str, session_id: str, last: int = 6, offset: int = 0) -> list[Episode[ChatTurn]]:
+        """Return the last turns of a chat session, oldest first, leaving out the newest `offset`."""
+        turns = await self._query_events("last_turns", person=person, session_id=session_id, last=last, offset=offset)
         return select(reversed(turns), MessageSent, MessageAnswered)
 
     async def get_last_turn(self, person: str, session_id: str) -> tuple[int, datetime | None]:

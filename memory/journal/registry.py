@@ -77,19 +77,14 @@ class Registry:
         """List everyone, or those of `uids` who exist, ordered by ID."""
         return [_parse_person(*row) for row in await self._postgres.fetch_all("people", uids=uids)]
 
-    async def set_trusted_projects(self, person: str, projects: list[str], transaction_id: str) -> None:
-        """Replace the projects whose rooms may use the person's confidential entries.
+    async def set_trust(self, person: str, project: str, transaction_id: str, *, trusted: bool) -> None:
+        """Set whether a project's rooms may use the person's private entries.
 
         Raises:
             RequestError: 404 for an unknown person or project.
         """
-        values = {"person": person, "projects": sorted(set(projects)), "transaction_id": transaction_id}
-
-        async def work(connection: Connection) -> None:
-            for statement in ("clear_confidences", "put_confidences"):
-                await connection.execute(SQL[statement], values)
-
-        await self._postgres.run(work)
+        statement = "add_confidence" if trusted else "remove_confidence"
+        await self._postgres.execute(statement, person=person, project=project, transaction_id=transaction_id)
 
     async def get_trusted_projects(self, person: str) -> frozenset[str]:
         """Return the projects whose rooms may use the person's confidential entries."""

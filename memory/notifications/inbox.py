@@ -36,9 +36,9 @@ class InboxStore:
     def __init__(self, postgres: Postgres) -> None:
         self._postgres = postgres
 
-    async def list_latest(self, person: str, limit: int, before: int | None = None) -> list[Notification]:
-        """List a person's notifications with an ID below `before`, newest first."""
-        rows = await self._postgres.fetch_all("notifications", person=person, limit=limit, before=before)
+    async def list_latest(self, person: str, limit: int, offset: int = 0) -> list[Notification]:
+        """List a person's notifications, newest first."""
+        rows = await self._postgres.fetch_all("notifications", person=person, limit=limit, offset=offset)
         return [parse_row(Notification, row) for row in rows]
 
     async def count_unread(self, person: str) -> int:

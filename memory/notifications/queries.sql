@@ -48,8 +48,8 @@ UPDATE email_settings SET last_error = %(error)s WHERE person = %(person)s;
 
 -- name: notifications
 SELECT id, person, project, stream, kind, created_at, read, attempts FROM visible_notification
-WHERE person = %(person)s AND (%(before)s::bigint IS NULL OR id < %(before)s)
-ORDER BY id DESC LIMIT %(limit)s;
+WHERE person = %(person)s
+ORDER BY id DESC LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: count_unread
 SELECT count(*) FROM visible_notification WHERE person = %(person)s AND NOT read;

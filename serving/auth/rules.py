@@ -49,7 +49,9 @@ def is_self(name: str) -> AccessRule:
     return AccessRule("the person themselves", allows)
 
 
-def _is_omitted(name: str) -> AccessRule:
+def is_omitted(name: str) -> AccessRule:
+    """Build a rule that the optional parameter `name` is not given."""
+
     async def allows(_: Access, arguments: Arguments) -> bool:
         return not _read_ids(arguments, name)
 
@@ -94,4 +96,4 @@ def can_ask_model(name: str) -> AccessRule:
 
 def if_present(rule: Callable[[str], AccessRule], name: str) -> AccessRule:
     """Build a rule that applies `rule` to the optional parameter `name` only if it is given."""
-    return replace(_is_omitted(name) | rule(name), description=f"{rule(name).description} if one is named")
+    return replace(is_omitted(name) | rule(name), description=f"{rule(name).description} if one is named")

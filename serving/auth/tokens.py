@@ -79,7 +79,7 @@ ANONYMOUS = Caller("")
 
 def build_auth_error(reason: str) -> RequestError:
     """Build a 401 error that explains how to get a token."""
-    advice = "Send `Authorization: Bearer <token>`; GET /auth names the issuer (for `local`, run `parley token`)."
+    advice = "Send `Authorization: Bearer <token>`; GET /server names the issuer (for `local`, run `parley token`)."
     return RequestError(reason, 401, advice)
 
 

@@ -104,7 +104,7 @@ def redrive(
     if bool(ids) == retry_all:
         raise BadParameter("Give either IDs or --all.")
     with open_client(url) as client:
-        results = [client.redrive(job) for job in ids] if ids else [client.redrive_all(person=person)]
+        results = [client.redrive(id=job) for job in ids] if ids else [client.redrive(person=person)]
     count = sum(result.redriven for result in results)
     report(as_json, {"redriven": count}, f"{count} queued again.")
 

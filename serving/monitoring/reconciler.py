@@ -39,7 +39,7 @@ async def reconcile(adapters: Adapters, twins: Directory) -> JobOutcome:
             await MetricsStore(adapters.postgres).record_reconciliation(report)
             inconsistent += not report.consistent
     return (
-        JobOutcome(again=True, reason=f"Projections of {inconsistent} people still differ: GET /reconciliation.")
+        JobOutcome(again=True, reason=f"Projections of {inconsistent} people still differ: GET /ingestion.")
         if inconsistent
         else DONE
     )

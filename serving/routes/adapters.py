@@ -16,8 +16,9 @@ from serving.erasure.receipts import ErasureReceipt
 from serving.schemas.base import Uid
 from serving.schemas.chat import ChatIn, ChatOut
 from serving.schemas.ingestion import UploadOut, UploadStatus
-from serving.schemas.invitations import RegistrationIn, SignInEmailIn, SignInIn
-from serving.schemas.people import AuthSettingsOut, ImportOut
+from serving.schemas.invitations import SignInEmailIn, SignInIn
+from serving.schemas.people import ImportOut
+from serving.schemas.settings import ServerOut
 from serving.services import auth, calendars, ingestion, monitoring, portability, rooms, sessions, uploads
 from serving.services.chat import send_message, stream_message
 from serving.services.openai_compat import completions
@@ -122,19 +123,12 @@ async def get_metrics(replica: ReplicaDep, access: AccessDep, request: Request) 
     return PlainTextResponse(text, media_type="text/plain; version=0.0.4")
 
 
-async def get_auth_settings(replica: ReplicaDep, access: AccessDep, request: Request) -> AuthSettingsOut:
+async def get_server(replica: ReplicaDep, access: AccessDep, request: Request) -> ServerOut:
     """Renew the cookie."""
-    settings = await auth.get_auth_settings(replica, access)
-    if settings.has_session:
+    server = await auth.get_server(replica, access)
+    if server.auth.has_session:
         request.session["id"] = access.caller.session
-    return settings
-
-
-async def register(replica: ReplicaDep, access: AccessDep, body: RegistrationIn, request: Request) -> Person:
-    """Set the cookie."""
-    person, session = await sessions.register(replica, access, body)
-    request.session.update(id=session, person=person.uid)
-    return person
+    return server
 
 
 async def sign_in(replica: ReplicaDep, access: AccessDep, body: SignInIn, request: Request) -> Person:
@@ -144,10 +138,11 @@ async def sign_in(replica: ReplicaDep, access: AccessDep, body: SignInIn, reques
     return person
 
 
-async def sign_out(replica: ReplicaDep, access: AccessDep, request: Request) -> None:
+async def sign_out(replica: ReplicaDep, access: AccessDep, request: Request, others: bool = False) -> None:
     """Clear the cookie."""
-    await sessions.sign_out(replica, access)
-    request.session.clear()
+    await sessions.sign_out(replica, access, others)
+    if not others:
+        request.session.clear()
 
 
 async def request_sign_in_email(

@@ -109,9 +109,9 @@ def _is_shared(server: ServerInfo, settings: Settings) -> bool:
 
 
 def fetch_auth(server: ServerInfo) -> dict[str, object]:
-    """Return how a running server signs people in (`GET /auth`), or nothing if it does not answer."""
+    """Return how a running server signs people in (`GET /server`), or nothing if it does not answer."""
     try:
-        return httpx.get(f"{server.url}/auth", timeout=30, trust_env=False).raise_for_status().json()
+        return httpx.get(f"{server.url}/server", timeout=30, trust_env=False).raise_for_status().json()["auth"]
     except httpx.HTTPError:
         return {}
 

@@ -31,11 +31,9 @@ class ToolIn(Schema):
 class ChatIn(Schema):
     """A message to a twin."""
 
-    model_config = ConfigDict(
-        json_schema_extra={"examples": [{"message": "Is there anything you can't eat?", "session_id": "s1"}]}
-    )
+    model_config = ConfigDict(json_schema_extra={"examples": [{"message": "Is there anything you can't eat?"}]})
     message: FreeText = Field(min_length=1, max_length=8_000)
-    session_id: SessionId
+    session_id: SessionId = Field("default", description="The conversation that the message continues.")
     message_id: SessionId | None = Field(None, description="Set it to make retries safe. Generated if omitted.")
     asker: PersonId | None = Field(None, description="Who is asking, if not the twin's person. Ignored with a token.")
     project: ProjectId | None = Field(None, description="The project that the conversation is about, if any.")

@@ -5,6 +5,7 @@ from typing import Annotated, Literal
 
 from pydantic import ConfigDict, Field
 
+from actors.profile.disclosure import DisclosureOverview
 from parley.attributes import ConstraintStatus
 from parley.disclosure import DisclosureLevel
 from parley.identity import PersonId, ProjectId, RoomId
@@ -26,6 +27,13 @@ class DisclosureIn(Schema):
     entries: dict[Annotated[str, Field(max_length=64)], DisclosureLevel | None] = Field(
         {}, max_length=2_000, description="By entry ID. null: follow the category again."
     )
+    trusted: bool | None = Field(None, description="Your private entries count in this project's rooms, unnamed.")
+
+
+class DisclosureOut(DisclosureOverview):
+    """A person's settings for a project, and each entry's level. If `trusted`, private entries count there."""
+
+    trusted: bool
 
 
 class OwnReason(Schema):

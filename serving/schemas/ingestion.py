@@ -5,10 +5,12 @@ from typing import Any, Literal
 
 from pydantic import ConfigDict, Field
 
+from memory.monitoring.metrics import ReconciliationReport
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.identity import PersonId
 from serving.schemas.base import Schema
+from serving.schemas.settings import ConnectorOut, GoogleCodeIn
 
 
 class UploadOut(Schema):
@@ -52,7 +54,7 @@ class FileStatus(Schema):
     fallbacks: list[Fallback] = Field(default=[], description="Why it was read offline although an LLM is configured.")
     progress: ImportProgress | None = Field(default=None, description="Set while a parsed file is being imported.")
     not_sent: int = Field(
-        default=0, description="Older messages that the LLM has not read. POST /people/{uid}/rereading sends them."
+        default=0, description="Older messages that the LLM has not read. PUT /people/{uid}/rereading sends them."
     )
 
 
@@ -74,6 +76,7 @@ class ConnectionIn(Schema):
     model_config = ConfigDict(json_schema_extra={"examples": [{"wanted": {"depth": 2}, "every_s": 86400}]})
     wanted: dict[str, Any] = Field(default_factory=dict)
     every_s: int | None = Field(None, ge=60, description="Seconds between polls. The default depends on the kind.")
+    consent: GoogleCodeIn | None = Field(None, description="What came of POST /people/{uid}/google-consent.")
 
 
 class ConnectionOut(Schema):
@@ -100,6 +103,7 @@ class IngestionOut(Schema):
     person: PersonId
     sources: dict[str, SourceCounts]
     connections: list[ConnectionOut]
+    connectors: list[ConnectorOut]
     names_waiting: int
     dead_letters: int
 
@@ -111,10 +115,13 @@ class JobsOut(Schema):
     later: int
     running: int
     dead_letters: int
+    reconciliations: list[ReconciliationReport] = Field(
+        description="The latest comparison of each person's projections with their journal."
+    )
 
 
 class DeadLetterOut(Schema):
-    """A job that failed permanently. POST /dead-letters/{id}/redrive queues it again."""
+    """A job that failed permanently. POST /dead-letters/redrive queues it again."""
 
     id: str
     person: str | None

@@ -1,7 +1,7 @@
 """Schemas for invitation links and built-in sign-in."""
 
 from datetime import datetime
-from typing import Annotated
+from typing import Annotated, Literal
 
 import segno
 from pydantic import ConfigDict, Field
@@ -13,6 +13,7 @@ from parley.outcomes import Turnout
 from parley.settings.groups import EMAIL_PATTERN
 from serving.schemas.base import FreeText, Schema
 
+_LinkToken = Annotated[str, Field(pattern=r"^[!-~]{1,300}$")]
 _Name = Annotated[Title, Field(max_length=120)]
 
 
@@ -62,7 +63,14 @@ class LinkTokenIn(Schema):
     """The last segment of a link. It is sent in the body, so that it stays out of access logs."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"token": "5d41402abc4b2a76b9719d911017c592"}]})
-    token: str = Field(pattern=r"^[!-~]{1,300}$")
+    token: _LinkToken
+
+
+class JoinIn(Schema):
+    """How somebody was invited."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"token": "5d41402abc4b2a76b9719d911017c592"}]})
+    token: _LinkToken | None = Field(None, description="The last segment of a link. Omit it if invited by UID.")
 
 
 class InvitationOut(Schema):
@@ -79,17 +87,10 @@ class InvitationOut(Schema):
     ballot: list[BallotSection] = Field(default=[])
 
 
-class RegistrationIn(LinkTokenIn):
-    """A newcomer with the token of an invitation link."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"token": "5d41402abc4b2a76", "name": "Ana"}]})
-    name: _Name
-    timezone: str = "UTC"
-
-
 class SignInIn(LinkTokenIn):
-    """The token of a sign-in link. A set-up link also needs an existing `person`, or a `name` for a new one."""
+    """The token of a link. An invitation also needs a `name`; a set-up link that, or an existing `person`."""
 
+    link: Literal["sign_in", "invitation"] = "sign_in"
     person: PersonId | None = None
     name: _Name | None = None
     timezone: str = "UTC"

@@ -1,6 +1,7 @@
 """Schemas of the inbox and the e-mail settings."""
 
 from datetime import datetime
+from typing import Annotated
 
 from pydantic import ConfigDict, Field
 
@@ -42,20 +43,14 @@ class MarkReadIn(Schema):
     room_id: str | None = Field(None, pattern=UID_PATTERN, description="Only those about this room.")
 
 
-class EmailAddressIn(Schema):
-    """An address to confirm."""
+class EmailSettingsIn(Schema):
+    """A change to a person's e-mail settings. Omitted fields are unchanged."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"address": "ana@example.org"}]})
-
-    address: FreeText = Field(max_length=254)
-
-
-class EmailKindsIn(Schema):
-    """The notifications that a person wants by e-mail."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"kinds": ["decided", "changed"]}]})
-
-    kinds: list[NotificationKind]
+    model_config = ConfigDict(json_schema_extra={"examples": [{"address": "ana@example.org", "kinds": ["decided"]}]})
+    address: Annotated[FreeText, Field(max_length=254)] | None = Field(
+        None, description="Gets a confirmation link, and applies once that is used. Null removes the address."
+    )
+    kinds: list[NotificationKind] | None = Field(None, description="What is sent, also of what is already waiting.")
 
 
 class EmailTokenIn(Schema):

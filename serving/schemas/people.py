@@ -6,10 +6,13 @@ from typing import Annotated, Self
 from pydantic import ConfigDict, Field, model_validator
 
 from memory.journal.membership import Invitation
+from memory.journal.planners import Planner
+from memory.subscriptions.webhooks import Webhook
 from parley.context import ContextValue
 from parley.cost import Cost
 from parley.identity import MAX_MEMBERS, UID_PATTERN, PersonId, ProjectId, Title
 from serving.schemas.base import FreeText, Schema
+from serving.schemas.notifications import EmailSettingsOut
 
 
 class PersonIn(Schema):
@@ -29,13 +32,6 @@ class PersonOut(PersonIn):
     uid: PersonId
 
 
-class ConfidentialProjects(Schema):
-    """The projects in whose rooms a person's confidential entries may count."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"projects": ["bbq"]}]})
-    projects: list[ProjectId] = Field(max_length=200)
-
-
 class ProjectIn(Schema):
     """A group of people who decide together."""
 
@@ -44,11 +40,28 @@ class ProjectIn(Schema):
     members: list[PersonId] = Field(min_length=1, max_length=MAX_MEMBERS)
 
 
-class ProjectOut(ProjectIn):
+class ProjectOut(Schema):
     """A stored project."""
 
     id: ProjectId
-    invited: list[PersonId] = Field([], description="People who have not accepted their invitation yet.")
+    title: str
+    members: list[PersonId] = Field(description="In the order in which they joined.")
+    invited: list[PersonId] = Field(
+        [], description="Pending invitations, shown to members. Omit one in a PUT to withdraw it."
+    )
+
+
+class ProjectSummary(ProjectOut):
+    """A project in a list."""
+
+    names: dict[str, str] = Field(description="The members' names by UID.")
+
+
+class ProjectDetails(ProjectSummary):
+    """A project with the programs that it lets in."""
+
+    planners: list[Planner]
+    webhooks: list[Webhook] = Field(description="Without the paths of their URLs, which may be secret.")
 
 
 class ContextIn(Schema):
@@ -85,16 +98,11 @@ class ModelUsage(Schema):
     days: dict[date, Cost] = Field(description="Usage over the last 31 days. Days without any are omitted.")
 
 
-class AuthSettingsOut(Schema):
-    """How to sign in to this server."""
+class AccountOut(PersonOut):
+    """A person, with what only they may see."""
 
-    required: bool = Field(description="If false, any request from the server's machine has full access.")
-    issuer: str | None = Field(description="The token issuer. `local` means built-in sign-in and `parley token`.")
-    audience: str
-    client_id: str | None = Field(description="The web page's OAuth client ID, for the code flow with PKCE.")
-    has_session: bool = Field(default=False, description="The request has a valid cookie of built-in sign-in.")
-    needs_setup: bool = Field(default=False, description="The server is shared, but nobody has used a set-up link.")
-    sends_email: bool = Field(default=False, description="Sign-in links can be sent by e-mail.")
+    email: EmailSettingsOut
+    usage: ModelUsage
 
 
 class CallerOut(Schema):
@@ -118,13 +126,3 @@ class ImportOut(Schema):
     files: int = Field(description="Number of new files.")
     events: int = Field(description="Number of new journal events.")
     done: bool = Field(description="False while the twin is still processing. The profile's `stats` show progress.")
-
-
-class JoinedProject(Schema):
-    """A project as one of its members sees it."""
-
-    id: ProjectId
-    title: str
-    members: dict[PersonId, str] = Field(description="Names by UID, in the order in which they joined.")
-    invited: list[PersonId] = Field(description="Pending invitations. Omit one in a PUT of the project to withdraw it.")
-    confided: bool = Field(description="Whether the person's confidential entries count in its rooms.")

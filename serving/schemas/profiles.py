@@ -16,7 +16,7 @@ from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
 from parley.schedule import Timestamp
-from serving.schemas.base import Schema, ShortText
+from serving.schemas.base import Schema, ShortText, Uid
 
 _YEARS = range(1900, 2200)
 EXAMPLE_VALUES: list[dict[str, Any]] = [
@@ -37,6 +37,7 @@ EXAMPLE_VALUES: list[dict[str, Any]] = [
 ]
 MAX_SELFTEST_FACTS = 50
 
+TwinAnswer = Literal["yes", "pass", "no"]
 Stars = Annotated[int, Field(ge=1, le=5)]
 
 
@@ -157,7 +158,7 @@ class TwinQuestion(Schema):
 
     id: str
     text: str
-    answers: list[str] = Field(description="The allowed answers. Empty for a free-text question.")
+    answers: list[TwinAnswer] = Field(description="The allowed answers. Empty for a free-text question.")
     decisions: int = Field(description="Number of open decisions that include this option.")
 
 
@@ -179,7 +180,7 @@ class TwinAnswerIn(Schema):
     """An `answer`, optionally explained in `words`. A free-text question takes `words`, or `pass`."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"answer": "yes"}]})
-    answer: Literal["yes", "pass", "no"] | None = None
+    answer: TwinAnswer | None = None
     words: ShortText | None = None
 
 
@@ -223,9 +224,12 @@ class EntriesIn(Schema):
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"entries": [{"value": v} for v in EXAMPLE_VALUES]}]})
     entries: list[EntryIn] = Field(min_length=1, max_length=100)
+    replaces: Uid | None = Field(None, description="To edit an entry: its ID. It ends, and stays in the history.")
 
     @model_validator(mode="after")
     def _check_conflicts(self) -> Self:
+        if self.replaces and len(self.entries) > 1:
+            raise ValueError("replace an entry with exactly one entry")
         seen: dict[tuple[str, datetime | None], int] = {}
         for index, entry in enumerate(self.entries):
             first = seen.setdefault((entry.value.key, entry.valid_from), index)

@@ -49,7 +49,7 @@ class RoomIn(RoomTerms):
         None,
         max_length=100,
         description="`star`, `schulze`, `approval`, `least_cost`, `plurality`, `borda`, or a plugin from "
-        "GET /voting-rules. Defaults to `least_cost` for a schedule, otherwise `star`.",
+        "GET /server. Defaults to `least_cost` for a schedule, otherwise `star`.",
     )
     quorum: int | None = Field(None, description="Voters needed. Defaults to more than half of the electorate.")
     disclosure: DisclosureTier = Field(

@@ -47,11 +47,25 @@ class LlmOut(Schema):
     price_written: float | None
 
 
-class ModeOut(Schema):
-    """Whether an LLM is in use."""
+class AuthSettingsOut(Schema):
+    """How to sign in to this server."""
 
-    model: str | None = Field(description="Null in offline mode.")
+    required: bool = Field(description="If false, any request from the server's machine has full access.")
+    issuer: str | None = Field(description="The token issuer. `local` means built-in sign-in and `parley token`.")
+    audience: str
+    client_id: str | None = Field(description="The web page's OAuth client ID, for the code flow with PKCE.")
+    has_session: bool = Field(default=False, description="The request has a valid cookie of built-in sign-in.")
+    needs_setup: bool = Field(default=False, description="The server is shared, but nobody has used a set-up link.")
+    sends_email: bool = Field(default=False, description="Sign-in links can be sent by e-mail.")
+
+
+class ServerOut(Schema):
+    """What a client needs to know about this server before anybody signs in."""
+
+    auth: AuthSettingsOut
+    model: str | None = Field(description="The LLM in use. Null in offline mode.")
     abilities: dict[str, bool] = Field(description="Whether it passed the ability test of each tested job.")
+    voting_rules: dict[str, str] = Field(description="Labels by name, including those of the operator's plugins.")
 
 
 class FindingOut(Schema):
@@ -60,6 +74,13 @@ class FindingOut(Schema):
     status: Literal["ok", "weak", "failed"]
     name: str
     detail: str
+
+
+class RereadingIn(Schema):
+    """Whether to read. A pause begins after the current document or batch of messages."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"running": True}]})
+    running: bool
 
 
 class RereadingOut(Schema):
@@ -84,12 +105,11 @@ class ConnectorOut(Schema):
 
 
 class GoogleConsentIn(Schema):
-    """The calendar to connect, and a redirect URI that is registered with the OAuth client."""
+    """A redirect URI that is registered with the OAuth client."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"redirect_uri": "https://parley.example/"}]})
 
     redirect_uri: HttpUrl
-    calendar: _Token = "primary"
 
 
 class GoogleConsentOut(Schema):

@@ -1,17 +1,30 @@
-"""Operations for sign-in discovery and the caller's identity."""
+"""Operations that describe the server and the caller."""
 
 from memory.journal.membership import MembershipStore
+from negotiation.voting.registry import list_rules
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, SIGNED_IN
 from serving.auth.tokens import LOCAL_ISSUER
 from serving.replica import Replica
-from serving.schemas.people import AuthSettingsOut, CallerOut
+from serving.schemas.people import CallerOut
+from serving.schemas.settings import AuthSettingsOut, ServerOut
 from serving.services.operation import operation
 
 
 @operation(PUBLIC)
-async def get_auth_settings(replica: Replica, access: Access) -> AuthSettingsOut:
-    """Get whether sign-in is required, and which issuer to use. It also renews a session cookie."""
+async def get_server(replica: Replica, access: Access) -> ServerOut:
+    """Get how to sign in, the LLM in use and the voting rules. It also renews a session cookie."""
+    model = replica.adapters.llm.name
+    abilities = await replica.adapters.abilities.load() if model else {}
+    return ServerOut(
+        auth=await _describe_sign_in(replica, access),
+        model=model,
+        abilities={str(job): passed for job, passed in abilities.items()},
+        voting_rules=list_rules(),
+    )
+
+
+async def _describe_sign_in(replica: Replica, access: Access) -> AuthSettingsOut:
     auth = replica.settings.auth.model_dump(include={"issuer", "audience", "client_id"})
     if auth["issuer"] == LOCAL_ISSUER:
         caller = await access.identify()

@@ -16,9 +16,7 @@ from serving.auth.encryption import build_cipher
 from serving.auth.rules import is_self
 from serving.replica import Replica
 from serving.schemas.base import Uid
-from serving.schemas.ingestion import ConnectionIn, ConnectionOut
 from serving.schemas.settings import ConnectorOut, GoogleCodeIn, GoogleConsentIn, GoogleConsentOut
-from serving.services.ingestion import store_connection
 from serving.services.operation import operation
 
 if TYPE_CHECKING:
@@ -33,22 +31,22 @@ class _Ticket(Value):
     """A consent in progress. The browser keeps it encrypted, so any replica can complete it."""
 
     person: str
-    calendar: str
     redirect_uri: str
     state: str
     verifier: str
 
 
-@operation(is_self("uid"))
-async def list_connectors(replica: Replica, access: Access, uid: Uid) -> list[ConnectorOut]:
-    """List the kinds of source that a person can connect, and what the server lacks for each."""
-    await replica.adapters.registry.get_person(uid)
-    return [ConnectorOut(kind=kind, setup=list_setup_steps(kind, replica.settings)) for kind in CONNECTOR_KINDS]
+def list_connectors(settings: Settings) -> list[ConnectorOut]:
+    """List the kinds of source that can be connected, and what the server lacks for each."""
+    return [ConnectorOut(kind=kind, setup=list_setup_steps(kind, settings)) for kind in CONNECTOR_KINDS]
 
 
 @operation(is_self("uid"))
 async def start_google_consent(replica: Replica, access: Access, uid: Uid, body: GoogleConsentIn) -> GoogleConsentOut:
-    """Get the URL at which a person allows read access to their Google Calendar."""
+    """Get the URL at which a person allows read access to their Google Calendar.
+
+    When they return, send `consent` to PUT /people/{uid}/sources/google_calendar/primary, or another calendar ID.
+    """
     await replica.adapters.registry.get_person(uid)
     ticket = _Ticket(
         person=uid, state=secrets.token_urlsafe(), verifier=secrets.token_urlsafe(64), **body.model_dump(mode="json")
@@ -58,14 +56,16 @@ async def start_google_consent(replica: Replica, access: Access, uid: Uid, body:
     return GoogleConsentOut(url=consent.build_url(ticket.state), ticket=encrypted.decode())
 
 
-@operation(is_self("uid"), limit="uploads")
-async def complete_google_consent(replica: Replica, access: Access, uid: Uid, body: GoogleCodeIn) -> ConnectionOut:
-    """Redeem Google's authorization code and connect the calendar. Tokens never leave the server."""
-    await replica.adapters.registry.get_person(uid)
-    ticket = _verify_ticket(replica.settings, uid, body)
-    token = await asyncio.to_thread(lambda: _build_consent(replica.settings, ticket).redeem(body.code))
-    connection = ConnectionIn.model_validate({"wanted": {"refresh_token": token}})
-    return await store_connection(uid, _GOOGLE, ticket.calendar, connection, replica)
+async def redeem_consent(settings: Settings, person: str, kind: str, consent: GoogleCodeIn) -> str:
+    """Exchange Google's authorization code for a refresh token, which must never leave the server.
+
+    Raises:
+        RequestError: The ticket is not the person's (409), or the code or the kind of source is wrong (422).
+    """
+    if kind != _GOOGLE:
+        raise RequestError(f"Only {_GOOGLE} is connected by consent.", 422, "Leave out `consent`.")
+    ticket = _verify_ticket(settings, person, consent)
+    return await asyncio.to_thread(lambda: _build_consent(settings, ticket).redeem(consent.code))
 
 
 def _verify_ticket(settings: Settings, person: str, body: GoogleCodeIn) -> _Ticket:

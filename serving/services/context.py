@@ -16,9 +16,8 @@ from serving.auth.rules import in_project, is_member
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.projection.recounts import MAX_RECENT_ROOMS, build_context_recounts
 from serving.replica import Replica
-from serving.schemas.base import Uid
+from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.people import ContextIn, ContextOut
-from serving.services.listings import Limit, Offset
 from serving.services.operation import operation
 
 
@@ -62,17 +61,12 @@ async def list_context(
 
 
 @operation(is_member("id"), limit="erasures")
-async def erase_all_context(replica: Replica, access: Access, id: Uid) -> ErasureReceipt:
-    """Erase all of a project's entries, including their quotes in rooms, recommendations and answers."""
-    receipt = await replica.hosts.erase(ErasureTarget(what="context", of=id))
-    await _store_and_recount(id, replica)
-    return receipt
-
-
-@operation(is_member("id"), limit="erasures")
 async def erase_context(replica: Replica, access: Access, id: Uid, note: Uid) -> ErasureReceipt:
-    """Erase one entry with the earlier versions that it superseded, and recount the project's open rooms."""
-    receipt = await replica.hosts.erase(ErasureTarget(what="context", of=id, name=note))
+    """Erase one entry with the earlier versions that it superseded, and recount the project's open rooms.
+
+    The `note` "all" erases every entry. Their quotes in rooms, recommendations and answers are erased too.
+    """
+    receipt = await replica.hosts.erase(ErasureTarget(what="context", of=id, name="" if note == "all" else note))
     await _store_and_recount(id, replica)
     return receipt
 

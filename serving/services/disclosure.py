@@ -1,11 +1,9 @@
 """Operations for disclosure settings, the disclosure log and private notices."""
 
 from collections.abc import Iterable, Sequence
-from typing import Annotated
 
-from pydantic import Field
+from serving.projection.recounts import RecountScheduler
 
-from actors.profile.disclosure import DisclosureOverview
 from actors.twin import Twin
 from actors.voting.probing import PRICE_WINDOW
 from negotiation.journal import find_opening
@@ -22,8 +20,8 @@ from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self
 from serving.projection.recounts import has_ended, read_stream
 from serving.replica import Replica
-from serving.schemas.base import Uid
-from serving.schemas.disclosure import DisclosureIn, LoggedDisclosure, Notice, OwnReason, OwnStance
+from serving.schemas.base import Limit, Offset, Uid
+from serving.schemas.disclosure import DisclosureIn, DisclosureOut, LoggedDisclosure, Notice, OwnReason, OwnStance
 from serving.services.operation import operation
 from serving.services.projects import require_member
 from serving.services.rooms import load_own_room
@@ -33,27 +31,32 @@ _MAX_CHECKED_ROOMS = 10
 
 
 @operation(is_self("uid"))
-async def get_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid) -> DisclosureOverview:
+async def get_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid) -> DisclosureOut:
     """Get a person's disclosure settings for a project, and the resulting level of each entry."""
     await replica.adapters.registry.get_person(uid)
-    return await replica.twin(uid).call(Twin.get_disclosure, id)
+    overview = await replica.twin(uid).call(Twin.get_disclosure, id)
+    return DisclosureOut(**dict(overview), trusted=id in await replica.adapters.registry.get_trusted_projects(uid))
 
 
 @operation(is_self("uid"))
-async def change_disclosure(
-    replica: Replica, access: Access, uid: Uid, id: Uid, body: DisclosureIn
-) -> DisclosureOverview:
+async def change_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid, body: DisclosureIn) -> DisclosureOut:
     """Set what a twin may name and use in a project's rooms.
 
     By default the ballot is secret, and entries count but are never named. Withdrawing a permission also hides the
     information in earlier rooms.
     """
     await replica.adapters.registry.get_person(uid)
-    if body.open_ballot or "named" in (*body.categories.values(), *body.entries.values()):
+    if body.open_ballot or body.trusted or "named" in (*body.categories.values(), *body.entries.values()):
         await require_member(replica, uid, id)  # A former member may only restrict.
-    return await replica.twin(uid).call(
-        Twin.change_disclosure, DisclosureChange(project=id, **body.model_dump()), new_transaction()
-    )
+    if body.model_fields_set != {"trusted"}:
+        change = DisclosureChange(project=id, **body.model_dump(exclude={"trusted"}))
+        await replica.twin(uid).call(Twin.change_disclosure, change, new_transaction())
+    if body.trusted is not None:
+        adapters, transaction = replica.adapters, new_transaction()
+        await adapters.registry.set_trust(uid, id, transaction, trusted=body.trusted)
+        scheduler = RecountScheduler(adapters.journal, adapters.clock, replica.twin, replica.stores.embedder)
+        await scheduler.review(uid, transaction)
+    return await get_disclosure(replica, access, uid, id)
 
 
 @operation(is_self("uid") & in_room("id"))
@@ -84,7 +87,8 @@ async def list_disclosures(
     replica: Replica,
     access: Access,
     uid: Uid,
-    limit: Annotated[int, Field(ge=1, le=500, description="Maximum number of rooms.")] = 50,
+    limit: Limit = 50,
+    offset: Offset = 0,
 ) -> list[LoggedDisclosure]:
     """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
     await replica.adapters.registry.get_person(uid)
@@ -92,7 +96,9 @@ async def list_disclosures(
     for logged in await replica.feedback.list_disclosures(uid):
         by_room.setdefault(logged.event.record.room, []).append(logged)
     descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
-    return [await _summarise_room(events, descriptions, replica) for events in [*by_room.values()][:limit]]
+    return [
+        await _summarise_room(events, descriptions, replica) for events in [*by_room.values()][offset : offset + limit]
+    ]
 
 
 @operation(is_self("uid"))

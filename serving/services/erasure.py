@@ -11,8 +11,10 @@ from serving.auth.access import Access
 from serving.auth.rules import is_self, owns_upload
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.replica import Replica
-from serving.schemas.base import Uid
+from serving.schemas.base import Offset, Uid
 from serving.services.operation import operation
+
+_MAX_MEMORIES = 1000  # per page, and per search
 
 MemoryId = Annotated[str, Field(max_length=64, description="The ID of a memory, a profile entry or evidence.")]
 
@@ -35,17 +37,19 @@ async def list_memories(
     access: Access,
     uid: Uid,
     about: Annotated[str, Field(max_length=500, description="A search query. If omitted, newest first.")] = "",
-    limit: Annotated[int, Field(ge=1, le=1000)] = 100,
+    limit: Annotated[int, Field(ge=1, le=_MAX_MEMORIES)] = 100,
+    offset: Offset = 0,
 ) -> list[Evidence]:
     """List or search a twin's memories, with the IDs needed to erase them."""
     await replica.adapters.registry.get_person(uid)
     if about:
-        memories = await replica.twin(uid).call(Twin.search_memories, about, limit)
+        memories = await replica.twin(uid).call(Twin.search_memories, about, min(offset + limit, _MAX_MEMORIES))
     else:
         memories = sorted(
             await replica.stores.recall.list_memories(uid), key=lambda each: (each.metadata["created_at"], each.id)
         )[::-1]
-    return [cite_memory(each) for each in memories if each.metadata["journal_id"] != make_style_memory_id(uid)][:limit]
+    found = [each for each in memories if each.metadata["journal_id"] != make_style_memory_id(uid)]
+    return [cite_memory(each) for each in found[offset : offset + limit]]
 
 
 @operation(is_self("uid"), limit="erasures")

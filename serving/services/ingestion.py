@@ -11,15 +11,16 @@ from memory.jobs import NewJob, count_jobs, enqueue
 from memory.journal.connections import ConnectionKey, SourceConnection
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.uploads import DeadLetter
+from memory.monitoring.metrics import MetricsStore
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN
 from serving.auth.access import Access
-from serving.auth.rules import OPERATOR, is_self, owns_dead_letter
+from serving.auth.rules import OPERATOR, is_omitted, is_self, owns_dead_letter
 from serving.auth.tokens import Caller
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.ingestion_composition import load_connectors
 from serving.replica import Replica
-from serving.schemas.base import Uid
+from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.ingestion import (
     ConnectionIn,
     ConnectionOut,
@@ -29,7 +30,9 @@ from serving.schemas.ingestion import (
     RedriveOut,
     SourceCounts,
 )
+from serving.services.connectors import list_connectors, redeem_consent
 from serving.services.operation import operation
+from serving.workers.hosts import wake_projector
 from serving.workers.nightly_jobs import RECONCILE, SUMMARISE, TRIM
 
 PersonFilter = Annotated[str | None, Field(pattern=UID_PATTERN, description="Restrict to this person.")]
@@ -37,7 +40,7 @@ PersonFilter = Annotated[str | None, Field(pattern=UID_PATTERN, description="Res
 
 @operation(is_self("uid"))
 async def get_ingestion_status(replica: Replica, access: Access, uid: Uid) -> IngestionOut:
-    """Get a person's ingestion progress by source."""
+    """Get a person's ingestion progress, their connected sources and the available connectors."""
     await replica.adapters.registry.get_person(uid)
     sources: dict[str, dict[str, int]] = {}
     for row in await replica.adapters.documents.count_by_source(uid):
@@ -50,6 +53,7 @@ async def get_ingestion_status(replica: Replica, access: Access, uid: Uid) -> In
         person=uid,
         sources={name: SourceCounts.model_validate(counts) for name, counts in sources.items()},
         connections=[_present_connection(each) for each in await replica.adapters.connections.list_for_person(uid)],
+        connectors=list_connectors(replica.settings),
         names_waiting=await replica.adapters.names.count_pending(uid) if replica.settings.ingestion.entities else 0,
         dead_letters=await replica.adapters.documents.count_dead_letters(uid),
     )
@@ -57,9 +61,13 @@ async def get_ingestion_status(replica: Replica, access: Access, uid: Uid) -> In
 
 @operation(OPERATOR)
 async def get_job_counts(replica: Replica, access: Access) -> JobsOut:
-    """Get the number of jobs in the queue, by state."""
+    """Get the number of jobs in the queue by state, and the results of the latest reconciliation."""
     counts = await replica.adapters.postgres.run(count_jobs)
-    return JobsOut(**counts.model_dump(), dead_letters=await replica.adapters.documents.count_dead_letters())
+    return JobsOut(
+        **counts.model_dump(),
+        dead_letters=await replica.adapters.documents.count_dead_letters(),
+        reconciliations=await MetricsStore(replica.adapters.postgres).list_reconciliations(),
+    )
 
 
 @operation(OPERATOR)
@@ -78,31 +86,30 @@ async def run_task(replica: Replica, access: Access, task: str) -> JobsOut:
 
 
 @operation(OPERATOR | is_self("person"))
-async def list_dead_letters(replica: Replica, access: Access, person: PersonFilter = None) -> list[DeadLetterOut]:
+async def list_dead_letters(
+    replica: Replica, access: Access, person: PersonFilter = None, limit: Limit = 200, offset: Offset = 0
+) -> list[DeadLetterOut]:
     """List permanently failed jobs, oldest first.
 
     Operators see the codes, but not the names and reasons, which may quote personal data.
     """
     return [
-        _present_dead_letter(each, access.caller) for each in await replica.adapters.documents.list_dead_letters(person)
+        _present_dead_letter(each, access.caller)
+        for each in await replica.adapters.documents.list_dead_letters(person, limit, offset)
     ]
 
 
-@operation(OPERATOR | owns_dead_letter("id"))
-async def redrive(replica: Replica, access: Access, id: str) -> RedriveOut:
-    """Queue a dead-lettered job again."""
-    if not await replica.adapters.documents.redrive(id):
+@operation(OPERATOR | owns_dead_letter("id") | (is_self("person") & is_omitted("id")))
+async def redrive(replica: Replica, access: Access, id: Uid | None = None, person: PersonFilter = None) -> RedriveOut:
+    """Queue dead-lettered jobs again: the one with this `id`, or else one person's, or else all."""
+    documents, count = replica.adapters.documents, 0
+    if id is None:
+        for letter in await documents.list_dead_letters(person, limit=None):
+            count += await documents.redrive(letter.id)
+    elif await documents.redrive(id):
+        count = 1
+    else:
         raise RequestError(f"There is no dead letter {id!r}.", 404, "GET /dead-letters lists them.")
-    await replica.hosts.wake_projector()
-    return RedriveOut(redriven=1)
-
-
-@operation(OPERATOR | is_self("person"))
-async def redrive_all(replica: Replica, access: Access, person: PersonFilter = None) -> RedriveOut:
-    """Queue all dead-lettered jobs again, or only one person's."""
-    count = 0
-    for letter in await replica.adapters.documents.list_dead_letters(person, limit=None):
-        count += await replica.adapters.documents.redrive(letter.id)
     await replica.hosts.wake_projector()
     return RedriveOut(redriven=count)
 
@@ -119,13 +126,11 @@ async def connect(
     await replica.adapters.registry.get_person(uid)
     if kind == "telegram" and not (access.caller.owner or body.wanted.get("session")):
         raise RequestError("Only the owner may use the server's Telegram account.", 403, "Give wanted.session.")
-    return await store_connection(uid, kind, name, body, replica)
-
-
-async def store_connection(uid: str, kind: str, name: str, body: ConnectionIn, replica: Replica) -> ConnectionOut:
-    """Validate a source's configuration, and store it for polling."""
+    wanted = body.wanted
+    if body.consent:
+        wanted = wanted | {"refresh_token": await redeem_consent(replica.settings, uid, kind, body.consent)}
     connectors = await asyncio.to_thread(lambda: load_connectors(replica.settings))
-    config = validate_connection(connectors, kind, name, body.wanted, body.every_s)
+    config = validate_connection(connectors, kind, name, wanted, body.every_s)
     connection = ConnectionKey(person=uid, kind=kind, name=name)
     await replica.adapters.connections.put(connection, config.wanted, config.secret, config.every_s)
     stored = await replica.adapters.connections.find(connection)

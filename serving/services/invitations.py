@@ -14,12 +14,13 @@ from parley.errors import RequestError
 from parley.identity import MAX_MEMBERS
 from parley.settings import Settings
 from serving.auth.access import Access
-from serving.auth.rules import PUBLIC, if_present, in_room, is_member, is_self
+from serving.auth.rules import PUBLIC, if_present, in_room, is_invited, is_member, is_self
 from serving.replica import Replica
 from serving.runtime.record import find_base_url
 from serving.schemas.base import Uid
 from serving.schemas.invitations import (
     InvitationOut,
+    JoinIn,
     LinkIn,
     LinkOut,
     LinkTokenIn,
@@ -32,6 +33,8 @@ from serving.services.participants import fill_ballot
 from serving.services.room_submissions import seat_member
 from serving.services.rooms import load_room_events, require_manager
 from serving.views.room_view import RoomView
+
+_WITHOUT_LINK = JoinIn(token=None)
 
 
 @operation(is_self("uid"), limit="rooms")
@@ -101,11 +104,21 @@ async def preview_invitation(replica: Replica, access: Access, body: LinkTokenIn
 
 
 @operation(is_self("uid"))
-async def accept_invitation(replica: Replica, access: Access, uid: Uid, body: LinkTokenIn) -> None:
-    """Join the project of a link, and take a seat in its room. Safe to repeat."""
+async def join_project(replica: Replica, access: Access, id: Uid, uid: Uid, body: JoinIn = _WITHOUT_LINK) -> None:
+    """Accept an invitation. Members and planners can then ask your twin and include it in rooms.
+
+    A link to a room also gives you a seat in it. Safe to repeat.
+    """
+    memberships = MembershipStore(replica.adapters.postgres)
+    if body.token is None:
+        await access.require(is_invited("id") | is_member("id"), id=id)
+        await memberships.join(id, uid)
+        return
     link = await replica.links.get(body.token)
+    if link.project != id:
+        raise RequestError("The link is for another project.", 404, "POST /invitations/preview names its project.")
     history = await load_invited_room(link, uid, replica)
-    await MembershipStore(replica.adapters.postgres).join(link.project, uid, MAX_MEMBERS)
+    await memberships.join(id, uid, MAX_MEMBERS)
     if history:
         await seat_member(uid, history, replica)
 

@@ -5,7 +5,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from memory.journal.listings import ChatSessionPreview, Listings, list_invitees
+from memory.journal.listings import ChatSessionPreview, Listings
 from memory.journal.registry import Person
 from parley.errors import RequestError
 from parley.events.chat import ChatTurn, MessageSent
@@ -15,52 +15,26 @@ from serving.auth.access import Access
 from serving.auth.rules import LOCAL_OWNER, in_project, is_self
 from serving.projection.recounts import read_stream
 from serving.replica import Replica
-from serving.schemas.base import Uid
+from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.chat import TurnOut
 from serving.schemas.ingestion import Excerpt, UploadStatus
-from serving.schemas.people import JoinedProject
 from serving.schemas.rooms import RoomSummary
 from serving.services.operation import operation
 from serving.services.uploads import get_upload
 from serving.views.room_view import RoomView
 
 _EXCERPT_CONTEXT_BYTES = 1_500  # bytes on each side of a quote
+_EARLIER_TURNS = 20  # A page can begin with an answer, and only its question says who asked.
 _MAX_QUOTE_BYTES = 100_000
 
-Limit = Annotated[int, Field(ge=1, le=200)]
-Offset = Annotated[int, Field(ge=0, lt=2**31)]
+
+_BytePosition = Annotated[int, Field(ge=0, lt=2**31)]
 
 
 @operation(LOCAL_OWNER)
 async def list_people(replica: Replica, access: Access) -> list[Person]:
     """List everybody on the server."""
     return await replica.adapters.registry.list_people()
-
-
-@operation(is_self("uid"))
-async def get_person(replica: Replica, access: Access, uid: Uid) -> Person:
-    """Get a person's name, aliases and time zone."""
-    return await replica.adapters.registry.get_person(uid)
-
-
-@operation(is_self("uid"))
-async def list_projects(replica: Replica, access: Access, uid: Uid) -> list[JoinedProject]:
-    """List a person's projects with their members."""
-    registry = replica.adapters.registry
-    await registry.get_person(uid)
-    projects, confidential = await registry.list_person_projects(uid), await registry.get_trusted_projects(uid)
-    people = await registry.list_people([member for project in projects for member in project.members])
-    names = {person.uid: person.name for person in people}
-    return [
-        JoinedProject(
-            id=project.id,
-            title=project.title,
-            members={member: names[member] for member in project.members if member in names},
-            invited=await list_invitees(replica.adapters.postgres, project.id),
-            confided=project.id in confidential,
-        )
-        for project in projects
-    ]
 
 
 @operation(is_self("uid"))
@@ -78,7 +52,7 @@ async def list_uploads(
 
 @operation(is_self("uid"))
 async def get_excerpt(
-    replica: Replica, access: Access, uid: Uid, sha256: str, start: Offset = 0, end: Offset = 0
+    replica: Replica, access: Access, uid: Uid, sha256: str, start: _BytePosition = 0, end: _BytePosition = 0
 ) -> Excerpt:
     """Get the bytes [start, end) of one of the person's files, with the surrounding text."""
     documents = await replica.adapters.documents.list_documents(uid, sha256)
@@ -107,13 +81,16 @@ async def list_sessions(
 
 @operation(is_self("uid"))
 async def list_turns(
-    replica: Replica, access: Access, uid: Uid, session_id: SessionId, last: Limit = 200
+    replica: Replica, access: Access, uid: Uid, session_id: SessionId, limit: Limit = 200, offset: Offset = 0
 ) -> list[TurnOut]:
-    """List the last turns of a chat session, oldest first. Guests' turns are excluded."""
+    """List a chat session's turns, oldest first. `offset` counts back from the newest.
+
+    Guests' turns are excluded.
+    """
     await replica.adapters.registry.get_person(uid)
-    turns = await replica.adapters.journal.read_turns(uid, session_id, last)
+    turns = await replica.adapters.journal.read_turns(uid, session_id, limit + _EARLIER_TURNS, offset)
     own = {turn.event.message_id for turn in turns if turn.event.role == "person"}
-    return [_present_turn(turn) for turn in turns if turn.event.message_id in own and turn.event.role != "guest"]
+    return [_present_turn(turn) for turn in turns[-limit:] if turn.event.message_id in own and turn.event.role != "guest"]
 
 
 def _present_turn(turn: Episode[ChatTurn]) -> TurnOut:

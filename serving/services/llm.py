@@ -6,22 +6,14 @@ from memory.llm.rereading import RereadingStore
 from parley.errors import RequestError
 from parley.settings import Settings
 from serving.auth.access import Access
-from serving.auth.rules import OPERATOR_IN_PERSON, PUBLIC, is_self
+from serving.auth.rules import OPERATOR_IN_PERSON, is_self
 from serving.doctor import check_llm, require_response
 from serving.llm_connection import LlmConnection
 from serving.replica import Replica
 from serving.rereading.estimate import estimate_tokens
 from serving.schemas.base import Uid
-from serving.schemas.settings import FindingOut, LlmIn, LlmOut, ModeOut, RereadingOut
+from serving.schemas.settings import FindingOut, LlmIn, LlmOut, RereadingIn, RereadingOut
 from serving.services.operation import operation
-
-
-@operation(PUBLIC)
-async def get_mode(replica: Replica, access: Access) -> ModeOut:
-    """Get the name of the LLM in use, and which jobs it can do."""
-    model = replica.adapters.llm.name
-    abilities = await replica.adapters.abilities.load() if model else {}
-    return ModeOut(model=model, abilities={str(job): passed for job, passed in abilities.items()})
 
 
 @operation(OPERATOR_IN_PERSON)
@@ -99,20 +91,21 @@ async def get_rereading(replica: Replica, access: Access, uid: Uid) -> Rereading
     )
 
 
-@operation(is_self("uid"), limit="uploads")
-async def start_rereading(replica: Replica, access: Access, uid: Uid) -> RereadingOut:
-    """Start or continue reading offline imports with the LLM. Corrections stay, and nothing forgotten returns."""
-    _require_llm(replica.adapters.llm.settings)
+@operation(is_self("uid"))
+async def set_rereading(replica: Replica, access: Access, uid: Uid, body: RereadingIn) -> RereadingOut:
+    """Start, continue or pause reading offline imports with the LLM.
+
+    Corrections stay, and nothing forgotten returns.
+    """
     await replica.adapters.registry.get_person(uid)
     store = RereadingStore(replica.adapters.postgres)
-    await store.start(uid, [file for file in await store.list_files(uid) if file.unread_chars])
+    if body.running:
+        await access.spend("uploads")
+        _require_llm(replica.adapters.llm.settings)
+        await store.start(uid, [file for file in await store.list_files(uid) if file.unread_chars])
+    else:
+        await store.pause(uid)
     return await get_rereading(replica, access, uid)
-
-
-@operation(is_self("uid"))
-async def pause_rereading(replica: Replica, access: Access, uid: Uid) -> None:
-    """Pause after the current document or batch of messages."""
-    await RereadingStore(replica.adapters.postgres).pause(uid)
 
 
 def _require_editable(environment: Settings) -> None:

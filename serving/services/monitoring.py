@@ -1,6 +1,6 @@
 """Operations for operators: metrics, evaluation results and reconciliation reports."""
 
-from memory.monitoring.metrics import MetricsStore, ReconciliationReport
+from memory.monitoring.metrics import MetricsStore
 from serving.auth.access import Access
 from serving.auth.rules import OPERATOR
 from serving.monitoring.faithfulness import load_faithfulness, render_twin_metrics
@@ -25,12 +25,3 @@ async def publish_evaluation(replica: Replica, access: Access, body: EvaluationI
     """Publish evaluation results, which /metrics shows until they are replaced."""
     for subject, value in body.values.items():
         await MetricsStore(replica.adapters.postgres).record_evaluation(body.measure, subject, value)
-
-
-@operation(OPERATOR)
-async def list_reconciliations(replica: Replica, access: Access) -> list[ReconciliationReport]:
-    """List the latest comparison of each person's projections with their journal.
-
-    POST /ingestion/reconcile starts a new one.
-    """
-    return await MetricsStore(replica.adapters.postgres).list_reconciliations()

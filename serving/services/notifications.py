@@ -6,6 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from memory.journal.registry import Person
 from memory.notifications.addresses import AddressStore
 from memory.notifications.inbox import NOTIFICATION_KINDS, InboxStore
 from parley.errors import RequestError
@@ -18,11 +19,9 @@ from serving.notifications.content import ContentBuilder
 from serving.notifications.mailer import Mailer
 from serving.replica import Replica
 from serving.runtime.record import find_base_url
-from serving.schemas.base import Uid
+from serving.schemas.base import Offset, Uid
 from serving.schemas.notifications import (
-    MAX_ID,
-    EmailAddressIn,
-    EmailKindsIn,
+    EmailSettingsIn,
     EmailSettingsOut,
     EmailTokenIn,
     Inbox,
@@ -48,7 +47,7 @@ async def list_notifications(
     access: Access,
     uid: Uid,
     limit: Annotated[int, Field(ge=0, le=50, description="0 returns only the unread count.")] = 20,
-    before: Annotated[int | None, Field(ge=0, le=MAX_ID, description="The last ID of the previous page.")] = None,
+    offset: Offset = 0,
 ) -> Inbox:
     """List a person's notifications. Answered questions and replaced results are left out."""
     adapters = replica.adapters
@@ -60,7 +59,7 @@ async def list_notifications(
             **content.model_dump(),
             room_id=each.stream and parse_owner(each.stream),
         )
-        for each in await inbox.list_latest(uid, limit, before)
+        for each in await inbox.list_latest(uid, limit, offset)
         if (content := await builder.describe(each, person.timezone))
     ]
     return Inbox(unread=await inbox.count_unread(uid), notifications=notifications)
@@ -73,10 +72,8 @@ async def mark_notifications_read(replica: Replica, access: Access, uid: Uid, bo
     await InboxStore(replica.adapters.postgres).mark_read(uid, body.up_to, body.room_id)
 
 
-@operation(is_self("uid"))
-async def get_email_settings(replica: Replica, access: Access, uid: Uid) -> EmailSettingsOut:
-    """Get a person's e-mail address and what is sent to it."""
-    await replica.adapters.registry.get_person(uid)
+async def load_email_settings(replica: Replica, uid: str) -> EmailSettingsOut:
+    """Return a person's e-mail address and what is sent to it."""
     stored = await AddressStore(replica.adapters.postgres).load(uid)
     return EmailSettingsOut(
         available=Mailer(replica.settings).is_configured,
@@ -87,33 +84,28 @@ async def get_email_settings(replica: Replica, access: Access, uid: Uid) -> Emai
     )
 
 
-@operation(is_self("uid"), limit="emails")
-async def request_email_address(replica: Replica, access: Access, uid: Uid, body: EmailAddressIn) -> EmailSettingsOut:
-    """Send a confirmation link to an address. Until it is used, the previous address applies."""
+@operation(is_self("uid"))
+async def change_email_settings(replica: Replica, access: Access, uid: Uid, body: EmailSettingsIn) -> EmailSettingsOut:
+    """Change or remove a person's e-mail address, or choose what is sent to it."""
     person, addresses = await replica.adapters.registry.get_person(uid), AddressStore(replica.adapters.postgres)
-    if not re.fullmatch(EMAIL_PATTERN, address := body.address.strip()):
+    if body.address is not None:
+        await access.spend("emails")
+        await _request_confirmation(replica, person, body.address.strip())
+    elif "address" in body.model_fields_set:
+        await addresses.remove(uid)
+    if body.kinds is not None:
+        await addresses.set_muted(uid, set(NOTIFICATION_KINDS) - set(body.kinds))
+    return await load_email_settings(replica, uid)
+
+
+async def _request_confirmation(replica: Replica, person: Person, address: str) -> None:
+    if not re.fullmatch(EMAIL_PATTERN, address):
         raise RequestError("This is not an e-mail address that Parley can use.", 422, "Write it like ana@example.org.")
     await replica.limiter.spend(f"confirmation to {address.lower()}", "emails")
-    name, token = sanitise_name(person.name, uid), secrets.token_urlsafe(32)
+    name, token = sanitise_name(person.name, person.uid), secrets.token_urlsafe(32)
     text = _CONFIRMATION.format(name=name, base_url=find_base_url(replica.settings), token=token)
     await Mailer(replica.settings).send(address, "Confirm your e-mail address for Parley", text)
-    await addresses.request(uid, address, token)
-    return await get_email_settings(replica, access, uid)
-
-
-@operation(is_self("uid"))
-async def choose_email_kinds(replica: Replica, access: Access, uid: Uid, body: EmailKindsIn) -> EmailSettingsOut:
-    """Choose which notifications are sent by e-mail. It also applies to those that are waiting."""
-    await replica.adapters.registry.get_person(uid)
-    await AddressStore(replica.adapters.postgres).set_muted(uid, set(NOTIFICATION_KINDS) - set(body.kinds))
-    return await get_email_settings(replica, access, uid)
-
-
-@operation(is_self("uid"))
-async def remove_email_address(replica: Replica, access: Access, uid: Uid) -> None:
-    """Delete a person's e-mail address."""
-    await replica.adapters.registry.get_person(uid)
-    await AddressStore(replica.adapters.postgres).remove(uid)
+    await AddressStore(replica.adapters.postgres).request(person.uid, address, token)
 
 
 @operation(PUBLIC)

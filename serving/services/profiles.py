@@ -84,25 +84,10 @@ async def get_profile(
 @operation(is_self("uid"))
 async def add_entries(replica: Replica, access: Access, uid: Uid, body: EntriesIn) -> EntriesOut:
     """Add confirmed entries atomically. Each replaces any entry about the same thing. Safe to retry."""
-    return EntriesOut(entries=await _save(replica, uid, body.entries))
+    return EntriesOut(entries=await _save(replica, uid, body.entries, body.replaces))
 
 
-@operation(is_self("uid"))
-async def replace_entry(replica: Replica, access: Access, uid: Uid, entry: Uid, body: EntryIn) -> ProfileEntryOut:
-    """Replace an entry with a confirmed one under a new ID, keeping the history. Safe to retry."""
-    (saved,) = await _save(replica, uid, [body], replaces=entry)
-    return saved
-
-
-@operation(is_self("uid"))
-async def remove_entry(replica: Replica, access: Access, uid: Uid, entry: Uid) -> CorrectionOut:
-    """Remove an entry and its repetitions. To erase it from the journal too, delete the memory."""
-    return await delete_entry(replica, access, uid, entry)
-
-
-async def _save(
-    replica: Replica, uid: str, entries: Sequence[EntryIn], replaces: str | None = None
-) -> list[ProfileEntryOut]:
+async def _save(replica: Replica, uid: str, entries: Sequence[EntryIn], replaces: str | None) -> list[ProfileEntryOut]:
     person, now = await replica.adapters.registry.get_person(uid), replica.adapters.clock.now()
     form = Form(
         statements=tuple(_build_statement(entry, person.timezone, now) for entry in entries),
@@ -139,12 +124,6 @@ async def correct_entry(replica: Replica, access: Access, uid: Uid, entry: Uid, 
     return CorrectionOut(
         id=entry, change=body.change, entry=next((each for each in list_entries(profile) if each.id == entry), None)
     )
-
-
-@operation(is_self("uid"))
-async def delete_entry(replica: Replica, access: Access, uid: Uid, entry: Uid) -> CorrectionOut:
-    """Mark an entry as never true. The file or message that it came from is kept."""
-    return await correct_entry(replica, access, uid, entry, CorrectionIn(change="not_me"))
 
 
 @operation(is_self("uid"))

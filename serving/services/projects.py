@@ -1,21 +1,26 @@
 """Operations for projects and their members and planners."""
 
 from typing import Annotated
+from urllib.parse import urljoin
 
 from pydantic import Field
 
+from memory.journal.listings import list_invitees
 from memory.journal.membership import MembershipStore
 from memory.journal.planners import Planner, PlannerStore
 from memory.journal.registry import Project
+from memory.subscriptions.webhooks import WebhookStore
 from parley.errors import RequestError
 from parley.identity import new_transaction
 from serving.auth.access import Access
-from serving.auth.rules import ANY_PERSON, SIGNED_IN, in_project, is_invited, is_member, is_self
+from serving.auth.rules import ANY_PERSON, SIGNED_IN, in_project, is_member, is_self
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.people import (
+    ProjectDetails,
     ProjectIn,
     ProjectOut,
+    ProjectSummary,
 )
 from serving.services.operation import operation
 
@@ -25,11 +30,37 @@ PlannerId = Annotated[
 ]
 
 
+@operation(is_self("uid"))
+async def list_projects(replica: Replica, access: Access, uid: Uid) -> list[ProjectSummary]:
+    """List a person's projects with their members."""
+    registry = replica.adapters.registry
+    await registry.get_person(uid)
+    return [await _summarise_project(each, replica, access) for each in await registry.list_person_projects(uid)]
+
+
 @operation(in_project("id"))
-async def list_planners(replica: Replica, access: Access, id: Uid) -> list[Planner]:
-    """List the planners that the project has admitted."""
-    await replica.adapters.registry.get_project(id)
-    return await PlannerStore(replica.adapters.postgres).list_admitted(id)
+async def get_project(replica: Replica, access: Access, id: Uid) -> ProjectDetails:
+    """Get a project's members, its admitted planners, and its webhooks with their delivery status."""
+    postgres = replica.adapters.postgres
+    summary = await _summarise_project(await replica.adapters.registry.get_project(id), replica, access)
+    webhooks = await WebhookStore(postgres).list_for_project(id)
+    return ProjectDetails(
+        **dict(summary),
+        planners=await PlannerStore(postgres).list_admitted(id),
+        webhooks=[each.replace(url=urljoin(each.url, "/")) for each in webhooks],
+    )
+
+
+async def _summarise_project(project: Project, replica: Replica, access: Access) -> ProjectSummary:
+    people = await replica.adapters.registry.list_people(list(project.members))
+    names = {person.uid: person.name for person in people}
+    members = [uid for uid in project.members if uid in names]
+    invited = []
+    if access.caller.owner or access.caller.person in members:
+        invited = await list_invitees(replica.adapters.postgres, project.id)
+    return ProjectSummary(
+        id=project.id, title=project.title, members=members, names={uid: names[uid] for uid in members}, invited=invited
+    )
 
 
 @operation(is_member("id"))
@@ -63,12 +94,6 @@ async def put_project(replica: Replica, access: Access, id: Uid, body: ProjectIn
         return ProjectOut(id=id, title=body.title, members=members, invited=sorted({*body.members} - {*members}))
     await replica.adapters.registry.put_project(project, new_transaction())
     return ProjectOut(id=id, **body.model_dump())
-
-
-@operation(is_self("uid") & (is_invited("id") | is_member("id")))
-async def join_project(replica: Replica, access: Access, id: Uid, uid: Uid) -> None:
-    """Accept an invitation. Members and planners can then ask your twin and include it in rooms."""
-    await MembershipStore(replica.adapters.postgres).join(id, uid)
 
 
 @operation(is_self("uid"))

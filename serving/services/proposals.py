@@ -28,10 +28,10 @@ from serving.views.room_view import RoomView, identify_reader
 
 
 @operation(SIGNED_IN)
-async def list_open_proposals(replica: Replica, access: Access) -> list[OpenProposal]:
-    """List your projects' proposals that have no verdict, oldest first."""
+async def list_open_proposals(replica: Replica, access: Access, project: Uid | None = None) -> list[OpenProposal]:
+    """List the proposals that have no verdict, oldest first: in all your projects or in one."""
     proposals: list[OpenProposal] = []
-    project_ids = {project.id for project in await access.list_projects()}
+    project_ids = {each.id for each in await access.list_projects() if project in (None, each.id)}
     for opening in await replica.adapters.journal.list_room_configs(undecided=True):
         config = opening.event.config
         if config.proposal.project not in project_ids:

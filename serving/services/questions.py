@@ -20,13 +20,13 @@ from serving.auth.rules import is_self
 from serving.projection.recounts import read_stream
 from serving.replica import Replica
 from serving.schemas.base import Uid
-from serving.schemas.profiles import TwinAnswerIn, TwinAnswerOut, TwinQuestion, TwinQuestions
+from serving.schemas.profiles import TwinAnswer, TwinAnswerIn, TwinAnswerOut, TwinQuestion, TwinQuestions
 from serving.services.choices import build_decision_drafts, next_event_time
 from serving.services.operation import operation
 from serving.views.profile_view import list_entries
 from serving.views.room_view import RoomView
 
-_SCORES = {"yes": 5.0, "pass": 2.5, "no": 0.0}
+_SCORES: dict[TwinAnswer, float] = {"yes": 5.0, "pass": 2.5, "no": 0.0}
 _EMPTY_ANSWERS = ("no", "none", "nothing", "pass")
 """Complete answers to an open question that leave nothing to record."""
 _MAX_RECENT_DECISIONS = 20  # rooms, and recommendations, that may still be open

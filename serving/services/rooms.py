@@ -15,7 +15,6 @@ from negotiation.publication import Reader
 from negotiation.state import RoomHistory
 from negotiation.tally.audit import EventLookup, find_own_event
 from negotiation.understanding import Understanding, describe_understanding
-from negotiation.voting.registry import list_rules
 from parley.errors import RequestError
 from parley.events.imports import AppointmentImported
 from parley.events.room import RoomOpened, VerdictReached, WaitStarted
@@ -28,7 +27,7 @@ from parley.rooms.config import RoomConfig
 from parley.schedule import Timestamp
 from parley.verdicts import Certificate
 from serving.auth.access import Access
-from serving.auth.rules import SIGNED_IN, if_present, in_project, in_room, is_self, shares_project
+from serving.auth.rules import if_present, in_project, in_room, is_self, shares_project
 from serving.auth.tokens import OWNER
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.projection.recounts import read_stream
@@ -64,12 +63,6 @@ async def preview_room(replica: Replica, access: Access, body: RoomIn) -> Unders
     """Show how a question would be understood, without opening a room or asking any twin."""
     config = await configure_room("preview", build_room_request(body, access), replica)
     return describe_understanding(config)
-
-
-@operation(SIGNED_IN)
-async def list_voting_rules(replica: Replica, access: Access) -> dict[str, str]:
-    """List the voting rules that a room can use, as labels by name. They include the operator's plugins."""
-    return list_rules()
 
 
 async def create_room(

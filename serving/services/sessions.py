@@ -23,7 +23,6 @@ from serving.runtime.record import find_base_url
 from serving.schemas.base import Uid
 from serving.schemas.invitations import (
     LinkTokenIn,
-    RegistrationIn,
     ScannableLink,
     SignInChoices,
     SignInEmailIn,
@@ -45,18 +44,6 @@ class StartedSession(NamedTuple):
 
 
 @operation(PUBLIC)
-async def register(replica: Replica, access: Access, body: RegistrationIn) -> StartedSession:
-    """Create a new person with an invitation link, whatever their name, and set their cookie."""
-    replica.require_built_in_sign_in()
-    link = await replica.links.get(body.token)
-    await load_invited_room(link, None, replica)
-    await replica.limiter.spend(f"link {link.id}", "registrations")
-    person, session = _make_person(body.name, body.timezone), new_session_id()
-    await replica.sessions.start(session, person, is_new=True)
-    return StartedSession(person, session)
-
-
-@operation(PUBLIC)
 async def preview_sign_in(replica: Replica, access: Access, body: LinkTokenIn) -> SignInChoices:
     """Show whom a sign-in link is for, without using it up."""
     replica.require_built_in_sign_in()
@@ -70,8 +57,10 @@ async def preview_sign_in(replica: Replica, access: Access, body: LinkTokenIn) -
 
 @operation(PUBLIC)
 async def sign_in(replica: Replica, access: Access, body: SignInIn) -> StartedSession:
-    """Use a sign-in link, and set the cookie."""
+    """Use a link, and set the cookie. An invitation link always creates a new person."""
     replica.require_built_in_sign_in()
+    if body.link == "invitation":
+        return await _register(body, replica)
     session, named, _ = await _verify_token(body.token, replica)
     uid = named or body.person
     person = await replica.adapters.registry.get_person(uid) if uid else _make_person(body.name or "", body.timezone)
@@ -79,18 +68,20 @@ async def sign_in(replica: Replica, access: Access, body: SignInIn) -> StartedSe
     return StartedSession(person, session)
 
 
+async def _register(body: SignInIn, replica: Replica) -> StartedSession:
+    link = await replica.links.get(body.token)
+    await load_invited_room(link, None, replica)
+    await replica.limiter.spend(f"link {link.id}", "registrations")
+    person, session = _make_person(body.name or "", body.timezone), new_session_id()
+    await replica.sessions.start(session, person, is_new=True)
+    return StartedSession(person, session)
+
+
 @operation(ANY_PERSON)
-async def sign_out(replica: Replica, access: Access) -> None:
-    """End this browser's session."""
+async def sign_out(replica: Replica, access: Access, others: bool = False) -> None:
+    """End this browser's session or, with `others`, your sessions in all other browsers."""
     replica.require_built_in_sign_in()
-    await replica.sessions.end(access.caller.person or "", access.caller.session)
-
-
-@operation(is_self("uid"))
-async def sign_out_elsewhere(replica: Replica, access: Access, uid: Uid) -> None:
-    """End your sessions in all other browsers."""
-    replica.require_built_in_sign_in()
-    await replica.sessions.end(uid, access.caller.session, others=True)
+    await replica.sessions.end(access.caller.person or "", access.caller.session, others=others)
 
 
 @operation(is_self("uid"))

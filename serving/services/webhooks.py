@@ -2,13 +2,12 @@
 
 import asyncio
 from contextlib import suppress
-from urllib.parse import urljoin
 
 from pydantic import ConfigDict, Field
 
 from ingestion.connectors.web.ssrf import MAX_URL_LENGTH, AddressGuard, ResolutionError, WebAddress, resolve
 from ingestion.parsers.base import RejectedInputError
-from memory.subscriptions.webhooks import Webhook, WebhookStore
+from memory.subscriptions.webhooks import WebhookStore
 from parley.errors import RequestError
 from serving.auth.access import Access
 from serving.auth.rules import in_project
@@ -70,14 +69,6 @@ async def _validate_url(url: str, allowed: str) -> str:
 
 
 @operation(in_project("id"))
-async def list_webhooks(replica: Replica, access: Access, id: Uid) -> list[Webhook]:
-    """List webhooks with their delivery status. URL paths are omitted because they may be secret."""
-    await replica.adapters.registry.get_project(id)
-    found = await WebhookStore(replica.adapters.postgres).list_for_project(id)
-    return [each.model_copy(update={"url": urljoin(each.url, "/")}) for each in found]
-
-
-@operation(in_project("id"))
 async def redrive_webhook(replica: Replica, access: Access, id: Uid, webhook: Uid) -> RedriveOut:
     """Retry a webhook's undelivered events now."""
     return RedriveOut(redriven=await (await _require_webhook(id, webhook, replica)).redrive(webhook))
@@ -93,5 +84,5 @@ async def _require_webhook(project: str, webhook: str, replica: Replica) -> Webh
     """Return the webhook store, or raise a 404 if the project has no such webhook."""
     webhooks = WebhookStore(replica.adapters.postgres)
     if not any(each.id == webhook for each in await webhooks.list_for_project(project)):
-        raise RequestError("The project has no such webhook.", 404, f"GET /projects/{project}/webhooks lists them.")
+        raise RequestError("The project has no such webhook.", 404, f"GET /projects/{project} lists them.")
     return webhooks

@@ -87,6 +87,8 @@ def test_an_operator_sees_dead_letters_without_anybodys_text(signed_in: SignedIn
     for url in (path, "/dead-letters", f"/dead-letters?person={EVE}&person={ANA}"):
         assert_problem(signed_in(EVE).http.get(url), 403)
     assert own["id"] not in signed_in(EVE).http.get(f"{path}&person={EVE}").text
+    for query in ({}, {"id": own["id"]}, {"id": own["id"], "person": EVE}):
+        assert_problem(signed_in(EVE).http.post("/dead-letters/redrive", params=query), 403)
 
 
 FOR_EVERY_TOKEN = {"anybody", "any signed-in caller, for their own data"}

@@ -87,7 +87,6 @@ def test_validation_errors_name_the_field(client: ApiClient) -> None:
         ("POST", "/twin/known/chat", chat | {"message": ""}, "message"),
         ("POST", "/twin/known/chat", chat | {"message": "x" * 8_001}, "message"),
         ("POST", "/twin/known/chat", chat | {"session_id": "two\nlines"}, "session_id"),
-        ("POST", "/twin/known/chat", {"message": "Hello?"}, "session_id"),
         ("POST", "/recommendations/generate", {"person": "known", "context": ""}, "context"),
     ):
         assert field in assert_problem(client.http.request(method, path, json=body), 422)["detail"]
@@ -104,6 +103,24 @@ def test_message_with_unstorable_characters_is_answered(client: ApiClient) -> No
         )
         assert response.status_code == 200, response.text
     assert client.ask(uid, "What do you like to eat?")["answer"]
+
+
+def test_a_bare_message_continues_the_default_session_which_can_be_paged(client: ApiClient) -> None:
+    uid = client.create_person("bare")
+    for message in ("First?", "Second?"):
+        client.api.chat(uid, message=message)
+    turns = client.api.list_turns(uid, "default")
+    newer, older = (client.api.list_turns(uid, "default", limit=3, offset=offset) for offset in (0, 3))
+    assert len(turns) == 4 and older + newer == turns
+
+
+def test_open_proposals_can_be_limited_to_a_project(client: ApiClient) -> None:
+    people = [client.create_person(uid) for uid in ("ana-open", "ben-open")]
+    for project in ("open-here", "open-there"):
+        client.open_room(client.create_project(project, *people), "Tea or coffee?", people, confirm=True)
+    assert {"open-here", "open-there"} <= {each.project for each in client.api.list_open_proposals()}
+    assert [each.project for each in client.api.list_open_proposals(project="open-here")] == ["open-here"]
+    assert client.api.get_project("open-here").members == people
 
 
 def _escaped(text: str) -> bytes:

@@ -146,7 +146,7 @@ def test_erasure_removes_planner_roles_and_admissions(owner: ApiClient, isolated
 
     assert assert_erases(owner, isolated, f"/people/{her}", "ysolde", "her-bot")["removed"]["project_planner"] == 2
 
-    assert [each.id for id in ("choir", "band") for each in owner.api.list_planners(id)] == ["our-bot"]
+    assert [each.id for id in ("choir", "band") for each in owner.api.get_project(id).planners] == ["our-bot"]
 
 
 def test_erased_upload_loses_derived_data_and_can_be_uploaded_again(owner: ApiClient, isolated: RunningServer) -> None:
@@ -196,6 +196,8 @@ def test_project_note_is_erased_from_rooms_and_answers(owner: ApiClient, isolate
 
     assert "Timbuktu" not in owner.ask(people[0], "Where is the garden?")["answer"]
     assert [note["text"] for note in owner.http.get(path).json()] == ["No dogs."]
+    owner.api.erase_context("garden", "all")
+    assert owner.http.get(path).json() == []
 
 
 def test_source_data_is_erased_only_on_request(owner: ApiClient, isolated: RunningServer, site: HttpServer) -> None:
@@ -249,7 +251,7 @@ def test_live_backup_restores_into_an_empty_folder(owner: ApiClient, isolated: R
     owner.wait_for_entities(lea)
     paths = [f"/rooms/{room['room_id']}", f"/proposals/{room['proposal_id']}/status", f"/twin/{lea}/memories"]
     owner.api.admit_planner("trip", "bot")
-    paths.append("/projects/trip/planners")
+    paths.append("/projects/trip")
     file, state = str(tmp_path / "parley.tar.gz"), tmp_path / "restored"
 
     assert serving(isolated.state, "backup", file).returncode == 0

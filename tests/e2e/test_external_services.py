@@ -54,12 +54,14 @@ def test_linkedin_profile_reaches_mem0_cloud_a_room_and_a_webhook(tmp_path: Path
         room = client.decide(
             "trip", "What?", [ana, ben], issues=[{"name": "do", "options": make_options("Golf", "Sailing")}]
         )
-        [listed] = wait_for(lambda: [each for each in api.list_webhooks("trip") if each.delivered], "it is posted")
+        [listed] = wait_for(
+            lambda: [each for each in api.get_project("trip").webhooks if each.delivered], "it is posted"
+        )
         decision = Webhook(hook.secret).verify(planner.requests[0].body, planner.requests[0].headers)["data"]
         assert (decision["room_id"], decision["winner"]) == (room["room_id"], "Sailing")
         assert (again, listed.url) == (hook, f"{planner.base_url}/")
         api.remove_webhook("trip", hook.id)
-        assert api.list_webhooks("trip") == []
+        assert api.get_project("trip").webhooks == []
 
         assert 0 < count_probes(20, api, cloud) < 20  # one a minute
         cloud.failing = 503

@@ -118,7 +118,7 @@ def test_progress_is_reported_by_source(client: ApiClient) -> None:
     assert sum(each["files"] for each in output["sources"].values()) == 4
     assert_problem(client.http.get("/people/nobody-here/ingestion"), 404)
     queue = client.http.get("/ingestion").json()
-    assert set(queue) == {"waiting", "later", "running", "dead_letters"}
+    assert set(queue) == {"waiting", "later", "running", "dead_letters", "reconciliations"}
 
 
 # --- authorship
@@ -141,8 +141,8 @@ def test_chat_with_unknown_speaker_is_redriven_after_adding_an_alias(
     assert stores.events(ingestion_env.server, f"twin/{uid}") == []
     client.create_person(uid, "Pia Holm", aliases=["Stormchaser"])
     if by == "http":
-        assert_accepted(client.http.post(f"/dead-letters/{letter['id']}/redrive"))
-        assert_problem(client.http.post(f"/dead-letters/{letter['id']}/redrive"), 404)
+        assert_accepted(client.http.post(f"/dead-letters/redrive?id={letter['id']}"))
+        assert_problem(client.http.post(f"/dead-letters/redrive?id={letter['id']}"), 404)
     else:
         assert letter["id"] in run_command(ingestion_env, "dead-letters", "--person", uid)[1]
         assert "1 queued again" in run_command(ingestion_env, "redrive", letter["id"])[1]

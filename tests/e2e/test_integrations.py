@@ -328,4 +328,4 @@ def test_webhooks_to_private_networks_are_rejected(client: ApiClient) -> None:
     for host in ("localhost:8000", "169.254.169.254", "[::ffff:10.0.0.1]", "2130706433", "0x7f.1"):
         with pytest.raises(Problem, match="422 forbidden_address"):
             client.api.add_webhook("apis", url=f"http://{host}/hook")
-    assert client.api.list_webhooks("apis") == []
+    assert client.api.get_project("apis").webhooks == []

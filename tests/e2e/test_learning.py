@@ -61,9 +61,9 @@ def test_choice_keeps_vetoes_and_can_be_replaced_or_deleted(client: ApiClient) -
     assert scores(recommend(client, ana))["Peanut curry"] == 0
     entry = choose(client, ranking, words="Tacos")["id"]
     assert client.list_preferences(ana) == ["choice Tacos", "dealbreaker peanut"]
-    assert client.http.delete(f"/twin/{ana}/profile/{entry}").json()["entry"] is None
+    assert client.http.patch(f"/twin/{ana}/profile/{entry}", json={"change": "not_me"}).json()["entry"] is None
     assert scores(recommend(client, ana)) == scores(ranking)
-    assert_problem(client.http.delete(f"/twin/{ana}/profile/{entry}"), 404)
+    assert_problem(client.http.patch(f"/twin/{ana}/profile/{entry}", json={"change": "not_me"}), 404)
 
 
 @pytest.mark.parametrize("change", ["not_me", "not_any_more", "private"])
@@ -201,7 +201,7 @@ def test_feedback_through_the_python_client(client: ApiClient) -> None:
     with Client(str(client.http.base_url)) as api:
         choice = api.choose(api.recommend(person=ana, context="Dinner", options=[*DINNERS]).id, option="Sushi")
         assert api.correct_entry(ana, choice.id, change="private").entry.private
-        api.delete_entry(ana, choice.id)
+        api.correct_entry(ana, choice.id, change="not_me")
         assert api.rate_answer(ana, session_id="s", message_id="m", voice=1, wish="shorter").manner.length == -1
         api.answer_twin(ana, api.list_twin_questions(ana).questions[0].id, words="I am allergic to sesame.")
         assert {each.description for each in api.get_profile(ana).entries} == {"Likes pizza", "Allergic to sesame"}

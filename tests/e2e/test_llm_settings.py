@@ -27,13 +27,13 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
     ada, bo = client.create_group("connected", notes)
     [erased] = [each for each in client.profile(ada)["entries"] if "liquorice" in str(each["value"])]
     client.http.delete(f"/twin/{ada}/memories/{erased['id']}").raise_for_status()
-    assert_problem(client.http.post(url := f"/people/{ada}/rereading"), 409)
+    assert_problem(client.http.put(url := f"/people/{ada}/rereading", json={"running": True}), 409)
 
     body = {"base_url": endpoint.base_url, "name": "scripted", "price_read": 1, "price_written": 1}
     client.http.put("/settings/llm", json=body).raise_for_status()
     estimate = client.http.get(url).json()
     assert (estimate["files"], estimate["cost"]) == (1, (estimate["input_tokens"] + estimate["output_tokens"]) / 1e6)
-    assert_accepted(client.http.post(url))
+    assert_accepted(client.http.put(url, json={"running": True}))
     wait_for(lambda: client.http.get(url).json()["progress"] == 1, "the file is read again")
     [prompt] = [each.prompt for each in endpoint.requests if OPERA in each.prompt]
     assert "liquorice" not in prompt and 0.7 < estimate["input_tokens"] / (len(prompt) / 4) < 1.5
@@ -60,7 +60,7 @@ def test_the_key_goes_only_to_its_url(server: RunningServer, client: ApiClient, 
         responses.append(client.http.put("/settings/llm", json=body | {"base_url": other.base_url}))
     assert "API key" in assert_problem(responses[-1], 409)["what_to_do"]
     assert other.requests and KEY not in str(other.requests)
-    assert client.http.get("/mode").json()["model"] == "second"
+    assert client.http.get("/server").json()["model"] == "second"
 
     endpoint.script = other.script
     responses.append(client.http.post("/settings/llm/checks"))

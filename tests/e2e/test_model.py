@@ -232,9 +232,9 @@ def test_ungrounded_question_parse_falls_back_to_offline(client: ApiClient) -> N
 
 
 def test_answer_cost_is_added_to_daily_usage(client: ApiClient, endpoint: ModelEndpoint) -> None:
-    before = client.http.get("/people/ana-dinner/usage").json()
+    before = client.http.get("/people/ana-dinner").json()["usage"]
     cost = client.ask("ana-dinner", "What do you like for lunch?", session_id="cost")["cost"]
-    after = client.http.get("/people/ana-dinner/usage").json()
+    after = client.http.get("/people/ana-dinner").json()["usage"]
     read = sum(len(each.prompt.split()) for each in endpoint.requests[-2:])  # extraction and answer
     assert (cost["calls"], cost["tokens_read"]) == (2, read)
     assert before["tokens_left"] - after["tokens_left"] == cost["tokens_read"] + cost["tokens_written"]
@@ -317,5 +317,5 @@ def test_choices_ratings_and_corrections_reach_the_prompt(client: ApiClient, end
     rating = {"session_id": "before", "message_id": "m", "voice": 1, "wish": "shorter"}
     client.http.post(f"/twin/{ana}/ratings", json=rating).raise_for_status()
     (entry,) = (each["id"] for each in client.profile(ana)["entries"] if summarise_entry(each).endswith("sushi"))
-    client.http.delete(f"/twin/{ana}/profile/{entry}").raise_for_status()
+    client.http.patch(f"/twin/{ana}/profile/{entry}", json={"change": "not_me"}).raise_for_status()
     assert check_prompt("after") == [False, True, True]

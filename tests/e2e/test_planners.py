@@ -42,7 +42,7 @@ class Club:
         return [f"ana-{self.id}", f"ben-{self.id}"]
 
     def list_planners(self) -> list[tuple[str, str | None]]:
-        return [(each.id, each.admitted_by) for each in self.ben.api.list_planners(self.id)]
+        return [(each.id, each.admitted_by) for each in self.ben.api.get_project(self.id).planners]
 
 
 @pytest.fixture
@@ -68,7 +68,7 @@ async def probe_access(server: RunningServer, club: Club) -> dict[str, bool]:
         "room": http.get(f"/rooms/{club.room}").is_success,
         "chat": club.bot.chat(ana, QUESTION).is_success,
         "proposals": club.bot.api.list_open_proposals(),
-        "webhooks": http.get(f"/projects/{club.id}/webhooks").is_success,
+        "project": http.get(f"/projects/{club.id}").is_success,
         "models": club.bot.api.list_models().data,
         "completion": http.post("/v1/chat/completions", json=completion).is_success,
     }
@@ -136,7 +136,7 @@ async def test_a_removed_planner_loses_its_webhooks_and_open_streams(
             assert (await asyncio.to_thread(exchange, connection, {"message": QUESTION}))[-1]["type"] == "done"
             club.ben.api.remove_planner(club.id, "bot")
             assert exchange(connection, {"message": QUESTION})[0]["status"] == 403
-        assert [each.id for each in club.ana.api.list_webhooks(club.id)] == [kept.id]
+        assert [each.id for each in club.ana.api.get_project(club.id).webhooks] == [kept.id]
         club.ana.api.remove_webhook(club.id, kept.id)
         assert_accepted(client.http.put(f"/rooms/{club.room}/understanding", json={}))
         assert "403" in await waiting

@@ -14,8 +14,8 @@ def allergy(allergen: str, **fields: object) -> dict[str, Any]:
     return {"value": {"type": "allergy", "allergen": allergen}, **fields}
 
 
-def post(client: ApiClient, uid: str, *entries: dict[str, Any]) -> httpx.Response:
-    return client.http.post(f"/twin/{uid}/profile/entries", json={"entries": entries})
+def post(client: ApiClient, uid: str, *entries: dict[str, Any], replaces: str | None = None) -> httpx.Response:
+    return client.http.post(f"/twin/{uid}/profile/entries", json={"entries": entries, "replaces": replaces})
 
 
 def add(client: ApiClient, uid: str, *entries: dict[str, Any]) -> list[dict[str, Any]]:
@@ -33,7 +33,7 @@ def test_every_type_is_saved_once_and_survives_an_export(client: ApiClient) -> N
     assert {(entry["status"], entry["origin"]) for entry in saved} == {("confirmed", "form")}
     assert add(client, ana, *form) == saved
     assert client.profile(ana)["stats"]["head"] == len(form)
-    client.http.put(f"/twin/{ana}/profile/entries/{saved[0]['id']}", json=allergy("kiwi")).raise_for_status()
+    post(client, ana, allergy("kiwi"), replaces=saved[0]["id"]).raise_for_status()
     post_import(client, "ana-filled-in", fetch_export(client, ana)).raise_for_status()
     client.wait_for_projections()
     expected = sorted(["Allergic to kiwi", *(entry["description"] for entry in saved[1:])])
@@ -59,14 +59,14 @@ def test_one_invalid_entry_saves_nothing(client: ApiClient, invalid: dict[str, A
 
 def test_an_edit_is_safe_to_retry_keeps_privacy_and_does_not_come_back(client: ApiClient) -> None:
     ana = client.create_person("ana-edits")
-    path = f"/twin/{ana}/profile/entries"
+
     (old,) = add(client, ana, allergy("egg", private=True))
-    new, retried = (client.http.put(f"{path}/{old['id']}", json=allergy("kiwi")).json() for _ in range(2))
+    new, retried = (post(client, ana, allergy("kiwi"), replaces=old["id"]).json()["entries"][0] for _ in range(2))
     assert new == retried and new["private"]
     assert list_current(client, ana) == ["Allergic to kiwi"]
-    assert_problem(client.http.put(f"{path}/{old['id']}", json=allergy("soy")), 409)
-    assert_problem(client.http.put(f"{path}/unknown", json=allergy("soy")), 404)
-    client.http.delete(f"{path}/{new['id']}").raise_for_status()
+    assert_problem(post(client, ana, allergy("soy"), replaces=old["id"]), 409)
+    assert_problem(post(client, ana, allergy("soy"), replaces="unknown"), 404)
+    client.api.correct_entry(ana, new["id"], change="not_me")
     assert list_current(client, ana) == []
     add(client, ana, allergy("egg"), allergy("kiwi"))
     assert list_current(client, ana) == ["Allergic to egg", "Allergic to kiwi"]
@@ -93,7 +93,7 @@ def test_a_sensitive_constraint_recounts_a_room_without_being_named(client: ApiC
 def test_erasing_an_entry_leaves_the_rest_of_its_form(client: ApiClient) -> None:
     ana = client.create_person("ana-erases-entries")
     first, second, _ = add(client, ana, allergy("quinzel"), allergy("birch"), allergy("birch pollen"))
-    client.http.put(f"/twin/{ana}/profile/entries/{first['id']}", json=allergy("kiwi")).raise_for_status()
+    post(client, ana, allergy("kiwi"), replaces=first["id"]).raise_for_status()
     for entry in (first, second):
         client.http.delete(f"/twin/{ana}/memories/{entry['id']}").raise_for_status()
     assert list_current(client, ana) == ["Allergic to birch pollen", "Allergic to kiwi"]

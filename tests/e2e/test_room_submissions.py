@@ -126,8 +126,8 @@ def test_changing_confidential_projects_triggers_a_recount(client: ApiClient) ->
     )
     room = client.decide("confidential", DINNER, people)
     winners = [room["winner"]]
-    for projects in (["confidential"], []):
-        client.api.set_confidential_projects(ana, projects=projects)
+    for trusted in (True, False):
+        assert client.api.change_disclosure(ana, "confidential", trusted=trusted).trusted is trusted
         winners.append(wait_for_phase(client, room["room_id"], verdicts=len(winners) + 1)["winner"])
     assert winners == ["sushi", "pizza", "sushi"]
 

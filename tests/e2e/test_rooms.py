@@ -286,7 +286,7 @@ def test_decided_proposal_is_not_listed_as_open(client: ApiClient, decided: dict
 
 
 def test_operators_voting_rule_decides_a_room(client: ApiClient, cast: dict[str, str]) -> None:
-    assert client.api.list_voting_rules()["nash_product"] == "Nash product"
+    assert client.api.get_server().voting_rules["nash_product"] == "Nash product"
     state = client.decide("dinner", DINNER, [cast["ana"], cast["cleo"]], issues=MENU, rule="nash_product")
     assert (certificate(state)["rule"], get_winner(state)) == ("nash_product", "Sushi")
     assert "Nash product" in state["verdict"]["explanation"]

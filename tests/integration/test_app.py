@@ -55,8 +55,7 @@ async def test_every_error_response_is_documented(app: FastAPI, client: httpx.As
         app.dependency_overrides[get_replica] = lambda error=error: Broken(error)
         for each in list_operations(app.openapi()):
             response = await client.request(each.method, each.format_path(task="trim"), **each.body)
-            expected = 200 if each.path == "/voting-rules" else status  # the only route that needs no store
-            assert response.status_code == expected, (each.path, response.text)
+            assert response.status_code == status, (each.path, response.text)
             each.check(response)
     for each in list_operations(app.openapi()):
         foreign = {"origin": "https://evil.example"}
@@ -74,7 +73,7 @@ async def test_every_error_response_is_documented(app: FastAPI, client: httpx.As
 
 
 async def test_405_lists_the_allowed_methods(client: httpx.AsyncClient) -> None:
-    for path, allowed in (("/people/ana/confidences", "PUT"), ("/people/ana/sources/website/x", "POST, PUT, DELETE")):
+    for path, allowed in (("/people/ana/email", "PATCH"), ("/people/ana/sources/website/x", "POST, PUT, DELETE")):
         response = await client.get(path)
         assert (response.status_code, response.headers["allow"]) == (405, allowed)
 

@@ -17,7 +17,7 @@ export const getTimezone = () => Intl.DateTimeFormat().resolvedOptions().timeZon
  * @returns {Promise<Session>}
  */
 export async function loadSession() {
-  if (!auth || auth.issuer === "local") auth = await get("/auth"); // Only the server can see the cookie.
+  if (!auth || auth.issuer === "local") auth = (await get("/server")).auth; // Only the server can see the cookie.
   const offered = location.hash.match(/^#token=(.+)/)?.[1];
   if (offered) history.replaceState(null, "", "#/");
   const caller = !offered && (isSignedIn() || !auth.required) && (await get("/me").catch(handleRejectedToken));
@@ -61,7 +61,7 @@ export async function createPerson(me, name) {
 /** @param {{ next?: string }} options */
 export async function signOut({ next = "#/" } = {}) {
   token.drop();
-  if ((await get("/auth")).has_session) await del("/auth/session");
+  if ((await get("/server")).auth.has_session) await del("/auth/session");
   localStorage.setItem("prompt", "login"); // The provider's session remains, so force the next user to authenticate.
   actAs("");
   navigate(next);

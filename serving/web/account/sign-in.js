@@ -193,7 +193,7 @@ export function renderDevices(me) {
     actions(
       button("Add a device", add),
       quietButton("Sign out everywhere else", () =>
-        del("/people/{uid}/browser-sessions", { uid: me.uid }).then(() => toast("Your other devices are signed out.")),
+        del("/auth/session", { others: true }).then(() => toast("Your other devices are signed out.")),
       ),
     ),
   );

@@ -46,7 +46,7 @@ export async function askView({ me, id }) {
   const view = h(".narrow");
   const groups = id
     ? []
-    : (await get("/people/{uid}/projects", { uid: me.uid })).filter(({ members }) => Object.keys(members).length > 1);
+    : (await get("/people/{uid}/projects", { uid: me.uid })).filter(({ members }) => members.length > 1);
   /** @param {string} text */
   const showQuestion = (text) =>
     fill(

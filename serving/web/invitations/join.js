@@ -30,14 +30,14 @@ function renderInvitation(
   /** @param {string} name */
   const register = async (name) =>
     me.signedOut
-      ? (await post("/auth/register", { body: { token, name, timezone: getTimezone() } })).uid
+      ? (await post("/auth/session", { body: { link: "invitation", token, name, timezone: getTimezone() } })).uid
       : createPerson(me, name);
   let { uid } = me;
   /** @param {Fields} data */
   const join = async (data) => {
     const answers = !ballot.isEmpty() && ballot.read();
     uid ??= await register(data.get("name"));
-    await post("/people/{uid}/invitations", { uid, body: { token } });
+    await put("/projects/{id}/members/{uid}", { id: project, uid, body: { token } });
     if (answers) await put("/rooms/{id}/ballots/{uid}", { id: room, uid, body: answers });
     toast(answers ? "Your answer is in." : `You have joined ${title}.`);
     enter();

@@ -20,7 +20,7 @@ function renderAddressForm(me, settings) {
   const show = ({ pending_address }) =>
     fill(status, pending_address && `Open the link that was sent to ${pending_address}.`);
   return form(
-    (data) => put("/people/{uid}/email", { uid: me.uid, body: { address: data.get("address") } }).then(show),
+    (data) => patch("/people/{uid}/email", { uid: me.uid, body: { address: data.get("address") } }).then(show),
     field(
       "E-mail address",
       input("address", {
@@ -42,7 +42,7 @@ function renderAddressForm(me, settings) {
  * @param {Session} me
  */
 export async function renderEmailForm(me) {
-  const settings = await get("/people/{uid}/email", { uid: me.uid });
+  const { email: settings } = await get("/people/{uid}", { uid: me.uid });
   return settings.available && !settings.address ? renderAddressForm(me, settings) : null;
 }
 
@@ -51,7 +51,7 @@ const renderSubscription = (me, settings) => [
   h(
     ".spread",
     h("strong", settings.address),
-    quietButton("Remove", () => del("/people/{uid}/email", { uid: me.uid }).then(() => navigate())),
+    quietButton("Remove", () => patch("/people/{uid}/email", { uid: me.uid, body: { address: null } }).then(() => navigate())),
   ),
   settings.last_error && h("p.error", `The last message was not delivered. ${settings.last_error}`),
   form(
@@ -76,7 +76,7 @@ const renderSubscription = (me, settings) => [
 
 /** @param {Session} me */
 export async function renderEmailSettings(me) {
-  const settings = await get("/people/{uid}/email", { uid: me.uid });
+  const { email: settings } = await get("/people/{uid}", { uid: me.uid });
   return h(
     ".card.stack",
     h("h2", "E-mail"),

@@ -37,11 +37,8 @@ export async function privacyView({ me, id }) {
   ]);
   const entries = createEntryLevels(me, project, overview, profile);
   /** @param {Fields} data */
-  const save = async (data) => {
-    await setConfidentialUse(me, project, data.has("confided"));
-    await entries.change(readSettings(data));
-  };
-  /** @param {Api.JoinedProject} project */
+  const save = (data) => entries.change({ ...readSettings(data), trusted: data.has("trusted") });
+  /** @param {Api.ProjectSummary} project */
   const projectLink = ({ id, title }) =>
     h("a", { href: path`#/privacy/${id}`, "aria-current": id === project.id && "page" }, title);
   const logged = log.filter((each) => each.project === project.id);
@@ -64,8 +61,8 @@ export async function privacyView({ me, id }) {
             save,
             settingsFields(overview.settings),
             checkbox("My confidential entries may count here, without being named", {
-              name: "confided",
-              checked: project.confided,
+              name: "trusted",
+              checked: overview.trusted,
             }),
             submitButton("Save"),
           ),
@@ -75,7 +72,7 @@ export async function privacyView({ me, id }) {
       h(
         "aside",
         h("h2", "What your twin has disclosed"),
-        logged.length ? renderLog(logged, project.members) : h("p.hint", "Nothing in this project lately."),
+        logged.length ? renderLog(logged, project.names) : h("p.hint", "Nothing in this project lately."),
         log.length === MAX_LOGGED_ROOMS && h("p.hint", `From your latest ${MAX_LOGGED_ROOMS} rooms in all projects.`),
         former,
       ),
@@ -83,22 +80,13 @@ export async function privacyView({ me, id }) {
   ];
 }
 
-/**
- * The route takes the whole list, which another tab may have changed.
- * @param {Session} me @param {Api.JoinedProject} project @param {boolean} wanted
- */
-async function setConfidentialUse(me, project, wanted) {
-  const all = await get("/people/{uid}/projects", { uid: me.uid });
-  if (all.find(({ id }) => id === project.id)?.confided === wanted) return;
-  const projects = all.filter(({ id, confided }) => (id === project.id ? wanted : confided)).map(({ id }) => id);
-  await put("/people/{uid}/confidences", { uid: me.uid, body: { projects } });
-}
+
 
 /**
  * The list of entries, and `change(body)`, which saves changes in the order they were made and redraws the list.
  * @param {Session} me
- * @param {Api.JoinedProject} project
- * @param {Api.DisclosureOverview} overview
+ * @param {Api.ProjectSummary} project
+ * @param {Api.DisclosureOut} overview
  * @param {Api.ProfileOut} profile
  */
 function createEntryLevels(me, project, overview, profile) {

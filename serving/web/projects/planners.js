@@ -4,9 +4,8 @@ import { del, get, poll, put } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { actions, field, input, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
 
-/** @param {string} project @param {AbortSignal} signal */
-export async function renderPlanners(project, signal) {
-  const list = h("ul.stack");
+/** @param {Api.ProjectDetails} project @param {Action} load */
+export function renderPlanners({ id: project, planners }, load) {
   /** @param {string} id */
   const remove = (id) =>
     openFormDialog(
@@ -39,11 +38,5 @@ export async function renderPlanners(project, signal) {
       h("div", h("p", id), admitted_by && h("small", `Admitted by ${admitted_by}`)),
       quietButton("Remove", () => remove(id)),
     );
-  const load = async () => {
-    const found = await get("/projects/{id}/planners", { id: project });
-    redraw(list, found, () => found.map(row));
-  };
-  await load();
-  poll(load, () => 10, signal);
-  return h(".card.stack", h("h2.kicker", "Planners"), list, actions(quietButton("Admit a planner", admit)));
+  return [h("h2.kicker", "Planners"), h("ul.stack", planners.map(row)), actions(quietButton("Admit a planner", admit))];
 }

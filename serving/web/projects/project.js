@@ -29,11 +29,14 @@ const PAGE_SIZE = 10;
 /** @param {ViewContext} context */
 export async function projectView({ me, id, signal }) {
   const [roomForm, participantFields, rooms, people] = [h(".card"), h("fieldset"), h("div"), h("div")];
-  const votingRules = await get("/voting-rules");
+  const planners = h(".card.stack");
+const { voting_rules: votingRules } = await get("/server");
   const load = async () => {
-    const current = (await get("/people/{uid}/projects", { uid: me.uid })).find((each) => each.id === id);
-    if (!current) throw new Problem({ detail: "You are not a member of this project." });
-    const alone = Object.keys(current.members).length < 2;
+    const current = await get("/projects/{id}", { id }).catch((error) => {
+if (![403, 404].includes(error.status)) throw error;
+});
+if (!current || !current.members.includes(me.uid)) throw new Problem({ detail: "You are not a member of this project." });
+    const alone = current.members.length < 2;
     const question = roomForm.querySelector("textarea");
     redraw(roomForm, alone, () =>
       alone
@@ -41,22 +44,22 @@ export async function projectView({ me, id, signal }) {
         : renderRoomForm(id, participantFields, votingRules),
     );
     if (question && !question.isConnected) roomForm.querySelector("textarea").value = question.value;
-    redraw(participantFields, current.members, () => renderParticipants(current.members));
+    redraw(participantFields, current.names, () => renderParticipants(current.names));
     redraw(people, current, () => renderMembers(me, current));
-    const latest = await fetchRooms(id, 0);
+    redraw(planners, current.planners, () => renderPlanners(current, load));
+const latest = await fetchRooms(id, 0);
     redraw(rooms, latest, () => latest.length > 0 && section("Rooms", "", h("ul.rows", renderRoomRows(id, latest, 0))));
     return current;
   };
-  const [{ title }, contextCard, plannersCard] = [
+  const [{ title }, contextCard] = [
     await load(),
     await renderContext(id),
-    await renderPlanners(id, signal),
   ];
   poll(load, () => 4, signal);
   return [
     h("a.kicker.back", { href: "#/projects" }, "← All projects"),
     h("h1", title),
-    h(".columns", h("div", roomForm, rooms), h("aside.stack", people, contextCard, plannersCard)),
+    h(".columns", h("div", roomForm, rooms), h("aside.stack", people, contextCard, planners)),
   ];
 }
 
@@ -85,7 +88,7 @@ function renderRoomRows(id, rooms, offset) {
   return rooms.length === PAGE_SIZE ? [...rows, more] : rows;
 }
 
-/** @param {Session} me @param {Api.JoinedProject} current */
+/** @param {Session} me @param {Api.ProjectSummary} current */
 function renderMembers(me, current) {
   const leave = () =>
     openFormDialog(
@@ -97,7 +100,7 @@ function renderMembers(me, current) {
   return h(
     ".card.stack",
     h("h2.kicker", "Members"),
-    withSearch(Object.values(current.members), actions(Object.values(current.members).map(personBadge))),
+    withSearch(Object.values(current.names), actions(Object.values(current.names).map(personBadge))),
     current.invited.length > 0 && h("small", `Invited: ${formatNames(current.invited)}`),
     button("Invite people", () => openDialog("Invite people", renderInvitationLink(me, current.id, current.title))),
     h("a", { href: path`#/privacy/${current.id}` }, "What my twin may share here"),

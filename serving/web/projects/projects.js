@@ -9,9 +9,9 @@ import { slugify, splitItems } from "../lib/format.js";
 /** @param {ViewContext} context */
 export async function projectListView({ me }) {
   const mine = await get("/people/{uid}/projects", { uid: me.uid });
-  /** @param {Api.JoinedProject} project */
-  const card = ({ id, title, members }) =>
-    h("a.card.stack", { href: path`#/projects/${id}` }, h("h2", title), renderBadges(Object.values(members)));
+  /** @param {Api.ProjectSummary} project */
+  const card = ({ id, title, names }) =>
+    h("a.card.stack", { href: path`#/projects/${id}` }, h("h2", title), renderBadges(Object.values(names)));
   return [
     h("h1", "Our projects"),
     h("p.lead", "A project is a group with things to decide: a household, a team, friends planning a trip."),
@@ -39,7 +39,7 @@ function renderInvitation(me, { id, title }) {
     quietButton("Decline", () => del("/projects/{id}/members/{uid}", { id, uid: me.uid }).then(() => navigate())),
     button(
       "Join",
-      () => put("/projects/{id}/members/{uid}", { id, uid: me.uid }).then(() => navigate(path`#/sharing/${id}`)),
+      () => put("/projects/{id}/members/{uid}", { id, uid: me.uid, body: {} }).then(() => navigate(path`#/sharing/${id}`)),
       { class: "primary" },
     ),
   );
@@ -47,12 +47,12 @@ function renderInvitation(me, { id, title }) {
 
 /**
  * Create or edit a project. The local owner picks its members; anybody else invites them.
- * @param {Session} me @param {Partial<Api.JoinedProject>} project
+ * @param {Session} me @param {Partial<Api.ProjectSummary>} project
  */
-export function editProject(me, { id, title = "", members = {}, invited = [] } = {}) {
+export function editProject(me, { id, title = "", members = [], names = {}, invited = [] } = {}) {
   const next = id ? "projects" : "sharing";
   const removable =
-    id && Object.keys(members)[0] === me.uid ? Object.entries(members).map(([uid, name]) => ({ uid, name })) : [];
+    id && members[0] === me.uid ? Object.entries(names).map(([uid, name]) => ({ uid, name })) : [];
   const choices = (me.people ?? removable).filter(({ uid }) => uid !== me.uid);
   /** @param {Fields} data */
   const save = async (data) => {
@@ -60,14 +60,14 @@ export function editProject(me, { id, title = "", members = {}, invited = [] } =
     const wrong = invitees.find((each) => !/^[a-z0-9_-]{1,64}$/.test(each));
     if (wrong)
       throw fieldProblem("invited", `“${wrong}” is not an ID. Send them the link under “Invite people” instead.`);
-    const others = [...(choices.length ? data.getAll("member") : Object.keys(members)), ...invitees];
+    const others = [...(choices.length ? data.getAll("member") : members), ...invitees];
     id ??= `${slugify(data.get("title")) || "project"}-${randomId(4)}`;
     await put("/projects/{id}", { id, body: { title: data.get("title"), members: [...new Set([me.uid, ...others])] } });
     navigate(path`#/${next}/${id}`);
   };
   /** @param {Api.Person} person */
   const candidate = ({ uid, name }) =>
-    checkbox(name, { name: "member", value: uid, checked: Object.hasOwn(members, uid) });
+    checkbox(name, { name: "member", value: uid, checked: members.includes(uid) });
   openFormDialog(
     id ? "Title and members" : "New project",
     save,

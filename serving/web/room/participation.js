@@ -239,8 +239,8 @@ function renderPeople(state) {
 
 /** @param {Room} state */
 async function openAddDialog(state) {
-  const project = (await get("/people/{uid}/projects", { uid: state.me.uid })).find(({ id }) => id === state.project);
-  const others = Object.entries(project?.members ?? {}).filter(([uid]) => !state.participants.includes(uid));
+  const project = await get("/projects/{id}", { id: state.project });
+  const others = Object.entries(project.names).filter(([uid]) => !state.participants.includes(uid));
   if (!others.length) return toast("Every member takes part. Share the link to invite somebody new.");
   openFormDialog(
     "Add a member",

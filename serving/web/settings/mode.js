@@ -4,7 +4,7 @@ import { get, poll } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { JOBS } from "../lib/fallbacks.js";
 
-/** @param {Api.ModeOut} mode */
+/** @param {Api.ServerOut} server */
 function summarise({ model, abilities }) {
   if (!model) return "Offline mode: no LLM is connected";
   const results = Object.keys(JOBS).map((job) => abilities[job]);
@@ -14,7 +14,7 @@ function summarise({ model, abilities }) {
 }
 
 export async function refreshMode() {
-  const summary = summarise(await get("/mode"));
+  const summary = summarise(await get("/server"));
   redraw(document.getElementById("mode"), summary, () => [summary, " · ", h("a", { href: "#/settings" }, "Settings")]);
 }
 

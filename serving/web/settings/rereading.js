@@ -12,7 +12,7 @@ import { actions, button } from "../lib/widgets.js";
 export async function renderRereading(me, signal) {
   const card = h(".card.stack");
   /** @param {boolean} running */
-  const setRunning = (running) => (running ? post : del)("/people/{uid}/rereading", { uid: me.uid }).then(load);
+  const setRunning = (running) => put("/people/{uid}/rereading", { uid: me.uid, body: { running } }).then(load);
   /** @type {Api.RereadingOut} */
   let state;
   let wasShown = false;

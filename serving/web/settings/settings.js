@@ -39,7 +39,7 @@ export async function settingsView({ me, signal }) {
   let controller;
   const load = async () => {
     const [{ model, abilities }, llm] = await Promise.all([
-      get("/mode"),
+      get("/server"),
       canEdit && get("/settings/llm"),
       refreshMode(),
     ]);

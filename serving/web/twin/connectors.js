@@ -48,7 +48,6 @@ const PENDING_CONSENT = "google-consent";
 const getRedirectUri = () => location.origin + location.pathname;
 
 /**
- * `connectors` is the response of GET /people/{uid}/connectors.
  * @param {Session} me @param {Api.ConnectorOut[]} connectors @param {Action} reload
  */
 export const renderConnectors = (me, connectors, reload) =>
@@ -153,16 +152,16 @@ function openCalendarDialog(me, kind, reload) {
 function openGoogleDialog(me) {
   /** @param {Fields} data */
   const start = async (data) => {
-    const { url, ticket } = await post("/people/{uid}/google-consent", {
+    const name = data.get("calendar").trim() || "primary";
+const { url, ticket } = await post("/people/{uid}/google-consent", {
       uid: me.uid,
       body: {
         redirect_uri: getRedirectUri(),
-        calendar: data.get("calendar").trim() || "primary",
       },
     });
     sessionStorage.setItem(
       PENDING_CONSENT,
-      JSON.stringify({ uid: me.uid, ticket, state: new URL(url).searchParams.get("state") }),
+      JSON.stringify({ uid: me.uid, name, ticket, state: new URL(url).searchParams.get("state") }),
     );
     location.assign(url);
   };
@@ -178,12 +177,13 @@ function openGoogleDialog(me) {
 /** If this tab is returning from Google, connect the calendar. Any other `state` is left to the sign-in. */
 export async function completeGoogleConsent() {
   const params = new URLSearchParams(location.search);
-  const { uid, ticket, state } = JSON.parse(sessionStorage.getItem(PENDING_CONSENT)) ?? {};
+  const { uid, name, ticket, state } = JSON.parse(sessionStorage.getItem(PENDING_CONSENT)) ?? {};
   if (params.get("state") !== state) return;
   sessionStorage.removeItem(PENDING_CONSENT);
   history.replaceState(null, "", `${getRedirectUri()}#/sources`);
   if (!params.has("code"))
     throw new Problem({ detail: "The calendar was not connected, because access was not allowed." });
-  await put("/people/{uid}/google-consent", { uid, body: { ticket, state, code: params.get("code") } });
+  const consent = { ticket, state, code: params.get("code") };
+await put("/people/{uid}/sources/{kind}/{name}", { uid, kind: "google_calendar", name, body: { consent } });
   toast("Google Calendar is connected.");
 }

@@ -40,8 +40,7 @@ export async function editEntry(me, entry, onSaved) {
   };
   const save = async () => {
     const body = { value: editor.read(), ...validity.read() };
-    if (entry) await put("/twin/{uid}/profile/entries/{entry}", { uid: me.uid, entry: entry.id, body });
-    else await post("/twin/{uid}/profile/entries", { uid: me.uid, body: { entries: [body] } });
+     await post("/twin/{uid}/profile/entries", { uid: me.uid, body: { entries: [body], replaces: entry?.id } });
     toast("Saved.");
     await onSaved();
   };

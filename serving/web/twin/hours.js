@@ -36,9 +36,7 @@ export function editHours(me, entries, onSaved) {
     const value = { type: "availability", routine, state, recurrences: [recurrence] };
     if (!state)
       return id && patch("/twin/{uid}/profile/{entry}", { uid: me.uid, entry: id, body: { change: "not_any_more" } });
-    return id
-      ? put("/twin/{uid}/profile/entries/{entry}", { uid: me.uid, entry: id, body: { value } })
-      : post("/twin/{uid}/profile/entries", { uid: me.uid, body: { entries: [{ value }] } });
+    return post("/twin/{uid}/profile/entries", { uid: me.uid, body: { entries: [{ value }], replaces: id } });
   };
   /** @param {Fields} data */
   const save = async (data) => {

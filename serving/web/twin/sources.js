@@ -56,9 +56,9 @@ export async function sourcesView({ me, id, signal }) {
       uploads.length === PAGE_SIZE && h("a", { href: `#/sources/${offset + PAGE_SIZE}` }, "Older files"),
     ]);
   };
-  const [projects, connectors, rereading] = await Promise.all([
+  const [projects, { connectors }, rereading] = await Promise.all([
     get("/people/{uid}/projects", { uid: me.uid }),
-    get("/people/{uid}/connectors", { uid: me.uid }),
+    get("/people/{uid}/ingestion", { uid: me.uid }),
     renderRereading(me, signal),
     load(),
   ]);
@@ -81,7 +81,7 @@ export async function sourcesView({ me, id, signal }) {
   ];
 }
 
-/** @param {Session} me @param {Api.JoinedProject[]} projects @param {Action} reload */
+/** @param {Session} me @param {Api.ProjectSummary[]} projects @param {Action} reload */
 function renderDropZone(me, projects, reload) {
   const audience = select("project", [
     ["", "My twin only"],

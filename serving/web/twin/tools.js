@@ -40,7 +40,7 @@ export const listProjects = (me) => get("/people/{uid}/projects", { uid: me.uid 
 
 /**
  * The latest rooms of these projects, newest first.
- * @param {Api.JoinedProject[]} projects
+ * @param {Api.ProjectSummary[]} projects
  */
 async function listRooms(projects) {
   const rooms = await Promise.all(projects.map(({ id }) => get("/projects/{id}/rooms", { id, limit: 10 })));
@@ -50,7 +50,7 @@ async function listRooms(projects) {
     .sort((a, b) => Date.parse(b.asked_at) - Date.parse(a.asked_at));
 }
 
-/** @param {Api.JoinedProject[]} projects */
+/** @param {Api.ProjectSummary[]} projects */
 export const projectField = (projects) =>
   projects.length > 0 &&
   field(
@@ -113,7 +113,7 @@ const vote = (me, run) =>
 
 /** @param {Session} me @param {RunTool} run */
 async function askGroup(me, run) {
-  const groups = (await listProjects(me)).filter(({ members }) => Object.keys(members).length > 1);
+  const groups = (await listProjects(me)).filter(({ members }) => members.length > 1);
   if (!groups.length) return showMissing("Ask a group", "You are not in a group yet. Start one and invite people.");
   openFormDialog(
     "Ask a group",

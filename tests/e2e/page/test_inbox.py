@@ -19,7 +19,7 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
 ) -> None:
     people, page = [client.create_person(uid) for uid in ("isolde", "joren")], tab.page
     client.create_project("page-inbox", *people)
-    assert_problem(client.http.put("/people/isolde/email", json={"address": f"{ADDRESS}, eve@example.org"}), 422)
+    assert_problem(client.http.patch("/people/isolde/email", json={"address": f"{ADDRESS}, eve@example.org"}), 422)
     page.goto(server.url)
     page.evaluate("sessionStorage.setItem('person', 'isolde')")
     page.goto(f"{server.url}/#/inbox")
@@ -53,10 +53,10 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
 
     page.evaluate("sessionStorage.clear()")
     page.goto(link := find_link(message, "unsubscribe"))
-    assert client.api.get_email_settings("isolde").kinds == ["question", "deadline", "decided", "changed"]
+    assert client.api.get_person("isolde").email.kinds == ["question", "deadline", "decided", "changed"]
     tab.press("Unsubscribe")
     tab.expect_text("You are unsubscribed.")
-    assert client.api.get_email_settings("isolde").kinds == []
+    assert client.api.get_person("isolde").email.kinds == []
     assert client.http.post(link, data={"List-Unsubscribe": "One-Click"}).status_code == 204
 
     export = zipfile.ZipFile(io.BytesIO(client.http.get("/people/isolde/export").content))

@@ -217,8 +217,8 @@ class Organiser:
         self.token = to_body(self.link["url"])
 
     def invite(self, friend: httpx.Client, name: str, token: dict[str, str] | None = None) -> str:
-        uid = friend.post("/auth/register", json=self.token | {"name": name}).json()["uid"]
-        friend.post(f"/people/{uid}/invitations", json=token or self.token).raise_for_status()
+        uid = friend.post("/auth/session", json={"link": "invitation"} | self.token | {"name": name}).json()["uid"]
+        friend.put(f"{self.project}/members/{uid}", json=token or self.token).raise_for_status()
         return uid
 
 
@@ -230,7 +230,11 @@ def ana(shared: RunningServer, visit: Visitors) -> Organiser:
 def test_invitation_never_opens_an_existing_twin(ana: Organiser, visit: Visitors) -> None:
     assert_problem((eve := visit()).get(ana.room), 401)
     assert_problem(eve.post("/auth/session", json=ana.token | {"person": ana.uid}), 404)
+    claimed = ana.token | {"link": "invitation", "person": ana.uid, "name": "Ana"}
+    assert visit().post("/auth/session", json=claimed).json()["uid"] != ana.uid
     uid = ana.invite(eve, ana.uid)
+    ana.http.put(f"{ana.project}-other", json={"title": "Other", "members": [ana.uid]}).raise_for_status()
+    assert_problem(eve.put(f"{ana.project}-other/members/{uid}", json=ana.token), 404)
     assert_problem(eve.get(f"/twin/{ana.uid}/profile"), 403)
     assert_problem(eve.delete(f"{ana.room}/participants/{ana.uid}"), 403)
     own = to_body(eve.post(f"/people/{uid}/sign-in-links").json()["url"])
@@ -245,7 +249,9 @@ def test_links_end_by_expiry_revocation_and_their_creator_leaving(ana: Organiser
     ben.delete(f"{ana.project}/members/{uid}").raise_for_status()
     ana.http.delete(f"{ana.project}/links/{ana.link['id']}").raise_for_status()
     for link in (ana.link, bens, expired):
-        assert_problem(visit().post("/auth/register", json=to_body(link["url"]) | {"name": "Eve"}), 404)
+        assert_problem(
+            visit().post("/auth/session", json={"link": "invitation"} | to_body(link["url"]) | {"name": "Eve"}), 404
+        )
 
 
 def test_cookie_needs_the_csrf_header_and_ends_at_sign_out(
@@ -257,7 +263,7 @@ def test_cookie_needs_the_csrf_header_and_ends_at_sign_out(
     thief.cookies = phone.cookies
     del thief.headers["X-Requested-With"]
     assert_problem(thief.post(f"{ana.room}/cancel"), 403)
-    phone.delete(f"/people/{ana.uid}/browser-sessions").raise_for_status()
+    phone.delete("/auth/session?others=true").raise_for_status()
     assert [each.get("/me").status_code for each in (ana.http, thief)] == [401, 200]
     phone.delete("/auth/session").raise_for_status()
     assert_problem(thief.get("/me"), 401)
@@ -270,7 +276,7 @@ def test_signed_out_browser_cannot_return_with_its_own_link(ana: Organiser, visi
     links, stolen = f"/people/{ana.uid}/sign-in-links", visit()
     stolen.post("/auth/session", json=to_body(ana.http.post(links).json()["url"])).raise_for_status()
     spare = to_body(stolen.post(links).json()["url"])
-    ana.http.delete(f"/people/{ana.uid}/browser-sessions").raise_for_status()
+    ana.http.delete("/auth/session?others=true").raise_for_status()
     assert_problem(stolen.post("/auth/session", json=spare), 404)
 
 
@@ -295,7 +301,7 @@ def test_new_member_gets_a_seat_by_voting_until_removed(ana: Organiser, visit: V
     assert gran.get(ana.room).json()["participants"] == [ana.uid, uid]
     ana.http.delete(f"{ana.room}/participants/{uid}").raise_for_status()
     assert_problem(gran.put(f"{ana.room}/participants/{uid}"), 403)
-    assert_problem(gran.post(f"/people/{uid}/invitations", json=ana.token), 409)
+    assert_problem(gran.put(f"{ana.project}/members/{uid}", json=ana.token), 409)
 
 
 def test_erased_joiner_leaves_no_name_and_no_session(ana: Organiser, visit: Visitors) -> None:

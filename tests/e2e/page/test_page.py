@@ -131,12 +131,12 @@ def admit_and_remove_planner(deployment: Deployment, tab: Tab) -> None:
     tab.type("Planner ID", planner)
     tab.press("Admit")
     expect(tab.item(planner)).to_contain_text("Admitted by ana")
-    assert [each.id for each in ana.list_planners(ana.get_me().projects[0])] == [planner]
+    assert [each.id for each in ana.get_project(ana.get_me().projects[0]).planners] == [planner]
     tab.check_layout("planners")
     tab.press("Remove", tab.item(planner))
     tab.press("Remove planner")
     expect(tab.item(planner)).to_have_count(0)
-    assert ana.list_planners(ana.get_me().projects[0]) == []
+    assert ana.get_project(ana.get_me().projects[0]).planners == []
 
 
 def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
