@@ -43,6 +43,7 @@ def create_app(settings: Settings) -> FastAPI:
         title="Parley",
         version="0.1.0",
         description="Digital twins that negotiate for the people they represent.",
+        openapi_tags=[{"name": "core", "description": "Start here: enough for a complete front end."}],
         lifespan=lifespan,
         middleware=[
             Middleware(MetricsMiddleware, requests),

@@ -16,7 +16,7 @@ from pydantic_core import PydanticSerializationError, from_json, to_json
 
 from memory.postgres import SQL, Connection, Postgres
 from parley.batching import Batcher
-from parley.errors import Fenced, RequestError, SyncError
+from parley.errors import Fenced, RequestError
 from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported

@@ -30,6 +30,18 @@ class AccessNeed(Model):
     need: Literal["step_free", "limited_walking", "hearing", "vision", "quiet", "assistance_animal"]
 
 
+class AccountOut(Model):
+    """A person, with what only they may see."""
+
+    name: str
+    aliases: list[str] = Field(default_factory=list)
+    timezone: str = "UTC"
+    """IANA time zone, used for times that have none in the person's files."""
+    uid: str
+    email: EmailSettingsOut
+    usage: ModelUsage
+
+
 class ActionOut(Model):
     """A recorded action."""
 
@@ -332,12 +344,6 @@ class Conditional(Model):
     needs: Literal["lift", "lodging", "childcare", "equipment", "other"] | None = None
 
 
-class ConfidentialProjects(Model):
-    """The projects in whose rooms a person's confidential entries may count."""
-
-    projects: list[str]
-
-
 class ConnectionOut(Model):
     """A connected source and its polling status. Credentials are never included."""
 
@@ -386,7 +392,7 @@ class CorrectionOut(Model):
 
 
 class DeadLetterOut(Model):
-    """A job that failed permanently. POST /dead-letters/{id}/redrive queues it again."""
+    """A job that failed permanently. POST /dead-letters/redrive queues it again."""
 
     id: str
     person: str | None
@@ -410,11 +416,12 @@ class Diet(Model):
     excludes: list[str] = Field(default_factory=list)
 
 
-class DisclosureOverview(Model):
-    """A person's settings for one project, and what follows from them for each current entry and choice."""
+class DisclosureOut(Model):
+    """A person's settings for a project, and each entry's level. If `trusted`, private entries count there."""
 
     settings: parley.disclosure.DisclosureSettings
     entries: list[EntryDisclosure]
+    trusted: bool
 
 
 class EmailSettingsOut(Model):
@@ -569,7 +576,7 @@ class FileStatus(Model):
     progress: ImportProgress | None = None
     """Set while a parsed file is being imported."""
     not_sent: int = 0
-    """Older messages that the LLM has not read. POST /people/{uid}/rereading sends them."""
+    """Older messages that the LLM has not read. PUT /people/{uid}/rereading sends them."""
 
 
 class FindingOut(Model):
@@ -602,6 +609,14 @@ class GoldenFactResult(Model):
     answer: str
     abstained: bool
     """The answer cites none of the person's own words."""
+
+
+class GoogleCodeIn(Model):
+    """The ticket, and the parameters that Google added to the redirect URI."""
+
+    ticket: str
+    state: str
+    code: str
 
 
 class GoogleConsentOut(Model):
@@ -678,6 +693,7 @@ class IngestionOut(Model):
     person: str
     sources: dict[str, SourceCounts]
     connections: list[ConnectionOut]
+    connectors: list[ConnectorOut]
     names_waiting: int
     dead_letters: int
 
@@ -728,19 +744,8 @@ class JobsOut(Model):
     later: int
     running: int
     dead_letters: int
-
-
-class JoinedProject(Model):
-    """A project as one of its members sees it."""
-
-    id: str
-    title: str
-    members: dict[str, str]
-    """Names by UID, in the order in which they joined."""
-    invited: list[str]
-    """Pending invitations. Omit one in a PUT of the project to withdraw it."""
-    confided: bool
-    """Whether the person's confidential entries count in its rooms."""
+    reconciliations: list[ReconciliationReport]
+    """The latest comparison of each person's projections with their journal."""
 
 
 class KnowledgeInput(Model):
@@ -853,15 +858,6 @@ class MemberBrief(Model):
     wants: list[BriefEntry] = Field(default_factory=list)
     available: bool = True
     fallback: parley.fallback.Fallback | None = None
-
-
-class ModeOut(Model):
-    """Whether an LLM is in use."""
-
-    model: str | None
-    """Null in offline mode."""
-    abilities: dict[str, bool]
-    """Whether it passed the ability test of each tested job."""
 
 
 class ModelUsage(Model):
@@ -1257,6 +1253,22 @@ class ProfileStats(Model):
     """Total events in the person's journal."""
 
 
+class ProjectDetails(Model):
+    """A project with the programs that it lets in."""
+
+    id: str
+    title: str
+    members: list[str]
+    """In the order in which they joined."""
+    invited: list[str] = Field(default_factory=list)
+    """Pending invitations, shown to members. Omit one in a PUT to withdraw it."""
+    names: dict[str, str]
+    """The members' names by UID."""
+    planners: list[Planner]
+    webhooks: list[Webhook]
+    """Without the paths of their URLs, which may be secret."""
+
+
 class ProjectNote(Model):
     """An entry of a project's context, which all members can read."""
 
@@ -1278,11 +1290,25 @@ class ProjectNote(Model):
 class ProjectOut(Model):
     """A stored project."""
 
+    id: str
     title: str
     members: list[str]
-    id: str
+    """In the order in which they joined."""
     invited: list[str] = Field(default_factory=list)
-    """People who have not accepted their invitation yet."""
+    """Pending invitations, shown to members. Omit one in a PUT to withdraw it."""
+
+
+class ProjectSummary(Model):
+    """A project in a list."""
+
+    id: str
+    title: str
+    members: list[str]
+    """In the order in which they joined."""
+    invited: list[str] = Field(default_factory=list)
+    """Pending invitations, shown to members. Omit one in a PUT to withdraw it."""
+    names: dict[str, str]
+    """The members' names by UID."""
 
 
 class ProjectionCounts(Model):
@@ -1565,6 +1591,18 @@ class ScannableLink(Model):
     qr_code: str
 
 
+class ServerOut(Model):
+    """What a client needs to know about this server before anybody signs in."""
+
+    auth: AuthSettingsOut
+    model: str | None
+    """The LLM in use. Null in offline mode."""
+    abilities: dict[str, bool]
+    """Whether it passed the ability test of each tested job."""
+    voting_rules: dict[str, str]
+    """Labels by name, including those of the operator's plugins."""
+
+
 class SignInChoices(Model):
     """The people whom a sign-in link can sign in: names by UID."""
 
@@ -1725,7 +1763,7 @@ class TwinQuestion(Model):
 
     id: str
     text: str
-    answers: list[str]
+    answers: list[Literal["yes", "pass", "no"]]
     """The allowed answers. Empty for a free-text question."""
     decisions: int
     """Number of open decisions that include this option."""

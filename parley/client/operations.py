@@ -36,17 +36,13 @@ class Operations:
     def get_calendar_feed(self, secret: str) -> str:
         """Get a person's current decisions as iCalendar. The secret in the URL replaces the token."""
 
-    @operation("GET", "/auth")
-    def get_auth_settings(self) -> models.AuthSettingsOut:
-        """Get whether sign-in is required, and which issuer to use. It also renews a session cookie."""
+    @operation("GET", "/server")
+    def get_server(self) -> models.ServerOut:
+        """Get how to sign in, the LLM in use and the voting rules. It also renews a session cookie."""
 
     @operation("GET", "/me")
     def get_me(self) -> models.CallerOut:
         """Get your identity, roles, projects and invitations."""
-
-    @operation("POST", "/auth/register")
-    def register(self, *, token: str, name: str, timezone: str = NOT_GIVEN) -> models.Person:
-        """Create a new person with an invitation link, whatever their name, and set their cookie."""
 
     @operation("POST", "/auth/session/preview")
     def preview_sign_in(self, *, token: str) -> models.SignInChoices:
@@ -54,17 +50,19 @@ class Operations:
 
     @operation("POST", "/auth/session")
     def sign_in(
-        self, *, token: str, person: str | None = NOT_GIVEN, name: str | None = NOT_GIVEN, timezone: str = NOT_GIVEN
+        self,
+        *,
+        token: str,
+        link: Literal["sign_in", "invitation"] = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+        name: str | None = NOT_GIVEN,
+        timezone: str = NOT_GIVEN,
     ) -> models.Person:
-        """Use a sign-in link, and set the cookie."""
+        """Use a link, and set the cookie. An invitation link always creates a new person."""
 
-    @operation("DELETE", "/auth/session")
-    def sign_out(self) -> None:
-        """End this browser's session."""
-
-    @operation("DELETE", "/people/{uid}/browser-sessions")
-    def sign_out_elsewhere(self, uid: str) -> None:
-        """End your sessions in all other browsers."""
+    @operation("DELETE", "/auth/session", query=["others"])
+    def sign_out(self, *, others: bool = NOT_GIVEN) -> None:
+        """End this browser's session or, with `others`, your sessions in all other browsers."""
 
     @operation("POST", "/people/{uid}/sign-in-links")
     def create_sign_in_link(self, uid: str) -> models.ScannableLink:
@@ -94,38 +92,31 @@ class Operations:
     def preview_invitation(self, *, token: str) -> models.InvitationOut:
         """Show what a link invites to. If you are signed in, your twin fills in the ballot for you alone."""
 
-    @operation("POST", "/people/{uid}/invitations")
-    def accept_invitation(self, uid: str, *, token: str) -> None:
-        """Join the project of a link, and take a seat in its room. Safe to repeat."""
-
     @operation("PUT", "/people/{uid}")
     def put_person(
         self, uid: str, *, name: str, aliases: Sequence[str] = NOT_GIVEN, timezone: str = NOT_GIVEN
     ) -> models.PersonOut:
         """Create a person, or update their name, aliases and time zone."""
 
+    @operation("GET", "/people/{uid}")
+    def get_person(self, uid: str) -> models.AccountOut:
+        """Get a person's name, aliases, time zone, e-mail settings and LLM usage."""
+
     @operation("DELETE", "/people/{uid}")
     def erase_person(self, uid: str) -> models.ErasureReceipt:
         """Erase a person permanently. Rooms keep their verdicts, with the person under a pseudonym."""
 
-    @operation("GET", "/people/{uid}")
-    def get_person(self, uid: str) -> models.Person:
-        """Get a person's name, aliases and time zone."""
+    @operation("GET", "/projects/{id}")
+    def get_project(self, id: str) -> models.ProjectDetails:
+        """Get a project's members, its admitted planners, and its webhooks with their delivery status."""
 
-    @operation("PUT", "/people/{uid}/confidences")
-    def set_confidential_projects(self, uid: str, *, projects: Sequence[str]) -> models.ConfidentialProjects:
-        """Set the projects in whose rooms a person's confidential entries count. The default is none.
+    @operation("PUT", "/projects/{id}")
+    def put_project(self, id: str, *, title: str, members: Sequence[str]) -> models.ProjectOut:
+        """Create a project, or update its title and members.
 
-        Rooms in which this changes the twin's position are recounted.
+        A signed-in caller can only invite others, who join with PUT /projects/{id}/members/{uid}. The local
+        owner adds existing people directly.
         """
-
-    @operation("GET", "/people/{uid}/usage")
-    def get_usage(self, uid: str) -> models.ModelUsage:
-        """Get a person's LLM usage for files, chat and rooms, and their remaining budget."""
-
-    @operation("GET", "/projects/{id}/planners")
-    def list_planners(self, id: str) -> list[models.Planner]:
-        """List the planners that the project has admitted."""
 
     @operation("PUT", "/projects/{id}/planners/{planner}")
     def admit_planner(self, id: str, planner: str) -> models.Planner:
@@ -139,17 +130,12 @@ class Operations:
     def remove_planner(self, id: str, planner: str) -> None:
         """Remove a planner and its webhooks, and end its streams. The rooms that it opened remain."""
 
-    @operation("PUT", "/projects/{id}")
-    def put_project(self, id: str, *, title: str, members: Sequence[str]) -> models.ProjectOut:
-        """Create a project, or update its title and members.
-
-        A signed-in caller can only invite others, who join with PUT /projects/{id}/members/{uid}. The local
-        owner adds existing people directly.
-        """
-
     @operation("PUT", "/projects/{id}/members/{uid}")
-    def join_project(self, id: str, uid: str) -> None:
-        """Accept an invitation. Members and planners can then ask your twin and include it in rooms."""
+    def join_project(self, id: str, uid: str, *, token: str | None = NOT_GIVEN) -> None:
+        """Accept an invitation. Members and planners can then ask your twin and include it in rooms.
+
+        A link to a room also gives you a seat in it. Safe to repeat.
+        """
 
     @operation("DELETE", "/projects/{id}/members/{uid}")
     def leave_project(self, id: str, uid: str) -> None:
@@ -180,13 +166,12 @@ class Operations:
     ) -> list[models.ProjectNote]:
         """List a project's notes and typed entries, newest first. Shared documents are excluded."""
 
-    @operation("DELETE", "/projects/{id}/context")
-    def erase_all_context(self, id: str) -> models.ErasureReceipt:
-        """Erase all of a project's entries, including their quotes in rooms, recommendations and answers."""
-
     @operation("DELETE", "/projects/{id}/context/{note}")
     def erase_context(self, id: str, note: str) -> models.ErasureReceipt:
-        """Erase one entry with the earlier versions that it superseded, and recount the project's open rooms."""
+        """Erase one entry with the earlier versions that it superseded, and recount the project's open rooms.
+
+        The `note` "all" erases every entry. Their quotes in rooms, recommendations and answers are erased too.
+        """
 
     @operation("POST", "/upload", query=["dry_run"], files=["files"])
     def upload(
@@ -207,34 +192,39 @@ class Operations:
 
     @operation("GET", "/people/{uid}/ingestion")
     def get_ingestion_status(self, uid: str) -> models.IngestionOut:
-        """Get a person's ingestion progress by source."""
+        """Get a person's ingestion progress, their connected sources and the available connectors."""
 
     @operation("GET", "/ingestion")
     def get_job_counts(self) -> models.JobsOut:
-        """Get the number of jobs in the queue, by state."""
+        """Get the number of jobs in the queue by state, and the results of the latest reconciliation."""
 
     @operation("POST", "/ingestion/{task}")
     def run_task(self, task: str) -> models.JobsOut:
         """Queue a periodic task now: `trim`, `summarise`, `find_names` or `reconcile`."""
 
-    @operation("GET", "/dead-letters", query=["person"])
-    def list_dead_letters(self, *, person: str | None = NOT_GIVEN) -> list[models.DeadLetterOut]:
+    @operation("GET", "/dead-letters", query=["person", "limit", "offset"])
+    def list_dead_letters(
+        self, *, person: str | None = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[models.DeadLetterOut]:
         """List permanently failed jobs, oldest first.
 
         Operators see the codes, but not the names and reasons, which may quote personal data.
         """
 
-    @operation("POST", "/dead-letters/{id}/redrive")
-    def redrive(self, id: str) -> models.RedriveOut:
-        """Queue a dead-lettered job again."""
-
-    @operation("POST", "/dead-letters/redrive", query=["person"])
-    def redrive_all(self, *, person: str | None = NOT_GIVEN) -> models.RedriveOut:
-        """Queue all dead-lettered jobs again, or only one person's."""
+    @operation("POST", "/dead-letters/redrive", query=["id", "person"])
+    def redrive(self, *, id: str | None = NOT_GIVEN, person: str | None = NOT_GIVEN) -> models.RedriveOut:
+        """Queue dead-lettered jobs again: the one with this `id`, or else one person's, or else all."""
 
     @operation("PUT", "/people/{uid}/sources/{kind}/{name}")
     def connect(
-        self, uid: str, kind: str, name: str, *, wanted: Mapping[str, Any] = NOT_GIVEN, every_s: int | None = NOT_GIVEN
+        self,
+        uid: str,
+        kind: str,
+        name: str,
+        *,
+        wanted: Mapping[str, Any] = NOT_GIVEN,
+        every_s: int | None = NOT_GIVEN,
+        consent: models.GoogleCodeIn | None = NOT_GIVEN,
     ) -> models.ConnectionOut:
         """Connect a remote source. It is fetched now, and then periodically if its kind is polled.
 
@@ -253,23 +243,13 @@ class Operations:
         With `erase=true` the data is erased too, even if the source was disconnected earlier.
         """
 
-    @operation("GET", "/people/{uid}/connectors")
-    def list_connectors(self, uid: str) -> list[models.ConnectorOut]:
-        """List the kinds of source that a person can connect, and what the server lacks for each."""
-
     @operation("POST", "/people/{uid}/google-consent")
-    def start_google_consent(
-        self, uid: str, *, redirect_uri: str, calendar: str = NOT_GIVEN
-    ) -> models.GoogleConsentOut:
-        """Get the URL at which a person allows read access to their Google Calendar."""
+    def start_google_consent(self, uid: str, *, redirect_uri: str) -> models.GoogleConsentOut:
+        """Get the URL at which a person allows read access to their Google Calendar.
 
-    @operation("PUT", "/people/{uid}/google-consent")
-    def complete_google_consent(self, uid: str, *, ticket: str, state: str, code: str) -> models.ConnectionOut:
-        """Redeem Google's authorization code and connect the calendar. Tokens never leave the server."""
-
-    @operation("GET", "/mode")
-    def get_mode(self) -> models.ModeOut:
-        """Get the name of the LLM in use, and which jobs it can do."""
+        When they return, send `consent` to PUT /people/{uid}/sources/google_calendar/primary, or another
+        calendar ID.
+        """
 
     @operation("GET", "/settings/llm")
     def get_llm(self) -> models.LlmOut:
@@ -299,13 +279,12 @@ class Operations:
     def get_rereading(self, uid: str) -> models.RereadingOut:
         """Get the cost and progress of reading offline imports again. This sends nothing to the LLM."""
 
-    @operation("POST", "/people/{uid}/rereading")
-    def start_rereading(self, uid: str) -> models.RereadingOut:
-        """Start or continue reading offline imports with the LLM. Corrections stay, and nothing forgotten returns."""
+    @operation("PUT", "/people/{uid}/rereading")
+    def set_rereading(self, uid: str, *, running: bool) -> models.RereadingOut:
+        """Start, continue or pause reading offline imports with the LLM.
 
-    @operation("DELETE", "/people/{uid}/rereading")
-    def pause_rereading(self, uid: str) -> None:
-        """Pause after the current document or batch of messages."""
+        Corrections stay, and nothing forgotten returns.
+        """
 
     @operation("POST", "/twin/{uid}/chat", query=["stream"], fixed={"stream": False})
     def chat(
@@ -313,7 +292,7 @@ class Operations:
         uid: str,
         *,
         message: str,
-        session_id: str,
+        session_id: str = NOT_GIVEN,
         message_id: str | None = NOT_GIVEN,
         asker: str | None = NOT_GIVEN,
         project: str | None = NOT_GIVEN,
@@ -332,7 +311,7 @@ class Operations:
         uid: str,
         *,
         message: str,
-        session_id: str,
+        session_id: str = NOT_GIVEN,
         message_id: str | None = NOT_GIVEN,
         asker: str | None = NOT_GIVEN,
         project: str | None = NOT_GIVEN,
@@ -350,39 +329,10 @@ class Operations:
         """Get a twin's profile entries with their evidence, its writing style and its accuracy."""
 
     @operation("POST", "/twin/{uid}/profile/entries")
-    def add_entries(self, uid: str, *, entries: Sequence[models.EntryIn]) -> models.EntriesOut:
+    def add_entries(
+        self, uid: str, *, entries: Sequence[models.EntryIn], replaces: str | None = NOT_GIVEN
+    ) -> models.EntriesOut:
         """Add confirmed entries atomically. Each replaces any entry about the same thing. Safe to retry."""
-
-    @operation("PUT", "/twin/{uid}/profile/entries/{entry}")
-    def replace_entry(
-        self,
-        uid: str,
-        entry: str,
-        *,
-        value: models.Allergy
-        | models.Diet
-        | models.AccessNeed
-        | models.Availability
-        | models.PriceLimitInput
-        | models.Capacity
-        | models.Skill
-        | models.Preference
-        | models.Opinion
-        | models.Relationship
-        | models.Conditional
-        | models.TextConstraint
-        | models.PersonalFact
-        | models.KnowledgeInput
-        | models.Offer,
-        valid_from: datetime | None = NOT_GIVEN,
-        valid_until: datetime | None = NOT_GIVEN,
-        private: bool | None = NOT_GIVEN,
-    ) -> models.ProfileEntryOut:
-        """Replace an entry with a confirmed one under a new ID, keeping the history. Safe to retry."""
-
-    @operation("DELETE", "/twin/{uid}/profile/entries/{entry}")
-    def remove_entry(self, uid: str, entry: str) -> models.CorrectionOut:
-        """Remove an entry and its repetitions. To erase it from the journal too, delete the memory."""
 
     @operation("PATCH", "/twin/{uid}/profile/{entry}")
     def correct_entry(
@@ -393,10 +343,6 @@ class Operations:
         change: Literal["confirm", "not_me", "not_any_more", "stronger", "weaker", "private", "not_private"],
     ) -> models.CorrectionOut:
         """Correct an entry and its repetitions. Answers change at once, and affected rooms are recounted."""
-
-    @operation("DELETE", "/twin/{uid}/profile/{entry}")
-    def delete_entry(self, uid: str, entry: str) -> models.CorrectionOut:
-        """Mark an entry as never true. The file or message that it came from is kept."""
 
     @operation("POST", "/twin/{uid}/ratings")
     def rate_answer(
@@ -521,10 +467,6 @@ class Operations:
         deadline_s: float | None = NOT_GIVEN,
     ) -> models.Understanding:
         """Show how a question would be understood, without opening a room or asking any twin."""
-
-    @operation("GET", "/voting-rules")
-    def list_voting_rules(self) -> dict[str, str]:
-        """List the voting rules that a room can use, as labels by name. They include the operator's plugins."""
 
     @operation("GET", "/rooms/{id}", query=["as_of", "person", "all_ballots"])
     def get_room(
@@ -672,16 +614,16 @@ class Operations:
     def get_plan(self, id: str, *, wait_s: float = NOT_GIVEN, person: str | None = NOT_GIVEN) -> models.PlanReview:
         """Get each twin's response to a plan, its objections and the changes that it asks for."""
 
-    @operation("GET", "/proposals/open")
-    def list_open_proposals(self) -> list[models.OpenProposal]:
-        """List your projects' proposals that have no verdict, oldest first."""
+    @operation("GET", "/proposals/open", query=["project"])
+    def list_open_proposals(self, *, project: str | None = NOT_GIVEN) -> list[models.OpenProposal]:
+        """List the proposals that have no verdict, oldest first: in all your projects or in one."""
 
     @operation("GET", "/proposals/{pid}/status", query=["as_of"])
     def get_proposal_status(self, pid: str, *, as_of: datetime | None = NOT_GIVEN) -> models.ProposalStatus:
         """Get a proposal's outcome, version, and visible votes and moves, now or at an earlier time."""
 
     @operation("GET", "/people/{uid}/projects/{id}/disclosure")
-    def get_disclosure(self, uid: str, id: str) -> models.DisclosureOverview:
+    def get_disclosure(self, uid: str, id: str) -> models.DisclosureOut:
         """Get a person's disclosure settings for a project, and the resulting level of each entry."""
 
     @operation("PATCH", "/people/{uid}/projects/{id}/disclosure")
@@ -693,7 +635,8 @@ class Operations:
         open_ballot: bool | None = NOT_GIVEN,
         categories: Mapping[str, Literal["named", "counts", "unused"]] = NOT_GIVEN,
         entries: Mapping[str, Literal["named", "counts", "unused"] | None] = NOT_GIVEN,
-    ) -> models.DisclosureOverview:
+        trusted: bool | None = NOT_GIVEN,
+    ) -> models.DisclosureOut:
         """Set what a twin may name and use in a project's rooms.
 
         By default the ballot is secret, and entries count but are never named. Withdrawing a permission also
@@ -704,8 +647,10 @@ class Operations:
     def list_own_reasons(self, uid: str, id: str) -> list[models.OwnStance]:
         """List your twin's score for each candidate, with its evidence. Nobody else can read this."""
 
-    @operation("GET", "/people/{uid}/disclosures", query=["limit"])
-    def list_disclosures(self, uid: str, *, limit: int = NOT_GIVEN) -> list[models.LoggedDisclosure]:
+    @operation("GET", "/people/{uid}/disclosures", query=["limit", "offset"])
+    def list_disclosures(
+        self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[models.LoggedDisclosure]:
         """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
 
     @operation("GET", "/people/{uid}/notices")
@@ -723,9 +668,9 @@ class Operations:
         Nothing imported is shared with a project, and sources must be reconnected.
         """
 
-    @operation("GET", "/twin/{uid}/memories", query=["about", "limit"])
+    @operation("GET", "/twin/{uid}/memories", query=["about", "limit", "offset"])
     def list_memories(
-        self, uid: str, *, about: str = NOT_GIVEN, limit: int = NOT_GIVEN
+        self, uid: str, *, about: str = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
     ) -> list[parley.records.Evidence]:
         """List or search a twin's memories, with the IDs needed to erase them."""
 
@@ -738,7 +683,7 @@ class Operations:
         """List everybody on the server."""
 
     @operation("GET", "/people/{uid}/projects")
-    def list_projects(self, uid: str) -> list[models.JoinedProject]:
+    def list_projects(self, uid: str) -> list[models.ProjectSummary]:
         """List a person's projects with their members."""
 
     @operation("GET", "/people/{uid}/uploads", query=["limit", "offset"])
@@ -755,9 +700,14 @@ class Operations:
     ) -> list[models.ChatSessionPreview]:
         """List a person's chat sessions with their own twin, most recent first."""
 
-    @operation("GET", "/twin/{uid}/sessions/{session_id}", query=["last"])
-    def list_turns(self, uid: str, session_id: str, *, last: int = NOT_GIVEN) -> list[models.TurnOut]:
-        """List the last turns of a chat session, oldest first. Guests' turns are excluded."""
+    @operation("GET", "/twin/{uid}/sessions/{session_id}", query=["limit", "offset"])
+    def list_turns(
+        self, uid: str, session_id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[models.TurnOut]:
+        """List a chat session's turns, oldest first. `offset` counts back from the newest.
+
+        Guests' turns are excluded.
+        """
 
     @operation("GET", "/projects/{id}/rooms", query=["limit", "offset"])
     def list_rooms(self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> list[models.RoomSummary]:
@@ -780,15 +730,8 @@ class Operations:
     ) -> None:
         """Publish evaluation results, which /metrics shows until they are replaced."""
 
-    @operation("GET", "/reconciliation")
-    def list_reconciliations(self) -> list[models.ReconciliationReport]:
-        """List the latest comparison of each person's projections with their journal.
-
-        POST /ingestion/reconcile starts a new one.
-        """
-
-    @operation("GET", "/people/{uid}/notifications", query=["limit", "before"])
-    def list_notifications(self, uid: str, *, limit: int = NOT_GIVEN, before: int | None = NOT_GIVEN) -> models.Inbox:
+    @operation("GET", "/people/{uid}/notifications", query=["limit", "offset"])
+    def list_notifications(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.Inbox:
         """List a person's notifications. Answered questions and replaced results are left out."""
 
     @operation("POST", "/people/{uid}/notifications/read")
@@ -797,23 +740,15 @@ class Operations:
     ) -> None:
         """Mark notifications as read."""
 
-    @operation("GET", "/people/{uid}/email")
-    def get_email_settings(self, uid: str) -> models.EmailSettingsOut:
-        """Get a person's e-mail address and what is sent to it."""
-
-    @operation("PUT", "/people/{uid}/email")
-    def request_email_address(self, uid: str, *, address: str) -> models.EmailSettingsOut:
-        """Send a confirmation link to an address. Until it is used, the previous address applies."""
-
     @operation("PATCH", "/people/{uid}/email")
-    def choose_email_kinds(
-        self, uid: str, *, kinds: Sequence[Literal["invited", "question", "deadline", "decided", "changed"]]
+    def change_email_settings(
+        self,
+        uid: str,
+        *,
+        address: str | None = NOT_GIVEN,
+        kinds: Sequence[Literal["invited", "question", "deadline", "decided", "changed"]] | None = NOT_GIVEN,
     ) -> models.EmailSettingsOut:
-        """Choose which notifications are sent by e-mail. It also applies to those that are waiting."""
-
-    @operation("DELETE", "/people/{uid}/email")
-    def remove_email_address(self, uid: str) -> None:
-        """Delete a person's e-mail address."""
+        """Change or remove a person's e-mail address, or choose what is sent to it."""
 
     @operation("POST", "/email/confirm")
     def confirm_email_address(self, *, token: str) -> None:
@@ -829,10 +764,6 @@ class Operations:
 
         Adding the same URL again returns the same webhook and secret.
         """
-
-    @operation("GET", "/projects/{id}/webhooks")
-    def list_webhooks(self, id: str) -> list[models.Webhook]:
-        """List webhooks with their delivery status. URL paths are omitted because they may be secret."""
 
     @operation("POST", "/projects/{id}/webhooks/{webhook}/redrive")
     def redrive_webhook(self, id: str, webhook: str) -> models.RedriveOut:

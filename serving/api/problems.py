@@ -16,6 +16,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from starlette.websockets import WebSocketClose
 
 from parley.errors import RequestError, TwinError
+from serving.api.sse import FRAMES_PLACEHOLDER, EventStream
 from serving.schemas.problems import Problem, convert_validation_error
 
 PROBLEM_JSON = "application/problem+json"
@@ -52,21 +53,13 @@ class _ProblemResponse(JSONResponse):
 
 def build_unavailable_response() -> JSONResponse:
     """Build the 503 response that is sent while no replica is up."""
-    return _ProblemResponse(
-        Problem(
-            type="about:blank",
-            title="Service Unavailable",
-            status=503,
-            detail="The server is starting, or is restarting one of its processes.",
-            code="UNAVAILABLE",
-            what_to_do="Try again in a moment.",
-        )
+    return _build_response(
+        503, "The server is starting, or is restarting one of its processes.", "Try again in a moment."
     )
 
 
-def _build_response(status: int, detail: str, code: str, what_to_do: str = "") -> JSONResponse:
-    body = Problem(title=HTTPStatus(status).phrase, status=status, detail=detail, code=code, what_to_do=what_to_do)
-    return _ProblemResponse(body)
+def _build_response(status: int, detail: str, what_to_do: str) -> JSONResponse:
+    return _ProblemResponse(Problem.from_error(RequestError(detail, status, what_to_do)))
 
 
 def build_error_response(error: RequestError, scope: Scope, headers: Mapping[str, str] | None = None) -> ASGIApp:
@@ -101,9 +94,7 @@ async def _handle_validation_error(_: Request, error: Exception) -> JSONResponse
 
 async def _handle_http_error(request: Request, error: Exception) -> JSONResponse:
     assert isinstance(error, HTTPException)
-    response = _build_response(
-        error.status_code, str(error.detail), "REQUEST_ERROR", "See /docs for the available routes."
-    )
+    response = _build_response(error.status_code, str(error.detail), "See /docs for the available routes.")
     if error.status_code == HTTPStatus.METHOD_NOT_ALLOWED:
         response.headers["Allow"] = ", ".join(_list_allowed_methods(request))
     return response
@@ -118,9 +109,7 @@ def _list_allowed_methods(request: Request) -> Iterator[str]:
 
 
 async def _handle_unexpected_error(_: Request, _error: Exception) -> JSONResponse:
-    return _build_response(
-        500, "An internal error occurred and was logged.", "INTERNAL", "Try again. If it persists, report it."
-    )
+    return _build_response(500, "An internal error occurred and was logged.", "Try again. If it persists, report it.")
 
 
 def install_handlers(app: FastAPI) -> None:
@@ -137,7 +126,7 @@ _BODY_STATUSES = (400, 408, 413, 422)
 
 
 class ParleyApp(FastAPI):
-    """A FastAPI application that documents its sign-in and errors in OpenAPI."""
+    """A FastAPI application that documents its sign-in, errors and streams in OpenAPI."""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Handle a request. Keep exception messages, which may quote a user, from the ASGI server's log."""
@@ -154,8 +143,19 @@ class ParleyApp(FastAPI):
         document = super().openapi()  # Regenerated after routes are added, as Serve does.
         bearer = {"type": "http", "scheme": "bearer", "bearerFormat": "JWT"}
         document["components"]["securitySchemes"] = {"bearer": bearer}
+        _describe_frames(document)
         _describe_errors(document)
         return document
+
+
+def _describe_frames(document: dict[str, Any]) -> None:
+    """Move each stream's frame schema from its placeholder to the 200 response, in place. Idempotent."""
+    for path in document["paths"].values():
+        for operation in path.values():
+            placeholder = operation["responses"].pop(FRAMES_PLACEHOLDER, None)
+            if placeholder:
+                (frames,) = placeholder["content"].values()
+                operation["responses"]["200"]["content"][EventStream.media_type] = frames
 
 
 def _describe_errors(document: dict[str, Any]) -> None:

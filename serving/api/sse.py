@@ -12,6 +12,8 @@ from starlette.types import Receive, Scope, Send
 from serving.schemas.base import StreamEvent
 
 HEARTBEAT_S = 15.0
+FRAMES_PLACEHOLDER = "2XX"
+"""The status under which a route declares its frames, because FastAPI takes only one model for each status."""
 
 
 async def _encode_with_heartbeats(events: AsyncGenerator[StreamEvent]) -> AsyncGenerator[bytes]:

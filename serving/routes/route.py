@@ -7,6 +7,7 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Depends, Header, Request, Response
 
 from serving.api.dependencies import AccessDep, ReplicaDep, hold_stream
+from serving.api.sse import FRAMES_PLACEHOLDER
 from serving.auth.rules import PUBLIC
 from serving.services.operation import Operation
 
@@ -38,6 +39,8 @@ class Route:
         status: The status of a success.
         errors: Error statuses beyond those that every route has.
         streams: The request can take long, so it holds one of the caller's stream slots.
+        frames: The type of the server-sent events with which it can answer, each as `{event, data}`.
+        core: It is one of the few that docs/reference/api.md teaches, and is also listed under "core".
         **options: Passed on to FastAPI's `add_api_route`.
     """
 
@@ -50,6 +53,8 @@ class Route:
         status: int = 200,
         errors: Sequence[int] = (),
         streams: bool = False,
+        frames: object = None,
+        core: bool = False,
         **options: Any,
     ) -> None:
         self.address, self.operation = address, operation
@@ -63,13 +68,18 @@ class Route:
         if streams:
             options["dependencies"] = [Depends(hold_stream)]
         options["responses"] = {each: {} for each in errors} | options.get("responses", {})
+        if frames:
+            options["responses"][FRAMES_PLACEHOLDER] = {"model": frames}
         options.update(status_code=status, description=operation.description, openapi_extra=access)
         self._options = options
+        self._is_core = core
 
     def add_to(self, router: APIRouter, tag: str) -> None:
         """Serve the route, and list it under `tag` in OpenAPI."""
         method, path = self.address.split()
-        router.add_api_route(path, self._endpoint, methods=[method], tags=[tag], **self._options)
+        router.add_api_route(
+            path, self._endpoint, methods=[method], tags=["core", tag] if self._is_core else [tag], **self._options
+        )
 
 
 def _build_endpoint(operation: Operation[..., Any]) -> Endpoint:

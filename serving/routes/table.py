@@ -7,7 +7,7 @@ from serving.erasure.receipts import ErasureReceipt
 from serving.routes import adapters
 from serving.routes.adapters import CalendarResponse, ZipStream
 from serving.routes.route import Route
-from serving.schemas.chat import ChatOut
+from serving.schemas.chat import ChatFrame, ChatOut
 from serving.schemas.ingestion import UploadStatus
 from serving.services import (
     actions,
@@ -143,7 +143,7 @@ ROUTES: dict[str, list[Route]] = {
             adapter=adapters.chat,
             errors=[404, 409, 502],
             streams=True,
-            responses=_ALSO_STREAMS,
+            frames=ChatFrame,
             response_model=ChatOut,
         ),
         Route("GET /twin/{uid}/profile", profiles.get_profile, errors=[404]),

@@ -16,6 +16,23 @@ STATUS_BY_CODE: dict[ErrorCode, int] = {
     ErrorCode.VOTE_ERROR: 409,
     ErrorCode.SYNC_ERROR: 503,
 }
+CODE_BY_STATUS = {
+    400: "BAD_REQUEST",
+    401: "NOT_SIGNED_IN",
+    403: "FORBIDDEN",
+    404: "NOT_FOUND",
+    405: "METHOD_NOT_ALLOWED",
+    408: "TIMEOUT",
+    409: "CONFLICT",
+    413: "TOO_LARGE",
+    422: "INVALID_INPUT",
+    429: "RATE_LIMITED",
+    500: "INTERNAL",
+    503: "UNAVAILABLE",
+    507: "STORAGE_FULL",
+}
+"""The code of an error that has none of its own."""
+
 _FIELD_SENTENCES = {
     "missing": "Fill in this field.",
     "string_too_short": "This is too short.",
@@ -24,6 +41,11 @@ _FIELD_SENTENCES = {
     "too_short": "Choose at least {min_length}.",
     "too_long": "Choose at most {max_length}.",
 }
+
+
+def get_default_code(status: int) -> str:
+    """Return the error code for an HTTP status."""
+    return CODE_BY_STATUS.get(status, HTTPStatus(status).name)
 
 
 class FieldError(BaseModel):
@@ -40,8 +62,8 @@ class _InvalidFieldsError(RequestError):
 class Problem(BaseModel):
     """An error, as specified by RFC 9457.
 
-    `code` is REQUEST_ERROR, or a more specific code, for an invalid request; UNAVAILABLE if no replica could answer;
-    INTERNAL for a bug; otherwise it names the subsystem that failed. `what_to_do` suggests a remedy.
+    `code` is for programs: the kind of refusal (NOT_FOUND), why a file or source was rejected (unsupported_type), or
+    the subsystem that failed (LLM_ERROR). `what_to_do` suggests a remedy.
     """
 
     type: str = "about:blank"
@@ -60,7 +82,7 @@ class Problem(BaseModel):
         else:
             status = STATUS_BY_CODE[error.code]
             advice = "Try again in a moment." if error.retryable else "See the server's log for the cause."
-        code = getattr(error, "code", "REQUEST_ERROR")
+        code = getattr(error, "code", get_default_code(status))
         return cls(
             title=HTTPStatus(status).phrase,
             status=status,

@@ -21,7 +21,7 @@ from serving.auth.access import Access
 from serving.auth.rules import can_ask_twin, if_present, in_project
 from serving.replica import Replica
 from serving.schemas.base import StreamEvent, Uid
-from serving.schemas.chat import ChatIn, ChatOut
+from serving.schemas.chat import ChatIn, ChatOut, ChatToken
 from serving.schemas.problems import Problem
 from serving.services.operation import operation
 from serving.services.projects import require_member
@@ -160,7 +160,7 @@ async def stream_answer(uid: str, session_id: str, message_id: str, replica: Rep
         reply = asyncio.create_task(replica.twin(uid).call(Twin.reply, session_id, message_id))
         async with aclosing(_read_until_done(reply, tokens)) as received:
             async for token in received:
-                yield StreamEvent("token", {"text": token})
+                yield StreamEvent("token", ChatToken(text=token).model_dump())
         try:
             done = _present_answer(message_id, await reply)
         except (TwinError, RequestError) as error:

@@ -2,8 +2,6 @@
 
 from collections.abc import Iterable, Sequence
 
-from serving.projection.recounts import RecountScheduler
-
 from actors.twin import Twin
 from actors.voting.probing import PRICE_WINDOW
 from negotiation.journal import find_opening
@@ -18,7 +16,7 @@ from parley.profile.entries import Profile
 from parley.proposals import Proposal, format_option
 from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self
-from serving.projection.recounts import has_ended, read_stream
+from serving.projection.recounts import RecountScheduler, has_ended, read_stream
 from serving.replica import Replica
 from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.disclosure import DisclosureIn, DisclosureOut, LoggedDisclosure, Notice, OwnReason, OwnStance

@@ -32,7 +32,6 @@ from serving.schemas.ingestion import (
 )
 from serving.services.connectors import list_connectors, redeem_consent
 from serving.services.operation import operation
-from serving.workers.hosts import wake_projector
 from serving.workers.nightly_jobs import RECONCILE, SUMMARISE, TRIM
 
 PersonFilter = Annotated[str | None, Field(pattern=UID_PATTERN, description="Restrict to this person.")]

@@ -90,7 +90,9 @@ async def list_turns(
     await replica.adapters.registry.get_person(uid)
     turns = await replica.adapters.journal.read_turns(uid, session_id, limit + _EARLIER_TURNS, offset)
     own = {turn.event.message_id for turn in turns if turn.event.role == "person"}
-    return [_present_turn(turn) for turn in turns[-limit:] if turn.event.message_id in own and turn.event.role != "guest"]
+    return [
+        _present_turn(turn) for turn in turns[-limit:] if turn.event.message_id in own and turn.event.role != "guest"
+    ]
 
 
 def _present_turn(turn: Episode[ChatTurn]) -> TurnOut:

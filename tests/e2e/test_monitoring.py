@@ -44,7 +44,7 @@ def test_dashboard_and_alerts_use_existing_metrics(client: ApiClient) -> None:
 def test_requests_are_counted_by_route_without_paths(client: ApiClient) -> None:
     def read_counts() -> tuple[float, float]:
         feeds = read_metric(client, "request_seconds_count", route="GET /calendar/{secret}.ics")
-        return feeds, read_metric(client, "errors_total", code="REQUEST_ERROR")
+        return feeds, read_metric(client, "errors_total", code="NOT_FOUND")
 
     feeds, errors = read_counts()
     for path in ("/calendar/canary7.ics", "/calendar/canary7.ics", "/canary7/canary7"):

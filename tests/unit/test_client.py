@@ -48,13 +48,11 @@ def server(request: pytest.FixtureRequest) -> ScriptedServer:
 
 
 async def test_unset_arguments_are_omitted_and_errors_give_advice(server: ScriptedServer) -> None:
-    server.answers = [
-        httpx.Response(404, json={"code": "REQUEST_ERROR", "detail": "No bbq.", "what_to_do": "Make it."})
-    ]
+    server.answers = [httpx.Response(404, json={"code": "NOT_FOUND", "detail": "No bbq.", "what_to_do": "Make it."})]
     day = IssueRequest(name="day", options=[OptionRequest(label="Monday", start=datetime(2026, 6, 1, tzinfo=UTC))])
     with pytest.raises(Problem) as raised:
         await resolve(server.api.open_room(project="bbq", question="When?", participants=("ana",), issues=[day]))
-    assert str(raised.value) == "POST /rooms failed with 404 REQUEST_ERROR: No bbq. Make it."
+    assert str(raised.value) == "POST /rooms failed with 404 NOT_FOUND: No bbq. Make it."
     assert server.sent[0].headers["authorization"] == "Bearer t"
     assert json.loads(server.sent[0].content) == {
         "project": "bbq",

@@ -83,7 +83,7 @@ async def test_proxy_errors_become_retryable_503(app: ASGIApp) -> None:
 
 
 async def test_application_responses_pass_unchanged() -> None:
-    problem = _build_response(404, "There is no room 'x'.", "REQUEST_ERROR", "Open one: POST /rooms.")
+    problem = _build_response(404, "There is no room 'x'.", "Open one: POST /rooms.")
     assert assert_rejected(await send_request(make_gate(problem)), 404) == "Open one: POST /rooms."
     response = await send_request(make_gate(), "POST", content=b"words")
     assert (response.status_code, response.text) == (200, "5")
