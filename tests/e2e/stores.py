@@ -13,14 +13,14 @@ from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from memory.retrieval.windows import unpack_row
 from parley.clock import FixedClock
+from parley.events.base import Event
 from parley.journal import Draft
 from parley.records import Memory
 from tests.e2e.server import RunningServer
 from tests.graph_fixtures import WordsEmbedder
 
 JOURNAL = """
-SELECT e.stream, e.key, e.id::text, e.kind, e.occurred_at, e.payload, c.content
-FROM event e LEFT JOIN chat_message c ON c.id = e.id
+SELECT e.stream, e.key, e.id::text, e.kind, e.occurred_at, e.payload FROM event e
 WHERE starts_with(e.stream, %s) ORDER BY e.stream, e.version
 """
 MEMORIES = "SELECT payload FROM memory WHERE payload->>'user_id' = %s"
@@ -32,13 +32,15 @@ RETURN e.uuid AS id, e.name AS relation, e.fact AS text, a.name AS source, b.nam
 
 
 def events(server: RunningServer, stream: str) -> list[tuple[Any, ...]]:
-    """(stream, key, id, kind, occurred_at, payload, content) of every event of the streams with this prefix."""
+    """(stream, key, id, kind, occurred_at, payload) of every event of the streams with this prefix."""
     return _query(server, JOURNAL, stream)
 
 
-def payloads(server: RunningServer, person: str, kind: str) -> list[dict[str, Any]]:
-    """The payloads of a person's events of one kind, in their order."""
-    return [payload for _, _, _, found, _, payload, _ in events(server, f"twin/{person}") if found == kind]
+def read_events[E: Event](server: RunningServer, person: str, *types: type[E]) -> list[E]:
+    """A person's events of these classes, in their order."""
+    by_kind = {each.get_kind(): each for each in types}
+    rows = events(server, f"twin/{person}")
+    return [by_kind[kind].model_validate(payload) for _, _, _, kind, _, payload in rows if kind in by_kind]
 
 
 def memories(server: RunningServer, person: str) -> list[tuple[Any, ...]]:

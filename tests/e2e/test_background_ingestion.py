@@ -6,7 +6,8 @@ from typing import Any
 
 import pytest
 
-from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
+from ingestion.events.normalise import ChatTurnInput, build_message_draft
+from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
 from parley.extraction import Author
 from tests.e2e import stores
 from tests.e2e.conftest import IngestionEnv
@@ -144,10 +145,10 @@ def test_expired_memories_are_trimmed_but_turns_are_kept(ingestion_env: Ingestio
     uid = client.create_person("carl")
     winter = datetime(2026, 1, 10, 12, tzinfo=UTC)
     stores.append(
-        ingestion_env.server, build_chat_drafts(make_turn(uid, "It is raining in Porto again.", winter)), winter
+        ingestion_env.server, [build_message_draft(make_turn(uid, "It is raining in Porto again.", winter))], winter
     )
     stores.append(
-        ingestion_env.server, build_chat_drafts(make_turn(uid, "I love rain.", winter + timedelta(days=1))), winter
+        ingestion_env.server, [build_message_draft(make_turn(uid, "I love rain.", winter + timedelta(days=1)))], winter
     )
     client.ask(uid, "What do you think about rain?", session_id="today")
     client.wait_for_projections()
@@ -161,7 +162,7 @@ def test_expired_memories_are_trimmed_but_turns_are_kept(ingestion_env: Ingestio
         ),
         "what has expired is trimmed",
     )
-    kept = [each["session_id"] for each in stores.payloads(ingestion_env.server, uid, "chat_turn")]
+    kept = [each.session_id for each in stores.read_events(ingestion_env.server, uid, MessageSent, MessageAnswered)]
     assert kept == ["winter", "winter", "today", "today"]
     assert client.profile(uid)["stats"]["chat_turns"] == 4
     assert client.list_preferences(uid) == ["like rain"]
@@ -183,13 +184,13 @@ def test_session_is_summarised_again_only_after_new_turns(ingestion_env: Ingesti
     turns = client.profile(uid)["stats"]["chat_turns"]
     for _ in range(2):
         assert_accepted(client.http.post("/ingestion/summarise"))
-        wait_for(lambda: stores.payloads(ingestion_env.server, uid, "summary"), "the session is summarised")
+        wait_for(lambda: stores.read_events(ingestion_env.server, uid, SessionSummarised), "the session is summarised")
         wait_for_idle_queue(client)
-    [summary] = stores.payloads(ingestion_env.server, uid, "summary")
-    assert summary["session_id"] == "hiking" and summary["evidence"]
-    assert any(message.rstrip(".") in summary["text"] for message in MESSAGES), summary["text"]
+    [summary] = stores.read_events(ingestion_env.server, uid, SessionSummarised)
+    assert summary.session_id == "hiking" and summary.evidence
+    assert any(message.rstrip(".") in summary.text for message in MESSAGES), summary.text
     client.wait_for_projections()
-    assert [row[1] for row in stores.memories(ingestion_env.server, uid) if row[3] == "summary"] == [summary["text"]]
+    assert [row[1] for row in stores.memories(ingestion_env.server, uid) if row[3] == "summary"] == [summary.text]
     assert client.profile(uid)["stats"]["chat_turns"] == turns
     for message in (
         "I changed my mind: October has cooler weather, cheaper rooms and emptier trails.",
@@ -197,10 +198,13 @@ def test_session_is_summarised_again_only_after_new_turns(ingestion_env: Ingesti
     ):
         client.ask(uid, message, session_id="hiking")
     assert_accepted(client.http.post("/ingestion/summarise"))
-    wait_for(lambda: len(stores.payloads(ingestion_env.server, uid, "summary")) == 2, "the session is summarised again")
+    wait_for(
+        lambda: len(stores.read_events(ingestion_env.server, uid, SessionSummarised)) == 2,
+        "the session is summarised again",
+    )
     client.wait_for_projections()
     result = [row[1] for row in stores.memories(ingestion_env.server, uid) if row[3] == "summary"]
-    assert result == [stores.payloads(ingestion_env.server, uid, "summary")[-1]["text"]]
+    assert result == [stores.read_events(ingestion_env.server, uid, SessionSummarised)[-1].text]
 
 
 def test_only_periodic_tasks_can_be_triggered(client: ApiClient) -> None:

@@ -65,9 +65,17 @@ def test_forged_hash_gives_no_access_to_another_file(client: ApiClient, export: 
     assert "Casablanca" not in str(fetch_export(client, "forger"))
 
 
-@pytest.mark.parametrize(("old", "new"), [('"passages"', '"other"'), ('"kind":"document"', '"kind":"verdict"')])
+@pytest.mark.parametrize(
+    ("old", "new"), [('"passages"', '"other"'), ('"kind":"document_imported"', '"kind":"verdict"')]
+)
 def test_invalid_export_stores_nothing(client: ApiClient, export: dict[str, str], old: str, new: str) -> None:
     assert_problem(
         post_import(client, "broken", export | {"journal.jsonl": export["journal.jsonl"].replace(old, new)}), 422
     )
     assert_problem(client.http.get("/twin/broken/profile"), 404)
+
+
+def test_an_export_of_an_earlier_format_is_refused_with_advice(client: ApiClient, export: dict[str, str]) -> None:
+    refused = post_import(client, "veteran", export | {"parley.json": '{"format": 1}'})
+    assert_problem(refused, 422)
+    assert "has format 1" in refused.text and "files/" in refused.text

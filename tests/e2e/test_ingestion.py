@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from parley.events.imports import ItemImported
 from parley.settings import REPOSITORY
 from tests.e2e import stores
 from tests.e2e.conftest import IngestionEnv
@@ -194,8 +195,8 @@ def test_a_tweet_from_the_archive_and_from_the_api_is_one_item(ingestion_env: In
     before = stores.memories(ingestion_env.server, uid)
     client.upload(uid, {"x.com-ana_c.json": make_twitter_pages(texts)})
     assert (
-        len({each["item"] for each in stores.payloads(ingestion_env.server, uid, "item")})
-        == len(stores.payloads(ingestion_env.server, uid, "item"))
+        len({each.revision.item for each in stores.read_events(ingestion_env.server, uid, ItemImported)})
+        == len(stores.read_events(ingestion_env.server, uid, ItemImported))
         == 3
     )
     assert stores.memories(ingestion_env.server, uid) == before

@@ -102,7 +102,7 @@ def wait_for_import(client: ApiClient, upload: str) -> None:
 def read_journal(server: RunningServer) -> dict[str, tuple[Any, ...]]:
     """Return the person's events by key, because the order of files is not guaranteed."""
     found = stores.events(server, f"twin/{PERSON}")
-    by_key = {key: (id, kind, at, json.dumps(payload, sort_keys=True)) for _, key, id, kind, at, payload, _ in found}
+    by_key = {key: (id, kind, at, json.dumps(payload, sort_keys=True)) for _, key, id, kind, at, payload in found}
     assert len(by_key) == len(found), "no key twice"
     return by_key
 
@@ -149,15 +149,19 @@ def killed(ingestion_env: IngestionEnv, earlier_dead_letters: int) -> RunningSer
         read = [kind for _, kind, _, _ in read_journal(ingestion_env.server).values()]  # what had been committed
     finally:
         ingestion_env.restart()
-    assert 0.3 * ITEMS < sum(map(read.count, ("item", "chunk", "busy"))) < ITEMS, "it was killed in mid-import"
+    assert 0.3 * ITEMS < sum(map(read.count, ("item_imported", "chunk_imported", "appointment_imported"))) < ITEMS, (
+        "it was killed in mid-import"
+    )
     wait_for_import(client, upload)
     return ingestion_env.server
 
 
 def test_import_has_the_expected_size(killed: RunningServer) -> None:
     kinds = [kind for _, kind, _, _ in read_journal(killed).values()]
-    assert kinds.count("item") + kinds.count("chunk") + kinds.count("busy") >= ITEMS
-    assert kinds.count("preference") > 40 and kinds.count("mentions") > 100 and kinds.count("retracted") == 1
+    assert kinds.count("item_imported") + kinds.count("chunk_imported") + kinds.count("appointment_imported") >= ITEMS
+    assert (
+        kinds.count("preference_stated") > 40 and kinds.count("entities_found") > 100 and kinds.count("retracted") == 1
+    )
 
 
 def test_journal_matches_an_undisturbed_import(killed: RunningServer, undisturbed: RunningServer) -> None:

@@ -9,6 +9,7 @@ import httpx
 import pytest
 
 from parley.client.sse import ServerEvent
+from parley.events.chat import MessageAnswered, MessageSent
 from tests.e2e import stores
 from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, make_options, wait_for
 
@@ -52,7 +53,10 @@ def test_killed_replica_gives_503_and_the_retry_is_answered(ray_client: ApiClien
             for pid in twins:
                 os.kill(pid, signal.SIGSTOP)  # so that the chat is under way when the replica dies
             request = pool.submit(ray_client.chat, uid, QUESTION, **message)
-            wait_for(lambda: len(stores.payloads(ray_server, uid, "chat_turn")) == 3, "the message is kept")
+            wait_for(
+                lambda: len(stores.read_events(ray_server, uid, MessageSent, MessageAnswered)) == 3,
+                "the message is kept",
+            )
             kill(*ray_server.descendants("ray::ServeReplica"))
             assert assert_problem(request.result(), 503)["code"] == "UNAVAILABLE"
         finally:
@@ -60,7 +64,7 @@ def test_killed_replica_gives_503_and_the_retry_is_answered(ray_client: ApiClien
                 os.kill(pid, signal.SIGCONT)
     wait_for(lambda: ray_client.http.get("/healthz").status_code == 200, "another replica is there")
     assert ray_client.ask(uid, QUESTION, **message)["message_id"] == "m1"
-    assert len(stores.payloads(ray_server, uid, "chat_turn")) == 4
+    assert len(stores.read_events(ray_server, uid, MessageSent, MessageAnswered)) == 4
 
 
 def test_killed_proxy_is_replaced_on_the_same_port(ray_client: ApiClient, ray_server: RunningServer) -> None:

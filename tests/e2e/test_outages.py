@@ -12,6 +12,7 @@ from zipfile import ZipFile
 import pytest
 
 from graph import embedded_falkordb
+from parley.events.imports import EntitiesFound
 from parley.settings import Settings
 from serving.backup import create_backup
 from tests.e2e.server import (
@@ -24,7 +25,7 @@ from tests.e2e.server import (
     running_server,
     wait_for,
 )
-from tests.e2e.stores import payloads
+from tests.e2e.stores import read_events
 from tests.e2e.test_background_ingestion import get_connection
 from tests.e2e.test_hangs import wait_for_outage
 from tests.e2e.test_kills import QUESTION
@@ -132,9 +133,9 @@ def test_gemini_outage_falls_back_to_another_entity_extractor(
         owner.wait_for_entities("cleo")
     owner.upload("cleo", {"d.md": "I met Olga."})
     owner.wait_for_entities("cleo")
-    meanwhile, afterwards = payloads(outage_server, "cleo", "mentions")
-    assert "Reykjavik" in [each["text"] for each in meanwhile["mentions"]]
-    assert "gemini" in afterwards["extractor"] and "gemini" not in meanwhile["extractor"]
+    meanwhile, afterwards = read_events(outage_server, "cleo", EntitiesFound)
+    assert "Reykjavik" in [each.text for each in meanwhile.mentions]
+    assert "gemini" in afterwards.extractor and "gemini" not in meanwhile.extractor
 
 
 def test_mem0_cloud_outage_is_reported_and_writes_are_retried(

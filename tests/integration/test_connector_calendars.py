@@ -16,8 +16,8 @@ from memory.journal.registry import Person, Registry
 from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.errors import IngestionError
+from parley.events.imports import CalendarCovered
 from parley.identity import twin_address
-from parley.journal import EpisodeKind
 from parley.settings import CalendarSettings
 from tests.fakes.http_server import Answer, HttpServer
 
@@ -89,5 +89,5 @@ async def test_long_outage_is_recorded_once(
                 await calendars.sync(
                     source, connector, lambda: connector.fetch({"name": "Work", "url": site.base_url}, {})
                 )
-    events = await journal.read_kinds(twin_address("ana"), [EpisodeKind.CALENDAR])
-    assert [each.payload["is_stale"] for each in events] == expected
+    events = await journal.read_kinds(twin_address("ana"), [CalendarCovered])
+    assert [each.event.is_stale for each in events] == expected

@@ -13,8 +13,9 @@ from actors.profile.corrections import fingerprint_sentence
 from ingestion.entities import make_extractor
 from ingestion.events.mentions import MentionTagger
 from parley.errors import RetrievalError
+from parley.events.twin import Forgotten
 from parley.identity import new_transaction, twin_address
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 pytestmark = pytest.mark.slow
@@ -61,12 +62,9 @@ async def retrieve(harness: TwinHarness, uid: str, question: str, projects: froz
 
 
 async def retract(harness: TwinHarness, uid: str, ids: list[str], sentences: list[str]) -> None:
-    payload, key = (
-        {"ids": ids, "asked": True, "silenced": [fingerprint_sentence(each) for each in sentences]},
-        new_transaction(),
-    )
+    event, key = Forgotten(ids=ids, silenced=map(fingerprint_sentence, sentences)), new_transaction()
     now = harness.adapters.clock.now()
-    draft = Draft(stream=twin_address(uid), kind=EpisodeKind.RETRACTED, key=key, occurred_at=now, payload=payload)
+    draft = Draft(stream=twin_address(uid), key=key, occurred_at=now, event=event)
     await harness.adapters.journal.append([draft], key)
     await harness.project_everything()
 

@@ -19,6 +19,7 @@ from parley.profile.food import Allergy
 from parley.settings import ErasureSettings
 from serving.erasure.eraser import Eraser
 from serving.erasure.receipts import ErasureTarget
+from tests.fakes.events import make_stated
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 from tests.profiles import NOW, make_entry
 from tests.raw_files import search_files
@@ -73,7 +74,7 @@ async def test_spared_part_of_a_sentence_is_erased_with_it(harness: TwinHarness,
     )
     await harness.wake(uid)  # the erasure has fenced it
 
-    assert not [each for each in await harness.adapters.journal.read(twin_address(uid)) if "lupin" in str(each.payload)]
+    assert not [each for each in await harness.adapters.journal.read(twin_address(uid)) if "lupin" in str(each.event)]
 
 
 async def test_a_later_statement_does_not_keep_the_key_of_an_erased_one(harness: TwinHarness) -> None:
@@ -81,7 +82,7 @@ async def test_a_later_statement_does_not_keep_the_key_of_an_erased_one(harness:
     kept = Allergy(allergen="kiwi")
     ending = make_entry(PersonalFact(text="I am cured"), supersedes=[allergy.key, kept.key])
     drafts = [
-        Draft(stream=stream, kind="preference", key=entry.id, occurred_at=NOW, payload=entry.model_dump(mode="json"))
+        Draft(stream=stream, key=entry.id, occurred_at=NOW, event=make_stated(entry))
         for entry in (make_entry(allergy), make_entry(kept), ending)
     ]
     await harness.adapters.journal.append(drafts, "t")
@@ -92,7 +93,7 @@ async def test_a_later_statement_does_not_keep_the_key_of_an_erased_one(harness:
     await harness.wake("keys")
 
     events = await harness.adapters.journal.read(stream)
-    assert "quinzel" not in str(events) and events[2].payload["supersedes"] == [kept.key]
+    assert "quinzel" not in str(events) and events[2].event.statement.supersedes == (kept.key,)
 
 
 @pytest.mark.parametrize("step", ["_erase_projections", "_erase_files", "_compact_graph"])

@@ -11,8 +11,11 @@ import pytest_asyncio
 from graph.ontology import twin as twin_node
 from memory.journal.registry import Person as Registered
 from memory.retrieval.namespace import Namespace
+from parley.events.imports import AppointmentImported, ItemImported
+from parley.events.project import PassageShared
+from parley.events.twin import PreferenceStated, Retracted, TwinEvent
 from parley.identity import new_transaction, person_group, project_address, twin_address
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode, select
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 
@@ -34,8 +37,8 @@ def message(id: int, by: str, text: str, edited: int | None = None) -> dict[str,
     return record | ({"edited": "2026-05-02T10:00:00", "edited_unixtime": str(edited)} if edited else {})
 
 
-async def events(harness: TwinHarness, uid: str, kind: EpisodeKind) -> list[Episode]:
-    return [each for each in await harness.adapters.journal.read(twin_address(uid)) if each.kind is kind]
+async def events[E: TwinEvent](harness: TwinHarness, uid: str, kind: type[E]) -> list[Episode[E]]:
+    return select(await harness.adapters.journal.read(twin_address(uid)), kind)
 
 
 async def load_knowledge(harness: TwinHarness, uid: str) -> tuple[list[str], list[str], list[str]]:
@@ -95,9 +98,9 @@ async def test_reimported_messages_are_not_duplicated(harness: TwinHarness) -> N
     before = await load_knowledge(harness, uid)
     grown = telegram(*first, message(3, "Pia", "I like tea."), name="Club, renamed")
     await harness.upload(uid, "later.json", grown)
-    items = await events(harness, uid, EpisodeKind.ITEM)
-    assert [item.payload["item"] for item in items] == ["telegram:77:1", "telegram:77:2", "telegram:77:3"]
-    assert await events(harness, uid, EpisodeKind.RETRACTED) == []
+    items = await events(harness, uid, ItemImported)
+    assert [item.event.revision.item for item in items] == ["telegram:77:1", "telegram:77:2", "telegram:77:3"]
+    assert await events(harness, uid, Retracted) == []
     after = await load_knowledge(harness, uid)
     assert after[0] == sorted([*before[0], "Likes tea"])
 
@@ -149,7 +152,7 @@ async def test_new_calendar_export_moves_and_retracts_events(harness: TwinHarnes
     assert await busy(harness, uid) == ["lunch 12:00", "review 15:00", "party 19:00"]
     await harness.upload(uid, "work (1).ics", ics(("lunch", "1230", "1330")))
     assert await busy(harness, uid) == ["lunch 12:30"]
-    at = (await events(harness, uid, EpisodeKind.BUSY))[-1].occurred_at
+    at = (await events(harness, uid, AppointmentImported))[-1].occurred_at
     facts = await harness.graph.list_facts(person_group(uid), at, relation="AVAILABLE")
     assert [fact.text for fact in facts if fact.attributes["kind"] == "busy"] == [
         "Sven is busy from 2026-06-10 12:30 to 2026-06-10 13:30 UTC: lunch"
@@ -167,14 +170,14 @@ async def test_private_text_is_not_shared_with_project(harness: TwinHarness) -> 
     note = b"I like oaks.\n\nPlease don't tell anyone, but I hate gardening.\n\nI like birches.\n"
     await harness.upload(uid, "note.md", note, project="garden")
     shared = await harness.adapters.journal.read(project_address("garden"))
-    texts = [(each.payload["text"], each.payload.get("speaker")) for each in shared if each.kind is EpisodeKind.CONTEXT]
+    texts = [(each.event.text, each.event.speaker) for each in shared if isinstance(each.event, PassageShared)]
     assert ("I love tulips.", "tara") in texts and ("Roses!", "Ben") in texts
     assert not any("stand" in text or "hate" in text for text, _ in texts)
     for each in shared:
-        if each.kind is EpisodeKind.CONTEXT and each.payload["name"] == "note.md":
-            start, end = each.payload["start"], each.payload["end"]
-            assert note[start:end].decode() == each.payload["text"]
-    private = [each for each in await events(harness, uid, EpisodeKind.PREFERENCE) if each.payload["private"]]
+        if isinstance(each.event, PassageShared) and each.event.name == "note.md":
+            start, end = each.event.start, each.event.end
+            assert note[start:end].decode() == each.event.text
+    private = [each for each in await events(harness, uid, PreferenceStated) if each.event.statement.private]
     assert len(private) >= 1
 
 
@@ -187,10 +190,10 @@ async def test_message_before_secrecy_request_is_not_shared(harness: TwinHarness
     chat = telegram(*(message(n, "Wanda", text) for n, text in enumerate(lines, 1)), name="Band")
     await harness.upload(uid, "band.json", chat, project="band")
     shared = await harness.adapters.journal.read(project_address("band"))
-    texts = {each.payload["text"] for each in shared if each.kind is EpisodeKind.CONTEXT}
+    texts = {each.event.text for each in shared if isinstance(each.event, PassageShared)}
     assert texts == {"I love fado.", "See you on Monday."}
-    preferences = await events(harness, uid, EpisodeKind.PREFERENCE)
-    assert {each.payload["private"] for each in preferences if each.payload["quote"] in secret} == {True}
+    preferences = await events(harness, uid, PreferenceStated)
+    assert {each.event.statement.private for each in preferences if each.event.statement.quote in secret} == {True}
 
 
 async def test_later_export_does_not_make_private_message_public(
@@ -205,7 +208,7 @@ async def test_later_export_does_not_make_private_message_public(
     )
     await harness.upload(uid, "some.json", telegram(*messages, name="C"), project="choir")
     shared = await harness.adapters.journal.read(project_address("choir"))
-    assert [each.payload["text"] for each in shared if each.kind is EpisodeKind.CONTEXT] == ["I love fado."]
+    assert [each.event.text for each in shared if isinstance(each.event, PassageShared)] == ["I love fado."]
 
 
 async def test_alias_resolves_ambiguous_first_name(harness: TwinHarness) -> None:

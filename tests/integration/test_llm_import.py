@@ -1,7 +1,6 @@
 """Importing files with an LLM, on real stores. All LLM answers here are scripted."""
 
 import asyncio
-import hashlib
 from collections.abc import AsyncIterator
 
 import pytest
@@ -13,8 +12,10 @@ from ingestion.pipeline import IngestionPipeline
 from memory.journal.documents import DocumentStore
 from memory.journal.uploads import FileKey, FileStatus, NewFile, NewUpload
 from parley.errors import LlmError, SyncError
-from parley.identity import new_transaction, project_address, twin_address
-from parley.journal import Draft, EpisodeKind
+from parley.events.imports import ChunkImported
+from parley.events.project import PassageShared
+from parley.events.twin import PreferenceStated
+from parley.identity import new_transaction, project_address
 from parley.profile.entries import Statement
 from serving.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction, claim
@@ -55,10 +56,7 @@ async def import_file(
 
 
 async def load_statements(harness: TwinHarness, uid: str) -> list[Statement]:
-    return [
-        Statement.model_validate(each.payload, extra="ignore")
-        for each in await events(harness, uid, EpisodeKind.PREFERENCE)
-    ]
+    return [each.event.statement for each in await events(harness, uid, PreferenceStated)]
 
 
 @pytest.mark.parametrize("form", ["note", "export"])
@@ -92,25 +90,9 @@ async def test_reupload_with_a_newer_parser_keeps_the_cited_text(
         older.setattr(table, "find_layouts", lambda *_: [])
         await harness.upload(uid, "books.csv", data)
     assert (await harness.upload(uid, "books.csv", data)).code == "already_imported"
-    [chunk] = (each.payload for each in await events(harness, uid, EpisodeKind.CHUNK))
-    text = await harness.adapters.originals.read_text(chunk["sha256"])
-    assert text[chunk["start"] : chunk["end"]].decode() == chunk["text"]
-
-
-async def test_file_from_an_old_journal_does_not_bring_erased_entries_back(harness: TwinHarness) -> None:
-    uid, adapters = await harness.person("veteran"), harness.adapters
-    file = build_file("note", uid, TEXT)
-    sha256 = hashlib.sha256(file.data).hexdigest()
-    document = Draft(
-        stream=twin_address(uid),
-        kind=EpisodeKind.DOCUMENT,
-        key=f"document:{sha256}",
-        occurred_at=adapters.clock.now(),
-        payload={"sha256": sha256, "name": file.name, "media_type": file.media_type, "size": 25, "dated": None},
-    )
-    await adapters.journal.append([document], new_transaction())
-    await import_file(harness, uid, file, ScriptedExtraction([SUSHI]))
-    assert await load_statements(harness, uid) == []
+    [chunk] = (each.event for each in await events(harness, uid, ChunkImported))
+    text = await harness.adapters.originals.read_text(chunk.sha256)
+    assert text[chunk.start : chunk.end].decode() == chunk.text
 
 
 async def test_files_that_are_imported_together_see_each_others_statements(harness: TwinHarness) -> None:
@@ -141,7 +123,7 @@ async def test_what_only_the_llm_finds_private_is_never_shared(harness: TwinHarn
     for project in (f"first-{form}", f"second-{form}"):
         await import_file(harness, uid, file, model, await harness.project(project, uid))
         shared = await harness.adapters.journal.read(project_address(project))
-        assert [each.payload["text"] for each in shared if each.kind is EpisodeKind.CONTEXT] == ["The oaks are tall."]
+        assert [each.event.text for each in shared if isinstance(each.event, PassageShared)] == ["The oaks are tall."]
 
 
 @pytest.mark.parametrize("mode", ["llm", "offline"])

@@ -12,8 +12,9 @@ from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK, EntityProgress
 from memory.journal.uploads import FileKey, NewFile, NewUpload
 from memory.postgres import Connection
 from parley.errors import SyncError
+from parley.events.imports import EntitiesFound
 from parley.identity import new_transaction, twin_address
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode, select
 from tests.e2e.exports import make_calendar, make_event, make_whatsapp_export
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
@@ -55,7 +56,7 @@ def make_tagger(harness: TwinHarness) -> MentionTagger:
 
 async def mentions(harness: TwinHarness, uid: str) -> list[Episode]:
     events = await harness.adapters.journal.read(twin_address(uid))
-    return [event for event in events if event.kind is EpisodeKind.MENTIONS]
+    return select(events, EntitiesFound)
 
 
 async def count_jobs(harness: TwinHarness, uid: str) -> int:
@@ -79,10 +80,10 @@ async def test_mentions_have_document_byte_offsets(harness: TwinHarness) -> None
     assert await harness.adapters.names.count_pending(uid) == 1
     assert await make_tagger(harness).tag_next_batch(uid)
     (found,) = await mentions(harness, uid)
-    payload = found.payload
-    assert [each["text"] for each in payload["mentions"]] == ["OTTO", "ILSE"]
-    assert [text.encode()[each["start"] : each["end"]].decode() for each in payload["mentions"]] == ["OTTO", "ILSE"]
-    assert (payload["name"], payload["extractor"], found.occurred_at.date().isoformat()) == (
+    event = found.event
+    assert [each.text for each in event.mentions] == ["OTTO", "ILSE"]
+    assert [text.encode()[each.start : each.end].decode() for each in event.mentions] == ["OTTO", "ILSE"]
+    assert (event.name, event.extractor, found.occurred_at.date().isoformat()) == (
         "walk.md",
         "capitals",
         "2025-04-01",
@@ -182,5 +183,5 @@ async def test_bulk_messages_are_tagged_once_per_name(harness: TwinHarness) -> N
     texts = [*(f"Met OTTO on day {number}" for number in range(200)), "we met", "ILSE called", "We called"]
     await harness.upload(uid, "WhatsApp Chat with Ben.txt", make_whatsapp_export([("Bulk", each) for each in texts]))
     assert await make_tagger(harness).tag_next_batch(uid)
-    assert [each.payload["mentions"][0]["text"] for each in await mentions(harness, uid)] == ["OTTO", "ILSE"]
+    assert [each.event.mentions[0].text for each in await mentions(harness, uid)] == ["OTTO", "ILSE"]
     assert await harness.adapters.names.count_pending(uid) == 0

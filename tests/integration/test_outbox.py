@@ -9,7 +9,9 @@ import pytest
 from memory.journal.events import PostgresJournal
 from memory.journal.outbox import Outbox, OutboxBatch
 from memory.postgres import Connection, Postgres
-from parley.journal import Draft, EpisodeKind
+from parley.events.base import Erased
+from parley.journal import Draft
+from tests.fakes.events import make_chunk
 
 _numbers = count()
 
@@ -26,9 +28,7 @@ def stream() -> str:
 
 async def write(journal: PostgresJournal, stream: str, keys: Sequence[str]) -> None:
     at = datetime(2026, 5, 1, tzinfo=UTC)
-    drafts = [
-        Draft(stream=stream, kind=EpisodeKind.CHUNK, key=key, occurred_at=at, payload={"key": key}) for key in keys
-    ]
+    drafts = [Draft(stream=stream, key=key, occurred_at=at, event=make_chunk(key)) for key in keys]
     await journal.append(drafts, "t")
 
 
@@ -140,7 +140,7 @@ async def test_refill_queues_each_projected_event_once(journal: PostgresJournal,
     batch = await find_batch(outbox, stream)
     assert batch is not None
     at = batch.episodes[0].occurred_at
-    unprojected = Draft(stream=stream, kind=EpisodeKind.RECOMMENDATION, key="r", occurred_at=at, payload={})
+    unprojected = Draft(stream=stream, key="r", occurred_at=at, event=Erased())
     await journal.append([unprojected], "t")
     await outbox.acknowledge(batch.ids[:1])
     assert await outbox.refill(stream) == 2

@@ -9,8 +9,9 @@ import pytest_asyncio
 
 from graph.ontology import twin as twin_node
 from parley.errors import Fenced
+from parley.events.project import NoteAdded
 from parley.identity import new_transaction, person_group, project_address, project_group, twin_address
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from serving.rebuild import drop_projections
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
@@ -47,11 +48,9 @@ async def populate(harness: TwinHarness) -> None:
     await harness.upload("saul", "tent.md", "Date: 2026-05-03\n\nThe tent is in my cellar.\n", "rebuilt-trip")
     await harness.say("rita", "I'm allergic to kiwi now.", "s", "m1")
     await harness.twins["rita"].reply("s", "m1")
-    text = {"text": "The ferry leaves at nine."}
+    note = NoteAdded(text="The ferry leaves at nine.")
     at = harness.adapters.clock.now()
-    context = Draft(
-        stream=project_address("rebuilt-trip"), kind=EpisodeKind.CONTEXT, key="context:1", occurred_at=at, payload=text
-    )
+    context = Draft(stream=project_address("rebuilt-trip"), key="context:1", occurred_at=at, event=note)
     await harness.adapters.journal.append([context], new_transaction())
     await harness.project_everything()
 

@@ -139,7 +139,7 @@ async def test_overlapping_exports_are_read_once_and_later_edits_apply(owner: Ow
 async def test_a_long_document_is_rebuilt_from_its_chunks(owner: Owner) -> None:
     lines = [f"Café {number} " + "öffnet später " * 30 + "als früher." for number in range(16)]
     await owner.import_offline("note", *lines)
-    assert (await owner.harness.adapters.journal.count_by_kind(f"twin/{owner.uid}"))["chunk"] > 1
+    assert (await owner.harness.adapters.journal.count_by_kind(f"twin/{owner.uid}"))["chunk_imported"] > 1
     assert "\n\n".join(lines) in await owner.reread(ScriptedExtraction())
 
 

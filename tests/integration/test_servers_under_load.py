@@ -18,9 +18,10 @@ from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
 from memory.postgres import Postgres
 from parley.clock import FixedClock
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from parley.processes import ProcessId
 from parley.records import Fence
+from tests.fakes.events import make_chunk
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 NOW = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
@@ -84,9 +85,7 @@ async def test_repeated_postgres_kills_lose_and_double_nothing(
             epoch, position = await leases.claim(address, person)
             fence = Fence(address=address, epoch=epoch)
             for n in range(30):
-                draft = Draft(
-                    stream=address, kind=EpisodeKind.CHUNK, key=f"k{n}", occurred_at=NOW, payload={"text": str(n)}
-                )
+                draft = Draft(stream=address, key=f"k{n}", occurred_at=NOW, event=make_chunk(str(n)))
                 (written,) = await journal.append([draft], f"t{n}", fence=fence)
                 await leases.advance(fence, position, written.version)
                 position = written.version

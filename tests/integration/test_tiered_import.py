@@ -17,9 +17,10 @@ from memory.journal.documents import DocumentStore
 from memory.journal.uploads import FileKey, FileStatus, NewFile
 from memory.llm.rereading import RereadingStore
 from parley.errors import LlmError, SyncError
+from parley.events.imports import ItemImported
+from parley.events.project import PassageShared, SentencesWithheld
 from parley.extraction import SourceText
 from parley.identity import new_transaction, project_address
-from parley.journal import EpisodeKind
 from parley.profile.entries import Change
 from serving.backlog.job import abandon_next_file, work_on_backlog
 from serving.backlog.progress import estimate_progress
@@ -80,8 +81,8 @@ class Uploader(Owner):
         return (await self.harness.adapters.documents.get_upload(place.upload)).files[0]
 
     async def list_shared(self, project: str) -> set[str]:
-        shared = await self.harness.adapters.journal.read_kinds(project_address(project), [EpisodeKind.CONTEXT])
-        return {each.payload["text"] for each in shared}
+        shared = await self.harness.adapters.journal.read_kinds(project_address(project), [PassageShared])
+        return {each.event.text for each in shared}
 
 
 @pytest.fixture
@@ -127,7 +128,7 @@ async def test_a_message_is_shared_only_after_it_was_found_not_to_be_private(own
     first, second = [await owner.harness.project(name, owner.uid) for name in ("choir", "club")]
     await owner.upload(["Steak?", *HISTORY], ScriptedExtraction(), first)
     assert await owner.list_shared(first) == {"Steak?"}
-    memories = build_memories(owner.uid, await events(owner.harness, owner.uid, EpisodeKind.ITEM))
+    memories = build_memories(owner.uid, await events(owner.harness, owner.uid, ItemImported))
     assert memories and not any("project" in each.extra for each in memories)
 
     await owner.finish(ScriptedExtraction([FINDS_SUSHI | {"private": True}]))
@@ -205,8 +206,8 @@ async def test_an_ending_becomes_private_when_its_secret_is_extracted(owner: Upl
     await owner.upload([LIKELY, *FILLER, ending], project=project)
     await owner.finish(ScriptedExtraction([claim("diet", LIKELY, "vegan", private=True)]))
     assert (await owner.find(ending)).private
-    [notice] = await owner.harness.adapters.journal.read_kinds(project_address(project), [EpisodeKind.CORRECTION])
-    assert notice.payload["withheld"] == [fingerprint_sentence(ending)]
+    [notice] = await owner.harness.adapters.journal.read_kinds(project_address(project), [SentencesWithheld])
+    assert notice.event.fingerprints == (fingerprint_sentence(ending),)
 
 
 async def test_an_older_message_does_not_publish_an_entry_that_was_made_private(owner: Uploader) -> None:
@@ -262,7 +263,7 @@ async def test_an_exported_twin_continues_its_backlog(owner: Uploader) -> None:
 async def test_a_repeated_import_does_not_share_an_erased_message(owner: Uploader) -> None:
     project = await owner.harness.project("flat", owner.uid)
     await owner.upload(HISTORY, project=project)
-    [item] = [x for x in await events(owner.harness, owner.uid, EpisodeKind.ITEM) if x.payload["text"] == FILLER[0]]
+    [item] = [x for x in await events(owner.harness, owner.uid, ItemImported) if x.event.text == FILLER[0]]
     target = ErasureTarget(what="memory", of=owner.uid, name=str(item.id))
     await make_eraser(owner.harness, rewrite_after_s=3600).erase(target)
     await owner.upload([*HISTORY, "Hello again."], project=project)

@@ -11,8 +11,9 @@ from graph.ontology import twin as twin_node
 from memory.journal.registry import Person as Registered
 from memory.retrieval.mem0_recall import Mem0Recall
 from parley.errors import Fenced, RetrievalError
+from parley.events.chat import MessageAnswered, MessageSent
 from parley.identity import new_transaction, person_group, twin_address
-from parley.journal import Episode
+from parley.journal import Episode, select_events
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 NOTES = "Date: 2026-05-20\n\nI love grilled sardines.\nI can't eat peanuts, I am allergic to them.\n"
@@ -33,8 +34,8 @@ async def read_journal(harness: TwinHarness, uid: str) -> list[Episode]:
 
 async def list_turns(harness: TwinHarness, uid: str) -> list[tuple[str, str]]:
     """(message, role) of every chat turn, in the journal's order."""
-    turns = [each.payload for each in await read_journal(harness, uid) if each.kind == "chat_turn"]
-    return [(turn["message_id"], turn["role"]) for turn in turns]
+    turns = select_events(await read_journal(harness, uid), MessageSent, MessageAnswered)
+    return [(turn.message_id, turn.role) for turn in turns]
 
 
 async def read_projections(harness: TwinHarness, uid: str) -> tuple[list[str], list[str]]:

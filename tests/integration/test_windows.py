@@ -14,8 +14,9 @@ from actors.reconciliation import ProjectionAuditor
 from memory.retrieval.mem0_recall import build_metadata, plan_rows
 from memory.retrieval.windows import unpack_row
 from parley.errors import RetrievalError, SyncError
+from parley.events.twin import Retracted
 from parley.identity import new_transaction, twin_address
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from parley.ports import NewMemory
 from serving.erasure.receipts import ErasureTarget
 from tests.contracts.test_recall import NOW, make_memory
@@ -114,7 +115,7 @@ async def test_message_is_cited_before_and_after_embedding(harness: TwinHarness)
         await harness.say(uid, "Where is the kayak?", session, "1")
         evidence = (await twin.reply(session, "1")).evidence[0]
         event = await adapters.journal.find_by_id(evidence.id.partition(":")[0])
-        assert event and (evidence.quote, evidence.whose, event.payload["text"]) == (KAYAK, "own", KAYAK)
+        assert event and (evidence.quote, evidence.whose, event.event.text) == (KAYAK, "own", KAYAK)
         position = await twin.observe([])
         auditor = ProjectionAuditor(adapters.journal, harness.recall, harness.graph, adapters.clock)
         assert not any(await auditor.compare(uid, "Early", position))
@@ -132,8 +133,8 @@ async def test_backlog_survives_a_restart_and_follows_retractions(
         await (await harness.wake(uid)).observe([])  # leaves a snapshot that is ahead of the projections
     twin = await harness.wake(uid)
     (found,) = await twin.search_memories("kayak", 1)
-    payload = {"item": "any", "ids": [found.metadata["journal_id"]]}
-    draft = Draft(stream=twin_address(uid), kind=EpisodeKind.RETRACTED, key="gone", occurred_at=NOW, payload=payload)
+    retraction = Retracted(ids=[found.metadata["journal_id"]])
+    draft = Draft(stream=twin_address(uid), key="gone", occurred_at=NOW, event=retraction)
     await journal.append([draft], new_transaction())
     assert await twin.search_memories("kayak", 1) == []
     await twin.observe([])

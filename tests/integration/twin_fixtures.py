@@ -107,7 +107,7 @@ class TwinHarness:
             sender=sender or uid,
             session_id=session,
             message_id=message,
-            turn=last[-1].payload["turn"] + 1 if last else 1,
+            turn=last[-1].event.turn + 1 if last else 1,
             content=text,
             said_at=self.adapters.clock.now(),
         )

@@ -18,7 +18,6 @@ from actors.prediction.neighbourhood import VoteModel
 from actors.prediction.questions import Question, add_onboarding_questions
 from actors.profile.voice import apply_style, build_style_prompt, derive_tuning, extract_own_writing, measure_manner
 from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
-from parley.journal import Episode, EpisodeKind
 from parley.profile.decisions import Decision, RatedOption
 from parley.profile.food import Allergy
 from parley.profile.ratings import Rating
@@ -26,6 +25,7 @@ from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
 from parley.style import StyleTally
+from tests.fakes.events import make_chat_turn
 from tests.profiles import make_entry, make_profile
 from tests.unit.actors.world import TwinWorld
 
@@ -108,8 +108,8 @@ def test_low_ratings_of_long_answers_request_brevity() -> None:
 
 @pytest.mark.parametrize(("role", "own"), [("person", "so true"), ("guest", ""), ("twin", "")])
 def test_only_the_persons_own_part_of_a_message_is_their_writing(role: str, own: str) -> None:
-    payload = {"role": role, "content": "Dear all. so true", "others": [[0, 10]]}
-    assert extract_own_writing(Episode.model_construct(kind=EpisodeKind.CHAT_TURN, payload=payload)) == own
+    pasted = {} if role == "twin" else {"pasted": [(0, 10)]}
+    assert extract_own_writing(make_chat_turn("Dear all. so true", role, **pasted)) == own
 
 
 async def test_private_entry_is_removed_from_shared_text() -> None:

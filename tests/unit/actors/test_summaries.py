@@ -10,9 +10,10 @@ from actors.profile.summaries import Summary, WrittenSummary, summarise_session
 from ingestion.extraction.privacy import find_private_spans
 from parley.errors import LlmError
 from parley.identity import make_chat_key
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode
 from parley.ports import ChatMessage
 from parley.records import Value
+from tests.fakes.events import make_chat_turn
 
 START = datetime(2026, 5, 3, 18, tzinfo=UTC)
 
@@ -20,10 +21,9 @@ START = datetime(2026, 5, 3, 18, tzinfo=UTC)
 def make_turn(number: int, role: str, content: str, days: int = 0) -> Episode:
     return Episode(
         stream="twin/ana",
-        kind=EpisodeKind.CHAT_TURN,
         key=make_chat_key("s1", f"m{number}", role),
         occurred_at=START + timedelta(days=days, minutes=number),
-        payload={"session_id": "s1", "message_id": f"m{number}", "role": role, "turn": number, "content": content},
+        event=make_chat_turn(content, role, message_id=f"m{number}", turn=number),
         version=number,
         recorded_at=START,
         transaction_id="t",

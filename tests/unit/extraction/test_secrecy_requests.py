@@ -8,12 +8,15 @@ from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_document_drafts
 from ingestion.events.shared_context import build_shared_drafts
-from ingestion.events.versions import ItemVersion, reconcile_versions
+from ingestion.events.versions import ItemVersion, get_item_id, reconcile_versions
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.extraction.privacy import opens_with_secrecy_request
 from ingestion.parsers.base import Item, ParsedDocument
+from parley.events.imports import ChunkImported, ItemImported
+from parley.events.project import PassageShared
+from parley.events.twin import Retracted
 from parley.extraction import Author
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, select_events
 from tests.unit.parsers.builders import NOW, four_letter_pieces
 
 ANA = Author(uid="ana", name="Ana Sousa")
@@ -53,7 +56,7 @@ def versions(document: ParsedDocument, later: int = 0) -> list[ItemVersion]:
 def list_shared_texts(*lines: Line, newest_first: bool = False) -> list[str]:
     """Return the texts that project members see."""
     drafts = [draft for each in versions(chat(*lines, newest_first=newest_first)) for draft in each.drafts]
-    return [shared.payload["text"] for shared in build_shared_drafts("band", "ana", drafts)]
+    return [shared.event.text for shared in build_shared_drafts("band", "ana", drafts)]
 
 
 def test_secrecy_request_covers_previous_message() -> None:
@@ -119,8 +122,8 @@ def test_newest_first_export_covers_earlier_message() -> None:
 def test_preference_in_confidential_message_is_private() -> None:
     openly, _ = versions(chat(("Ana", "I love fado."), ("Ana", "Bye.")))
     quietly, _ = versions(chat(("Ana", "I love fado."), ("Ana", SECRECY_REQUEST)))
-    assert [draft.payload["private"] for draft in openly.drafts[1:]] == [False]
-    assert [draft.payload["private"] for draft in quietly.drafts[1:]] == [True]
+    assert [draft.event.statement.private for draft in openly.drafts[1:]] == [False]
+    assert [draft.event.statement.private for draft in quietly.drafts[1:]] == [True]
 
 
 def append_drafts(drafts: list[Draft], before: list[Episode]) -> list[Episode]:
@@ -136,11 +139,11 @@ def append_drafts(drafts: list[Draft], before: list[Episode]) -> list[Episode]:
 
 
 def list_active_items(journal: list[Episode]) -> list[tuple[str, bool]]:
-    gone = {id for each in journal if each.kind is EpisodeKind.RETRACTED for id in each.payload["ids"]}
+    gone = {id for each in journal if isinstance(each.event, Retracted) for id in each.event.ids}
     return [
-        (each.payload["text"], each.payload.get("private", False))
+        (each.event.text, each.event.private)
         for each in journal
-        if each.kind is EpisodeKind.ITEM and str(each.id) not in gone and not each.payload.get("overtaken")
+        if isinstance(each.event, ItemImported) and str(each.id) not in gone and not each.event.revision.arrived_late
     ]
 
 
@@ -152,7 +155,7 @@ def test_privacy_is_independent_of_import_order(
     journal: list[Episode] = []
     for later, which in enumerate(order):
         for version in versions(exports[which], later):
-            events = [each for each in journal if each.payload.get("item") == version.item]
+            events = [each for each in journal if get_item_id(each.event) == version.revision.item]
             journal = append_drafts(reconcile_versions([version], events), journal)
     assert sorted(list_active_items(journal)) == [(SECRET, True), (SECRECY_REQUEST, True)]
 
@@ -166,13 +169,13 @@ def note(text: str) -> tuple[int, str]:
     """Return a note's chunk count and shared text."""
     document = ParsedDocument(name="note.md", media_type="text/markdown", text=text, text_is_upload=True)
     drafts = build_document_drafts(document, make_upload(), four_letter_pieces)
-    events = [each for each in build_shared_drafts("band", "ana", drafts) if each.kind is EpisodeKind.CONTEXT]
+    events = [each for each in build_shared_drafts("band", "ana", drafts) if isinstance(each.event, PassageShared)]
     for each in events:
-        start, end = each.payload["start"], each.payload["end"]
-        assert text.encode()[start:end].decode() == each.payload["text"]
-    chunks = [each.payload for each in drafts if each.kind is EpisodeKind.CHUNK]
-    assert all(part["start"] <= a < b <= part["end"] for part in chunks for a, b in part.get("private", ()))
-    return len(chunks), "".join(each.payload["text"] for each in events)
+        start, end = each.event.start, each.event.end
+        assert text.encode()[start:end].decode() == each.event.text
+    chunks = select_events(drafts, ChunkImported)
+    assert all(part.start <= a < b <= part.end for part in chunks for a, b in part.private_ranges)
+    return len(chunks), "".join(each.event.text for each in events)
 
 
 @pytest.mark.parametrize("sentences", (131, 132, 133))  # the border is before, between and after them

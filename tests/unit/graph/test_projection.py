@@ -7,6 +7,9 @@ import pytest
 
 from graph import ontology
 from graph.projection import build_personal_facts, build_project_facts, build_proposal_nodes
+from parley.events import JournalEvent
+from parley.events.imports import CalendarCovered, DocumentImported, EntitiesFound
+from parley.events.project import DocumentShared
 from parley.journal import Episode, EpisodeKind
 from parley.profile.facts import PersonalFact, Relationship
 from parley.profile.food import Allergy, Diet
@@ -16,6 +19,7 @@ from parley.profile.values import ProfileValue
 from parley.profile.work import Skill
 from parley.records import Fact
 from parley.schedule import Recurrence
+from tests.fakes.events import make_appointment, make_chat_turn, make_stated
 from tests.profiles import make_entry
 
 AT = datetime(2026, 5, 3, 12, tzinfo=UTC)
@@ -37,9 +41,16 @@ def make_event(kind: EpisodeKind, stream: str = "twin/ana", /, *, n: int = 1, **
     )
 
 
+def store(event: JournalEvent, stream: str = "twin/ana", n: int = 1) -> Episode:
+    at = AT + timedelta(milliseconds=n)
+    return Episode(
+        stream=stream, key=str(n), occurred_at=at, event=event, version=n, recorded_at=AT, transaction_id="t"
+    )
+
+
 def make_statement(value: ProfileValue, **fields: Any) -> Episode:
     entry = make_entry(value, **{"quote": "my words", "stated_at": AT, "valid_from": AT} | fields)
-    return make_event(EpisodeKind.PREFERENCE, **entry.model_dump(mode="json", exclude={"id", "superseded_at"}))
+    return store(make_stated(entry))
 
 
 def project_personal(*episodes: Episode) -> list[Fact]:
@@ -107,9 +118,7 @@ def test_dealbreaker_has_highest_precedence() -> None:
 
 def test_busy_is_not_available_from_its_start_to_its_end() -> None:
     [fact] = project_personal(
-        make_event(
-            EpisodeKind.BUSY, start="2026-06-13T10:00:00+02:00", end="2026-06-13T12:00:00+02:00", title="dentist"
-        )
+        store(make_appointment(start="2026-06-13T10:00:00+02:00", end="2026-06-13T12:00:00+02:00", title="dentist"))
     )
     assert (fact.relation, fact.attributes["polarity"]) == ("AVAILABLE", -1)
     assert fact.valid_at == datetime(2026, 6, 13, 8, tzinfo=UTC)
@@ -118,8 +127,7 @@ def test_busy_is_not_available_from_its_start_to_its_end() -> None:
 
 def test_two_busy_times_do_not_supersede_each_other() -> None:
     early, late = (
-        make_event(EpisodeKind.BUSY, n=n, start=f"2026-06-13T1{n}:00:00Z", end="2026-06-13T20:00:00Z", title="x")
-        for n in (1, 2)
+        store(make_appointment(start=f"2026-06-13T1{n}:00:00Z", end="2026-06-13T20:00:00Z", title="x")) for n in (1, 2)
     )
     slots = [fact.slot for fact in project_personal(early, late)]
     assert len(set(slots)) == 2
@@ -127,16 +135,14 @@ def test_two_busy_times_do_not_supersede_each_other() -> None:
 
 def test_an_uploaded_document_is_authored_by_its_person() -> None:
     [fact] = project_personal(
-        make_event(EpisodeKind.DOCUMENT, sha256=SHA, name="notes.md", media_type="text/markdown", size=3)
+        store(DocumentImported(sha256=SHA, name="notes.md", media_type="text/markdown", size=3, is_dated=True))
     )
     assert (fact.relation, fact.target.key, fact.target.name) == ("AUTHORED", SHA, "notes.md")
 
 
 def test_chat_facts_omit_text_and_twin_turns() -> None:
-    turn = {"session_id": "s1", "message_id": "m", "turn": 1, "content": "my secret"}
     [fact] = project_personal(
-        make_event(EpisodeKind.CHAT_TURN, n=1, sender="ben", role="guest", **turn),
-        make_event(EpisodeKind.CHAT_TURN, n=2, sender="ana", role="twin", **turn),
+        store(make_chat_turn("my secret", "guest", sender="ben")), store(make_chat_turn("my secret", "twin"), n=2)
     )
     assert (fact.source.key, fact.relation, fact.target.key, fact.slot) == ("ben", "CHATTED", "ana", "s1")
     assert "secret" not in fact.text
@@ -208,7 +214,7 @@ def test_a_twin_that_accepts_nothing_votes_for_none() -> None:
 
 
 def test_a_document_shared_with_the_project_is_authored_there() -> None:
-    episode = make_event(EpisodeKind.DOCUMENT, "project/trip", person="ana", sha256=SHA, name="notes.md")
+    episode = store(DocumentShared(person="ana", sha256=SHA, name="notes.md", is_dated=True), "project/trip")
     [fact] = build_project_facts("trip", [episode])
     assert (fact.group, fact.source.key, fact.relation, fact.target.key) == ("project-trip", "ana", "AUTHORED", SHA)
 
@@ -247,7 +253,7 @@ def test_room_config_and_verdict_set_proposal_status() -> None:
 def test_mentions_are_deduplicated_and_skip_numbers() -> None:
     named = [("PERSON", "Ben"), ("PERSON", "ben"), ("DATE", "May"), ("ORG", "Ben")]
     result = [{"type": type, "text": text, "start": 0, "end": 1} for type, text in named]
-    facts = project_personal(make_event(EpisodeKind.MENTIONS, sha256=SHA, name="notes.md", mentions=result))
+    facts = project_personal(store(EntitiesFound(sha256=SHA, name="notes.md", mentions=result, extractor="test")))
     found = [(fact.source.name, fact.relation, fact.target.key, fact.target.name) for fact in facts]
     assert sorted(found) == [
         ("notes.md", "MENTIONS", "ORG:ben", "Ben"),
@@ -257,7 +263,7 @@ def test_mentions_are_deduplicated_and_skip_numbers() -> None:
 
 def test_calendar_marks_its_period_as_free() -> None:
     start, end = "2026-06-01T00:00:00+00:00", "2026-08-01T00:00:00+00:00"
-    (free,) = project_personal(make_event(EpisodeKind.CALENDAR, start=start, end=end, name="c.ics"))
+    (free,) = project_personal(store(CalendarCovered(start=start, end=end, name="c.ics")))
     assert (free.relation, free.attributes["kind"], free.valid_at.isoformat()) == ("AVAILABLE", "free", start)
     assert free.invalid_at is not None and free.invalid_at.isoformat() == end
 

@@ -10,8 +10,9 @@ from ingestion.events.items import DocumentItems, build_event_versions, build_it
 from ingestion.events.versions import ItemVersion
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.parsers.base import CalendarEvent, CalendarWindow, Item, ParsedDocument, RejectedInputError
+from parley.events.imports import ItemImported
+from parley.events.twin import PreferenceStated
 from parley.extraction import Author
-from parley.journal import EpisodeKind
 from tests.unit.parsers.builders import NOW, four_letter_pieces
 
 ANA = Author(uid="ana", name="Ana Sousa", aliases=("@ana_s", "+351 912 345 678"))
@@ -82,25 +83,23 @@ def test_known_ownership_needs_no_name_match() -> None:
     assert find_own_authors(make_chat("somebody", own=True), make_upload()) == frozenset()
     assert find_own_authors(make_chat("somebody"), make_upload(own=True)) == frozenset()
     (version,) = item_versions(make_chat("somebody"), make_upload(own=True))
-    assert [draft.kind for draft in version.drafts] == [EpisodeKind.ITEM, EpisodeKind.PREFERENCE]
-    assert version.drafts[0].payload["own"] is True
+    assert [type(draft.event) for draft in version.drafts] == [ItemImported, PreferenceStated]
+    assert version.drafts[0].event.own is True
 
 
 def test_other_authors_yield_no_preferences() -> None:
     mine, theirs = item_versions(make_chat("Ana", "Ben"), make_upload())
-    assert [draft.kind for draft in mine.drafts] == [EpisodeKind.ITEM, EpisodeKind.PREFERENCE]
-    assert [draft.kind for draft in theirs.drafts] == [EpisodeKind.ITEM]
-    assert theirs.drafts[0].payload["own"] is False
+    assert [type(draft.event) for draft in mine.drafts] == [ItemImported, PreferenceStated]
+    assert [type(draft.event) for draft in theirs.drafts] == [ItemImported]
+    assert theirs.drafts[0].event.own is False
 
 
 def test_preference_span_uses_document_offsets() -> None:
     document = make_chat("Ben", "Ana")
     _, mine = item_versions(document, make_upload())
-    span = mine.drafts[1].payload["span"]
+    span = mine.drafts[1].event.statement.span
     assert (
-        document.text.encode()[span["start"] : span["end"]].decode()
-        == mine.drafts[1].payload["quote"]
-        == "I love fado."
+        document.text.encode()[span.start : span.end].decode() == mine.drafts[1].event.statement.quote == "I love fado."
     )
 
 
@@ -115,7 +114,7 @@ def test_repost_yields_no_preference() -> None:
     document = make_chat("Ana", own=True)
     passed_on = document.model_copy(update={"items": (document.items[0].model_copy(update={"kind": "repost"}),)})
     (version,) = item_versions(passed_on, make_upload())
-    assert [draft.kind for draft in version.drafts] == [EpisodeKind.ITEM]
+    assert [type(draft.event) for draft in version.drafts] == [ItemImported]
 
 
 def test_previous_message_in_thread_is_the_question() -> None:
@@ -231,9 +230,9 @@ def test_only_secrecy_request_disables_allergy_veto(texts: tuple[str, ...], veto
         at += len(text) + 1
     document = make_chat("Ana").model_copy(update={"text": "\n".join(texts), "items": tuple(items)})
     (nuts,) = [
-        draft.payload
+        draft.event.statement
         for version in item_versions(document, make_upload())
         for draft in version.drafts
-        if draft.kind is EpisodeKind.PREFERENCE and draft.payload["value"]["type"] == "allergy"
+        if isinstance(draft.event, PreferenceStated) and draft.event.statement.value.type == "allergy"
     ]
-    assert (not nuts["private"] or not nuts["confided"]) is vetoes
+    assert (not nuts.private or not nuts.confided) is vetoes

@@ -7,17 +7,20 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_chat_drafts
+from ingestion.events.normalise import build_message_draft
 from ingestion.parsers.base import Item, ParsedDocument
 from memory.retrieval.query import rewrite_query
-from parley.journal import Draft, EpisodeKind
+from parley.events.imports import ChunkImported, ItemImported
+from parley.events.twin import PreferenceStated
+from parley.journal import Draft, select, select_events
+from parley.profile.tastes import Preference
 from parley.text.prices import parse_prices
 from parley.text.times import parse_times
 from scenarios.simulation.files import build_file_drafts
 from serving.schemas.chat import ChatIn
 from tests.unit.ingestion.odd_texts import LETTERS, LONG, ODD, SENTENCES, fill_template
 from tests.unit.ingestion.test_items import make_upload
-from tests.unit.ingestion.test_normalise import drafts, filter_kind, turn
+from tests.unit.ingestion.test_normalise import drafts, turn
 from tests.unit.parsers.builders import NOW, four_letter_pieces
 
 pytestmark = pytest.mark.slow
@@ -36,24 +39,21 @@ def sanitize_message(text: str) -> str:
 
 
 def list_subjects(found: list[Draft]) -> list[str]:
-    return [
-        draft.payload["value"]["subject"]
-        for draft in filter_kind(EpisodeKind.PREFERENCE, found)
-        if "subject" in draft.payload["value"]
-    ]
+    values = [each.statement.value for each in select_events(found, PreferenceStated)]
+    return [value.subject for value in values if isinstance(value, Preference)]
 
 
 def test_every_message_is_kept_as_it_was_written() -> None:
     for text in map(sanitize_message, sample_texts(300, seed=1)):
-        (first,) = build_chat_drafts(turn("person", text))
-        assert first.payload["content"] == text, ascii(text[:200])
+        first = build_message_draft(turn("person", text))
+        assert first.event.content == text, ascii(text[:200])
         first.model_dump_json()
 
 
 def test_odd_sentence_does_not_affect_rest_of_file() -> None:
     for text in sample_texts(150, seed=2):
         found = drafts("n.txt", f"{text}\n\nI love rowing.\n".encode("utf-8", "replace"))
-        assert "I love rowing." in "".join(chunk.payload["text"] for chunk in filter_kind(EpisodeKind.CHUNK, found))
+        assert "I love rowing." in "".join(chunk.event.text for chunk in select(found, ChunkImported))
         assert "rowing" in list_subjects(found) or "{" in text or "#" in text or "|" in text, ascii(text[:200])
 
 
@@ -67,7 +67,7 @@ def test_chat_log_with_an_odd_message_keeps_every_message() -> None:
     )
     assert DocumentItems(document, make_upload(), four_letter_pieces).is_own(items[0])
     left = build_file_drafts(document, make_upload(), four_letter_pieces)
-    assert [draft.payload["text"] for draft in filter_kind(EpisodeKind.ITEM, left)] == words
+    assert [draft.event.text for draft in select(left, ItemImported)] == words
     assert list_subjects(left) == ["rowing"]
 
 

@@ -10,8 +10,9 @@ from ingestion.events.normalise import build_document_drafts
 from ingestion.events.shared_context import build_shared_drafts
 from ingestion.extraction.entry_dates import find_entry_dates
 from ingestion.parsers.registry import parse_file
+from parley.events.imports import ChunkImported, ItemImported
 from parley.extraction import Author
-from parley.journal import Draft
+from parley.journal import Draft, select
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 
 ANA = Author(uid="ana", name="Ana Sousa", aliases=("ana_s", "Nita"))
@@ -30,8 +31,9 @@ def drafts(name: str, text: str) -> list[Draft]:
 
 def find_attribution(words: str, found: list[Draft]) -> tuple[bool, str]:
     """Whether the passage with these words is Ana's own, and its day."""
-    [(draft, passage)] = [(a, b) for a in found for b in a.payload.get("passages", ()) if words in b["text"]]
-    return passage["own"], passage.get("at", draft.occurred_at.isoformat())[:10]
+    texts = select(found, ChunkImported, ItemImported)
+    [(draft, passage)] = [(a, b) for a in texts for b in a.event.passages if words in b.text]
+    return passage.own, (passage.written_at or draft.occurred_at).date().isoformat()
 
 
 @pytest.mark.parametrize(
@@ -122,7 +124,7 @@ def test_calendar_attributes_invitations_and_hides_notes() -> None:
     found = drafts("home.ics", f"BEGIN:VCALENDAR\n{body}END:VCALENDAR\n")
     choir = "Choir: 2026-06-12 19:00 Europe/Berlin, repeats weekly on Friday, 2 times"
     assert [find_attribution(each, found)[0] for each in (choir, "Party", "Brahms")] == [True, False, True]
-    shared = str([each.payload for each in build_shared_drafts("trip", "ana", found)])
+    shared = str([each.event for each in build_shared_drafts("trip", "ana", found)])
     assert "Choir" in shared and "Brahms" not in shared
 
 

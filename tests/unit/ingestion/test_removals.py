@@ -10,8 +10,10 @@ from ingestion.events.items import build_event_versions
 from ingestion.events.removals import build_calendar_retractions, list_cancelled_series
 from ingestion.events.versions import reconcile_versions
 from ingestion.parsers.registry import parse_file
+from parley.events.imports import AppointmentImported
+from parley.events.twin import Retracted
 from parley.extraction import Author
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, select
 from tests.unit.parsers.builders import NOW, calendar, make_parse_options
 
 ANA = Author(uid="ana", name="Ana", timezone="Europe/Lisbon")
@@ -37,23 +39,16 @@ class Stream:
 
     def _append(self, drafts: Sequence[Draft], at: datetime) -> None:
         for draft in drafts:
-            fields = {name: getattr(draft, name) for name in ("stream", "kind", "key", "occurred_at")}
-            self.stored.append(
-                Episode(
-                    **fields,
-                    payload=draft.model_dump(mode="json")["payload"],
-                    version=len(self.stored) + 1,
-                    recorded_at=at,
-                    transaction_id="t",
-                )
-            )
+            self.stored.append(Episode(**dict(draft), version=len(self.stored) + 1, recorded_at=at, transaction_id="t"))
 
     @property
     def busy(self) -> list[str]:
         """The dates of the active events."""
-        gone = {id for each in self.stored if each.kind is EpisodeKind.RETRACTED for id in each.payload["ids"]}
-        left = [each for each in self.stored if each.kind is EpisodeKind.BUSY and str(each.id) not in gone]
-        starts = [datetime.fromisoformat(each.payload["start"]).astimezone(UTC) for each in left]
+        gone = {id for each in self.stored if isinstance(each.event, Retracted) for id in each.event.ids}
+        left = [
+            each for each in self.stored if isinstance(each.event, AppointmentImported) and str(each.id) not in gone
+        ]
+        starts = [each.event.busy.start.astimezone(UTC) for each in left]
         return [f"{start:%m-%d}" for start in sorted(starts)]
 
 
@@ -157,7 +152,7 @@ def test_cancellation_is_idempotent() -> None:
     stream = make_stream(ONCE)
     for _ in range(2):
         stream.read("invite.ics", message(ONCE), HOUR)
-    assert [each.kind for each in stream.stored].count(EpisodeKind.RETRACTED) == 1
+    assert len(select(stream.stored, Retracted)) == 1
 
 
 def test_list_cancelled_series() -> None:

@@ -4,8 +4,19 @@ from collections.abc import Sequence
 from datetime import UTC, datetime
 from itertools import permutations
 
-from ingestion.events.versions import ItemVersion, VersionRank, hash_parts, reconcile_versions, retract_missing
-from parley.journal import Draft, Episode, EpisodeKind
+from ingestion.events.versions import (
+    ItemVersion,
+    get_item_id,
+    hash_parts,
+    reconcile_versions,
+    retract_missing,
+)
+from parley.events.imports import ItemImported, Revision
+from parley.events.twin import PreferenceStated, Retracted
+from parley.journal import Draft, Episode, select
+from parley.profile.facts import PersonalFact
+from tests.fakes.events import make_imported_item, make_stated
+from tests.profiles import make_entry
 
 STREAM = "twin/ana"
 
@@ -16,13 +27,11 @@ def day(number: int) -> datetime:
 
 def version(text: str, read: int, stated: int = 1, item: str = "tweet:1") -> ItemVersion:
     """Build a tweet version with one preference."""
-    rank = VersionRank(stated=day(stated), read=day(read))
-    payload = {"item": item, "revision": hash_parts(text), "rank": rank.encoded, "text": text}
-    drafts = tuple(
-        Draft(stream=STREAM, kind=kind, key=f"{kind.value}:{item}:{text}", occurred_at=day(1), payload=dict(payload))
-        for kind in (EpisodeKind.ITEM, EpisodeKind.PREFERENCE)
-    )
-    return ItemVersion(item=item, revision=hash_parts(text), rank=rank, drafts=drafts)
+    revision = Revision(item=item, digest=hash_parts(text), stated_at=day(stated), read_at=day(read))
+    entry = make_entry(PersonalFact(text=text), quote=text)
+    events = (make_imported_item(text, revision=revision), make_stated(entry, revision=revision))
+    drafts = [Draft(stream=STREAM, key=f"{each.kind}:{item}:{text}", occurred_at=day(1), event=each) for each in events]
+    return ItemVersion(revision, drafts)
 
 
 class Stream:
@@ -40,15 +49,15 @@ class Stream:
                 known.add(draft.key)
 
     def read(self, *versions: ItemVersion) -> None:
-        names = {each.item for each in versions}
-        self.append(reconcile_versions(versions, [each for each in self.episodes if each.payload["item"] in names]))
+        names = {each.revision.item for each in versions}
+        self.append(reconcile_versions(versions, [each for each in self.episodes if get_item_id(each.event) in names]))
 
     def active_texts(self) -> list[str]:
-        retracted = {id for each in self.episodes if each.kind is EpisodeKind.RETRACTED for id in each.payload["ids"]}
+        retracted = {id for each in self.episodes if isinstance(each.event, Retracted) for id in each.event.ids}
         preferences = [
-            each for each in self.episodes if each.kind is EpisodeKind.PREFERENCE and str(each.id) not in retracted
+            each for each in self.episodes if isinstance(each.event, PreferenceStated) and str(each.id) not in retracted
         ]
-        return [each.payload["text"] for each in preferences]
+        return [each.event.statement.quote for each in preferences]
 
 
 def test_same_version_again_changes_nothing() -> None:
@@ -78,8 +87,8 @@ def test_source_time_wins_over_import_time() -> None:
     stream.read(version("I hate sushi", read=3, stated=5))
     stream.read(version("I love sushi", read=9, stated=1))
     assert stream.active_texts() == ["I hate sushi"]
-    overtaken = stream.episodes[-1]
-    assert (overtaken.kind, overtaken.payload["overtaken"]) == (EpisodeKind.ITEM, True)
+    late = stream.episodes[-1].event
+    assert isinstance(late, ItemImported) and late.revision.arrived_late
 
 
 def test_reverted_text_becomes_current() -> None:
@@ -95,7 +104,7 @@ def test_missing_item_is_retracted_once() -> None:
     stream.append(retract_missing(STREAM, stream.episodes, {"event:b:"}, day(9)))
     stream.append(retract_missing(STREAM, stream.episodes, {"event:b:"}, day(9)))
     assert stream.active_texts() == ["dinner"]
-    assert [episode.kind for episode in stream.episodes].count(EpisodeKind.RETRACTED) == 1
+    assert len(select(stream.episodes, Retracted)) == 1
 
 
 def test_later_version_in_one_file_wins() -> None:

@@ -10,6 +10,7 @@ from negotiation.context.round_context import RoundContext
 from negotiation.publication import Reader
 from parley.ballots import SealedBallot, SealedPosition
 from parley.errors import RequestError
+from parley.events.twin import TimeBooked
 from parley.journal import Draft, EpisodeKind
 from parley.options import Option
 from parley.proposals import Proposal
@@ -85,7 +86,9 @@ async def test_overruled_person_is_neither_booked_nor_revealed() -> None:
     harness = RoomHarness(make_config(PEOPLE, POLL | {"issues": [{"name": "time", "options": TIMES}]}))
     await harness.room(*make_crowd(a=6, b=4, c=5)).run()
     events = await harness.events()
-    booked = [x for x in PEOPLE if any(each.kind == "booking" for each in await harness.journal.read(f"twin/{x}"))]
+    booked = [
+        x for x in PEOPLE if any(isinstance(each.event, TimeBooked) for each in await harness.journal.read(f"twin/{x}"))
+    ]
     assert booked == PEOPLE[4:]
     assert [len(build_calendar_events(events, person)) for person in ("p03", "p04")] == [0, 1]
     state = RoomView(events, Reader("p29", insider=True)).build_state()

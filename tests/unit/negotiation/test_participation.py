@@ -7,6 +7,7 @@ from negotiation.people.participation import apply_submissions, check_can_leave
 from negotiation.tally.explanation import state_outcome
 from parley.ballots import SealedStance
 from parley.errors import RequestError
+from parley.events.twin import Retracted, VerdictRemembered
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Joined, Left, Submission
 from serving.erasure.redaction import RoomRedaction
@@ -53,7 +54,7 @@ async def test_leaving_withdraws_scores_but_keeps_earlier_rounds() -> None:
     assert (await harness.room(*twins).run()).winner.label == "a" and not twins[2].asked
     history = await harness.history()
     assert [len(history.get_config(each).proposal.participants) for each in history.rounds] == [3, 2]
-    assert [each.kind for each in await harness.journal.read("twin/cleo")] == ["memory", "retracted"]
+    assert [type(each.event) for each in await harness.journal.read("twin/cleo")] == [VerdictRemembered, Retracted]
     with pytest.raises(RequestError, match="Too few"):
         check_can_leave(history.get_config(), "ben")
 

@@ -7,10 +7,11 @@ import pytest
 from actors.chat.retrieval import RetrievalRequest
 from actors.profile import fold as profile_fold
 from ingestion.extraction.privacy import find_private_spans, is_private
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode
 from parley.profile.facts import PersonalFact
 from parley.records import Memory
 from parley.text.credentials import has_credentials, redact_credentials
+from tests.fakes.events import make_stated
 from tests.profiles import make_entry
 from tests.unit.parley.secret_sentences import HARMLESS, MORE_HARMLESS, MORE_SECRETS, SECRETS, SENSITIVE
 
@@ -74,8 +75,7 @@ def test_no_catastrophic_backtracking(piece: str) -> None:
 
 def test_unmarked_credential_is_hidden_from_guests_and_rooms() -> None:
     pin = make_entry(PersonalFact(text="pin: 4711"), quote="My PIN is 4711.")
-    payload = pin.model_dump(mode="json", exclude={"id", "superseded_at"}) | {"project": "trip"}
-    draft = Draft(stream="twin/ana", kind=EpisodeKind.PREFERENCE, key="p", occurred_at=pin.stated_at, payload=payload)
+    draft = Draft(stream="twin/ana", key="p", occurred_at=pin.stated_at, event=make_stated(pin, project="trip"))
     fold = profile_fold.ProfileFold("ana", "Ana", "UTC")
     fold.read([Episode(**draft.model_dump(), version=1, recorded_at=pin.stated_at, transaction_id="t")])
     assert [entry.value for entry in fold.profile.entries] == [pin.value]

@@ -12,7 +12,9 @@ from ingestion.events.shared_context import build_shared_drafts
 from ingestion.parsers.base import ParsedDocument, RejectedInputError
 from ingestion.parsers.calendars.limits import estimate_expansion_steps
 from ingestion.parsers.registry import parse_file
+from parley.events.project import PassageShared
 from parley.extraction import Author
+from parley.journal import select_events
 from tests.unit.parsers.builders import NOW, calendar, four_letter_pieces, make_parse_options
 
 
@@ -322,7 +324,7 @@ def test_private_event_is_busy_but_not_shared() -> None:
         person=Author(uid="ana", name="Ana"), sha256="ab" * 32, name="c.ics", size=1, uploaded_at=NOW, project="p"
     )
     drafts = build_shared_drafts("p", "ana", build_document_drafts(document, upload, four_letter_pieces))
-    shared = " ".join(draft.payload.get("text", "") for draft in drafts)
+    shared = " ".join(each.text for each in select_events(drafts, PassageShared))
     assert "Choir" in shared
     assert not {"Clinic", "Ruiz", "Soon", "Rua", "Porto"} & set(re.findall(r"\w+", shared))
     assert len(document.events) == 2

@@ -6,7 +6,9 @@ from ingestion.events.drafts import UploadContext
 from ingestion.events.statements import collect_sources
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.registry import parse_file
+from parley.events.twin import PreferenceStated
 from parley.extraction import Author
+from parley.journal import select_events
 from scenarios.simulation.files import build_file_drafts
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 
@@ -42,7 +44,7 @@ def extract_values(table: str, **overrides: object) -> list[str]:
         update=overrides
     )
     drafts = build_file_drafts(document, upload, four_letter_pieces)
-    values = (draft.payload["value"] for draft in drafts if "value" in draft.payload)
+    values = (each.statement.value.model_dump(mode="json") for each in select_events(drafts, PreferenceStated))
     return [found for value in values if (found := value.get("allergen") or value.get("amount"))]
 
 

@@ -6,9 +6,10 @@ from datetime import timedelta
 import pytest
 
 from actors.voting.probing import MAX_USES
-from parley.disclosure import DisclosureRecord, LimitUse
+from parley.disclosure import LimitUse
+from parley.events.twin import Disclosed
 from parley.identity import twin_address
-from parley.journal import EpisodeKind
+from parley.journal import select_events
 from parley.questions.request import IssueRequest, OptionRequest
 from tests.unit.privacy.group import Group, list_ruled_out
 
@@ -25,8 +26,7 @@ async def probe(group: Group, *prices: int) -> tuple[list[str], bool]:
 
 async def list_uses(group: Group) -> list[LimitUse]:
     events = await group.world.journal.read(twin_address("ana"))
-    records = (DisclosureRecord.model_validate(each.payload) for each in events if each.kind is EpisodeKind.DISCLOSURE)
-    return [use for each in records for use in each.limits]
+    return [use for each in select_events(events, Disclosed) for use in each.record.limits]
 
 
 async def test_a_ladder_of_prices_looks_the_same_for_every_limit_on_it() -> None:

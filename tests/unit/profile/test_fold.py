@@ -2,28 +2,30 @@
 
 from datetime import UTC, datetime, timedelta
 from typing import Any
+from uuid import uuid4
 
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import FoldState, ProfileFold
-from parley.journal import Episode, EpisodeKind
+from parley.events.twin import PreferenceStated, Retracted, TwinEvent
+from parley.journal import Episode
+from tests.fakes.events import make_chat_turn, make_imported_item
 
 AT = datetime(2026, 5, 3, 12, tzinfo=UTC)
 
 
-def make_event(number: int, kind: EpisodeKind, /, **payload: Any) -> Episode:
+def make_event(number: int, event: TwinEvent) -> Episode:
     return Episode(
         stream="twin/ana",
-        kind=kind,
-        key=f"{kind}:{number}",
+        key=f"{event.kind}:{number}",
         occurred_at=AT,
-        payload=payload,
+        event=event,
         version=number,
         recorded_at=AT + timedelta(hours=number),
         transaction_id="t",
     )
 
 
-def make_preference(number: int, about: str, **changes: Any) -> Episode:
+def make_preference(number: int, about: str, project: str | None = None, **changes: Any) -> Episode:
     stated = {
         "value": {"type": "preference", "subject": about, "score": 0.7},
         "origin": "offline",
@@ -32,7 +34,7 @@ def make_preference(number: int, about: str, **changes: Any) -> Episode:
         "valid_from": AT.isoformat(),
         "dated_by": "message",
     }
-    return make_event(number, EpisodeKind.PREFERENCE, **stated | changes)
+    return make_event(number, PreferenceStated(statement=stated | changes, project=project))
 
 
 def fold(*episodes: Episode) -> ProfileFold:
@@ -47,7 +49,7 @@ def list_current(folded: ProfileFold) -> list[str]:
 
 def test_retraction_applies_to_profile_and_snapshot() -> None:
     sushi, tea = make_preference(1, "sushi"), make_preference(2, "tea")
-    folded = fold(sushi, tea, make_event(3, EpisodeKind.RETRACTED, item="x", ids=[str(sushi.id), "unknown"]))
+    folded = fold(sushi, tea, make_event(3, Retracted(ids=[str(sushi.id), str(uuid4())])))
     assert list_current(folded) == ["tea"]
     again = ProfileFold("ana", "Ana", "UTC")
     again.restore(FoldState.model_validate_json(folded.state.model_dump_json()))
@@ -58,7 +60,7 @@ def test_retraction_restores_superseded_statement() -> None:
     early = make_preference(1, "sushi", valid_from=(AT - timedelta(days=9)).isoformat())
     late = make_preference(2, "sushi", value={"type": "preference", "subject": "sushi", "score": -1})
     assert [each.value.to_edge().kind for each in fold(early, late).profile.current] == ["dislike"]
-    retraction = make_event(3, EpisodeKind.RETRACTED, item="x", ids=[str(late.id)])
+    retraction = make_event(3, Retracted(ids=[str(late.id)]))
     assert [each.value.to_edge().kind for each in fold(early, late, retraction).profile.current] == ["like"]
 
 
@@ -73,13 +75,12 @@ def test_expired_entries_are_not_current() -> None:
 
 def test_style_counts_each_own_sentence_once() -> None:
     span = {"document": "ab", "start": 0, "end": 9, "page": None}
-    item = {"kind": "message", "text": "I walk a lot.", "author": "Ana"}
     folded = fold(
-        make_event(1, EpisodeKind.CHAT_TURN, role="person", session_id="s", content="Hello there, twin."),
-        make_event(2, EpisodeKind.CHAT_TURN, role="twin", session_id="s", content="Not mine. Not mine either."),
-        make_event(3, EpisodeKind.ITEM, own=True, **item),
-        make_event(4, EpisodeKind.ITEM, own=False, **item),
-        make_event(5, EpisodeKind.ITEM, own=True, **item | {"kind": "repost"}),
+        make_event(1, make_chat_turn("Hello there, twin.", "person")),
+        make_event(2, make_chat_turn("Not mine. Not mine either.", "twin")),
+        make_event(3, make_imported_item("I walk a lot.", own=True)),
+        make_event(4, make_imported_item("I walk a lot.", own=False)),
+        make_event(5, make_imported_item("I walk a lot.", own=True, item_kind="repost")),
         make_preference(6, "sushi", span=span, quote="I like sushi and tea."),
         make_preference(7, "tea", span=span, quote="I like sushi and tea."),
     )
@@ -90,8 +91,8 @@ def test_style_counts_each_own_sentence_once() -> None:
     assert again.style.sentences == 3
 
 
-def make_message(number: int, session: str = "s", **payload: Any) -> Episode:
-    event = make_event(number, EpisodeKind.CHAT_TURN, role="person", session_id=session, content="...", **payload)
+def make_message(number: int, session: str = "s", **fields: Any) -> Episode:
+    event = make_event(number, make_chat_turn("...", session_id=session, **fields))
     return event.model_copy(update={"transaction_id": f"t{number}"})
 
 
@@ -106,16 +107,18 @@ def list_used_in_rooms(*episodes: Episode) -> list[str]:
 
 def test_secrecy_request_covers_only_previous_message_of_session() -> None:
     events = [make_message(1), make_extracted(2, "fado"), make_message(3), make_extracted(4, "karaoke")]
-    assert list_used_in_rooms(*events, make_message(5, hushes=True), make_message(6), make_extracted(7, "tea")) == [
+    assert list_used_in_rooms(
+        *events, make_message(5, requests_secrecy=True), make_message(6), make_extracted(7, "tea")
+    ) == [
         "fado",
         "tea",
     ]
-    assert list_used_in_rooms(*events, make_message(5, "another", hushes=True)) == ["fado", "karaoke"]
+    assert list_used_in_rooms(*events, make_message(5, "another", requests_secrecy=True)) == ["fado", "karaoke"]
 
 
 def test_opening_secrecy_request_covers_next_message() -> None:
     assert list_used_in_rooms(
-        make_message(1, hushes=True),
+        make_message(1, requests_secrecy=True),
         make_message(2),
         make_extracted(3, "karaoke"),
         make_message(4),
@@ -127,14 +130,14 @@ def test_secrecy_request_works_across_snapshot() -> None:
     early = fold(make_message(1), make_extracted(2, "karaoke"))
     late = ProfileFold("ana", "Ana", "UTC")
     late.restore(FoldState.model_validate_json(early.state.model_dump_json()))
-    late.read([make_message(3, hushes=True)])
+    late.read([make_message(3, requests_secrecy=True)])
     assert (DisclosurePolicy(late, "p").profile.current, list_current(late)) == ((), ["karaoke"])
 
 
 def test_secrecy_request_covers_late_extraction() -> None:
     late = make_preference(3, "karaoke").model_copy(update={"transaction_id": "t1"})
     assert list_used_in_rooms(make_message(1), make_message(2), late) == ["karaoke"]
-    assert list_used_in_rooms(make_message(1), make_message(2, hushes=True), late) == []
+    assert list_used_in_rooms(make_message(1), make_message(2, requests_secrecy=True), late) == []
 
 
 def test_rooms_use_private_absences_and_non_confidential_constraints() -> None:

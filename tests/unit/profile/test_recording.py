@@ -10,8 +10,10 @@ import pytest
 from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
 from parley.fallback import Fallback
+from parley.journal import Draft
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.food import Allergy
+from tests.fakes.events import make_chat_turn
 from tests.unit.actors.world import TwinWorld
 
 FALLBACK = Fallback(job="extract", reason="The model is unavailable.")
@@ -92,7 +94,8 @@ async def test_extraction_resumes_after_crash(world: TwinWorld, extractor: Scrip
 async def test_a_reply_is_read_with_its_question_and_only_earlier_turns(
     world: TwinWorld, extractor: ScriptedExtractor
 ) -> None:
-    await send(world, "Noted. Any allergies?", role="twin")
+    asked = make_chat_turn("Noted. Any allergies?", "twin", session_id="s")
+    await world.journal.append([Draft(stream="twin/ana", key="asked", occurred_at=world.clock.now(), event=asked)], "t")
     await send(world, "egg")
     await send(world, "kiwi")
     await world.twin("ana")

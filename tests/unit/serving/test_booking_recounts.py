@@ -5,14 +5,17 @@ from typing import Any, cast, override
 import pytest
 
 from parley.ballots import SealedPosition, SealedStance
-from parley.journal import Draft, EpisodeKind
+from parley.events.twin import TwinEvent
+from parley.journal import Draft
 from parley.profile.entries import Profile
+from parley.profile.food import Allergy
 from parley.proposals import Proposal
 from scenarios.simulation.room import build_episode
 from serving.projection.recounts import RecountScheduler
+from tests.fakes.events import make_stated, make_time_booked
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 from tests.fakes.twin_handle import make_handle
-from tests.profiles import make_profile
+from tests.profiles import make_entry, make_profile
 
 
 class BookedTwin(ScriptedTwin):
@@ -40,7 +43,7 @@ def make_twin(*booked: str, kind: type[ScriptedTwin] = BookedTwin) -> ScriptedTw
     return kind("ana", {"10": 5, "15": 4}, frozenset(booked))
 
 
-async def project(harness: RoomHarness, kind: EpisodeKind, **payload: Any) -> bool:
+async def project(harness: RoomHarness, event: TwinEvent) -> bool:
     """Project an event now that Ana is free at all times. Return whether it requests a recount."""
 
     class Journal:
@@ -49,11 +52,11 @@ async def project(harness: RoomHarness, kind: EpisodeKind, **payload: Any) -> bo
         async def list_person_rooms(self, *_: object) -> list[str]:
             return ["room/r1"]
 
-    event = Draft(stream="twin/ana", kind=kind, key="1", occurred_at=OPENED_AT, payload=payload)
+    draft = Draft(stream="twin/ana", key="1", occurred_at=OPENED_AT, event=event)
     scheduler = RecountScheduler(
         cast(Any, Journal()), harness.clock, lambda _: make_handle(make_twin()), cast(Any, None)
     )
-    await scheduler.handle_events([build_episode(event, OPENED_AT)])
+    await scheduler.handle_events([build_episode(draft, OPENED_AT)])
     return (await harness.history()).has_new_submissions
 
 
@@ -66,7 +69,7 @@ async def test_unrelated_event_does_not_move_a_decision_to_a_released_time(
     harness: RoomHarness, twin: ScriptedTwin, recounts: bool
 ) -> None:
     await harness.room(twin).run()
-    assert await project(harness, EpisodeKind.PREFERENCE) is recounts
+    assert await project(harness, make_stated(make_entry(Allergy(allergen="kiwi")))) is recounts
 
 
 async def test_room_gets_a_time_that_is_released_while_it_votes(harness: RoomHarness) -> None:
@@ -76,7 +79,7 @@ async def test_room_gets_a_time_that_is_released_while_it_votes(harness: RoomHar
             ballot = await super().vote(*args)
             if self.rules_out:
                 self.rules_out = frozenset()
-                await project(harness, EpisodeKind.BOOKING, room="other", slots=[])
+                await project(harness, make_time_booked(room="other", slots=[]))
             return ballot
 
     verdict = await harness.room(make_twin("10", "15", kind=ReleasedTwin)).run()

@@ -2,6 +2,7 @@
 
 from datetime import UTC, datetime, timedelta
 from typing import Any, cast
+from uuid import uuid4
 
 import pytest
 
@@ -11,7 +12,8 @@ from actors.profile.fold import ProfileFold
 from actors.voting.passages import MAX_PASSAGES, retrieve_passages
 from memory.retrieval.namespace import Namespace
 from parley.errors import RetrievalError
-from parley.journal import Draft, EpisodeKind
+from parley.events.twin import Forgotten
+from parley.journal import Draft
 from parley.matching import Passage
 from parley.records import Memory
 from scenarios.simulation.room import build_episode, build_profile_draft
@@ -20,22 +22,17 @@ from tests.unit.actors.world import FakeMemoryStore
 from tests.unit.matching.requests import make_request
 from tests.unit.voting.fixtures import like
 
+PAGE_ID = str(uuid4())
 KAYAK, POTTERY = "Kayaking was misery.", "Pottery was bliss."
 
 
 def make_memory(text: str, **metadata: object) -> Memory:
-    usual = {"journal_id": "page", "source": "document", "domain": "passage", "whose": "own", "importance": 0.5}
+    usual = {"journal_id": PAGE_ID, "source": "document", "domain": "passage", "whose": "own", "importance": 0.5}
     return Memory(id=text, person="ana", text=text, metadata=usual | {"created_at": NOW.isoformat()} | metadata)
 
 
-def retract(**payload: list[str]) -> Draft:
-    return Draft(
-        stream="twin/ana",
-        kind=EpisodeKind.RETRACTED,
-        key="r",
-        occurred_at=NOW,
-        payload={"asked": True, "ids": [], "silenced": [], **payload},
-    )
+def retract(**fields: list[str]) -> Draft:
+    return Draft(stream="twin/ana", key="r", occurred_at=NOW, event=Forgotten(**fields))
 
 
 def state(score: float, **fields: object) -> Draft:
@@ -59,7 +56,7 @@ async def retrieve(
     [
         ({}, [1, 1]),
         ({"private": True}, [0, 1]),
-        ({"source": "chat", "domain": "talk"}, [0, 1]),
+        ({"source": "chat", "domain": "chat"}, [0, 1]),
         ({"whose": "other"}, [0, 0]),
         ({"calendar": True}, [0, 0]),
         ({"project": "trip", "chunk": 0}, [0, 0]),
@@ -90,7 +87,7 @@ async def test_a_private_span_hides_only_its_paragraph() -> None:
 
 async def test_forgotten_memories_and_credentials_are_not_even_used_for_the_owner() -> None:
     memories = [make_memory(KAYAK), make_memory("My bank password is quillon4471.", journal_id="note")]
-    assert await retrieve(memories, retract(ids=["page"]), for_owner=True) == ()
+    assert await retrieve(memories, retract(ids=[PAGE_ID]), for_owner=True) == ()
 
 
 @pytest.mark.parametrize(("private", "question"), [(False, "Kayaking?"), (True, "")])

@@ -7,9 +7,12 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from parley.identity import project_address, twin_address
-from parley.journal import Draft, EpisodeKind
+from parley.events.project import PassageShared
+from parley.events.twin import VerdictRemembered
+from parley.identity import project_address
+from parley.journal import Draft
 from parley.ports import ChatMessage
+from tests.fakes.events import FILE, make_chunk
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.parsers.builders import NOW
 from tests.unit.voting.fixtures import opt_in
@@ -161,31 +164,12 @@ async def test_only_the_authors_twin_uses_first_person() -> None:
 # --- events of earlier versions, without attribution
 
 
-async def test_legacy_text_is_not_attributed_to_owner() -> None:
+async def test_text_without_a_known_author_is_not_attributed_to_owner() -> None:
     world = TwinWorld(dict(NAMES))
     await world.add_context(ALL)
-    note = {"name": "a.md", "sha256": "a" * 64, "start": 0, "end": len(ALL)}
-    shared = {"text": ALL, "person": "otto", "page": None, **note}
-    passage = {"text": ALL, "start": 0, "end": len(ALL)}
-    verdict = {
-        "text": f"We were asked: {ALL} Decided: Tofu, by score.",
-        "room": "r",
-        "proposal": "p",
-        "project": PROJECT,
-    }
-    old = (
-        (project_address(PROJECT), EpisodeKind.CONTEXT, shared),
-        (twin_address("nora"), EpisodeKind.CHUNK, {"text": ALL, "chunk": 0, "passages": [passage], **note}),
-        (twin_address("nora"), EpisodeKind.MEMORY, verdict),
-    )
-    drafts = [
-        Draft(stream=stream, kind=kind, key=f"old:{kind}", occurred_at=NOW, payload=payload)
-        for stream, kind, payload in old
-    ]
-    await world.journal.append(drafts, "t")
-    await world.twin("nora")
-    for id, memory in world.recall.stored.items():
-        before = {key: value for key, value in memory.metadata.items() if key not in ("whose", "speaker")}
-        world.recall.stored[id] = memory.model_copy(update={"metadata": before})
+    shared = PassageShared(**FILE, person="otto", speaker=None, text=ALL, start=0, end=len(ALL))
+    verdict = VerdictRemembered(project=PROJECT, room="r", text=f"We were asked: {ALL} Decided: Tofu, by score.")
+    for stream, event in ((project_address(PROJECT), shared), ("twin/nora", make_chunk(ALL)), ("twin/nora", verdict)):
+        await world.journal.append([Draft(stream=stream, key=event.kind, occurred_at=NOW, event=event)], "t")
     assert await find_misattributions(world) == []
     assert f'One of my files says: "{LIVES}' in await world.ask("nora", "Where do you live?", "m9", "nora")

@@ -119,7 +119,7 @@ async def test_a_confirmation_that_was_interrupted_is_retried_with_the_same_key(
     with pytest.raises(SyncError):
         await send(world, "Ask them about a dog", "yes")
     message = (await world.journal.read_turns("ana", "talk"))[-1]
-    assert (await (await world.twin("ana")).reply("talk", message.payload["message_id"])).text == "Opened."
+    assert (await (await world.twin("ana")).reply("talk", message.event.message_id)).text == "Opened."
     first, second = workspace.execute.await_args_list
     assert first == second
 
