@@ -27,11 +27,11 @@ from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import build_memories, build_style_memory, list_retracted_ids
 from actors.profile.recording import Recorder
 from actors.reconciliation import repair_projections
+from actors.voting.ballot import RoomContext, Voter
 from actors.voting.brief import MemberBrief, write_brief
 from actors.voting.evaluation import Evaluator
 from actors.voting.probing import ProbingGuard
 from actors.voting.recommendation import Adviser, PrivateAdviser
-from actors.voting.voter import RoomContext, Voter
 from graph.projection import build_personal_facts
 from parley.answers import Answer
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition

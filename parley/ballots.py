@@ -47,6 +47,7 @@ class BaseStance(Value):
         predicted: The score is a prediction. It is tallied, but does not count as an opinion.
         unknown_constraints: Evidence IDs of hard constraints that the option may violate.
         joint_constraints: Evidence IDs of constraints that its parts may violate together, such as a day with an hour.
+        has_clash: The person is not free at its hour on its day.
     """
 
     option: str
@@ -61,6 +62,7 @@ class BaseStance(Value):
     predicted: bool = False
     unknown_constraints: tuple[str, ...] = ()
     joint_constraints: tuple[str, ...] = ()
+    has_clash: bool = False
 
     @property
     def status(self) -> ConstraintStatus:
@@ -87,7 +89,16 @@ class BaseStance(Value):
         return not self.predicted and (self.score != NO_OPINION or self.veto is not None or bool(self.cost))
 
     @classmethod
-    def merge(cls, option: str, parts: Sequence[Self], score: float) -> Self:
+    def merge(
+        cls,
+        option: str,
+        parts: Sequence[Self],
+        score: float,
+        *,
+        confidence: float | None = None,
+        joint_constraints: tuple[str, ...] = (),
+        has_clash: bool = False,
+    ) -> Self:
         """Combine the stances on the parts of an option, which is worth `score` unless a part is vetoed.
 
         An undisputed veto takes precedence. Only the reasons of parts that lean the same way as the whole are kept.
@@ -96,18 +107,30 @@ class BaseStance(Value):
             option: The option's ID.
             parts: The stances on the candidates that make up the option.
             score: From 0 to 5.
+            confidence: By default, and with a veto, it is the highest of the parts.
+            joint_constraints: What the parts may violate together. Without a veto, these are unknown too.
+            has_clash: The parts do not fit together, so the option scores 0, without reasons.
         """
         ranked = sorted(parts, key=lambda each: (not each.veto, each.is_disputed, -abs(each.score - NO_OPINION)))
         veto = ranked[0].veto if ranked else None
         score = 0.0 if veto else round(score, 3)
-        agreeing = [each for each in ranked if (each.score - NO_OPINION) * (score - NO_OPINION) > 0]
+        if has_clash and not veto:
+            score, agreeing = 0.0, list[Self]()
+        else:
+            agreeing = [each for each in ranked if (each.score - NO_OPINION) * (score - NO_OPINION) > 0]
         reasons = tuple(dict.fromkeys(reason for each in agreeing for reason in each.reasons))[:MAX_REASONS]
         unknown = {id for each in parts for id in each.unknown_constraints}
+        if veto is None:
+            unknown.update(joint_constraints)
+        elif not ranked[0].is_disputed:
+            unknown.discard(veto.evidence_id)
+        if veto or confidence is None:
+            confidence = max((each.confidence for each in parts), default=0)
         costs = [each.cost for each in parts if each.cost is not None]
         return cls(
             option=option,
             score=score,
-            confidence=max((each.confidence for each in parts), default=0),
+            confidence=confidence,
             reasons=reasons,
             grounds=tuple(dict.fromkeys(one for each in agreeing for one in each.grounds if one.text in reasons)),
             evidence=tuple(dict.fromkeys(id for each in ranked for id in each.evidence)),
@@ -115,9 +138,9 @@ class BaseStance(Value):
             veto=veto,
             cost=sum(costs) if costs else None,
             predicted=any(each.predicted for each in parts) and not any(each.is_opinion for each in parts),
-            unknown_constraints=tuple(
-                sorted(unknown - {veto.evidence_id} if veto and not ranked[0].is_disputed else unknown)
-            ),
+            unknown_constraints=tuple(sorted(unknown)),
+            joint_constraints=joint_constraints,
+            has_clash=has_clash,
         )
 
 

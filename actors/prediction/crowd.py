@@ -15,6 +15,7 @@ from parley.ballots import Stance
 from parley.profile.decisions import Decision, score_to_polarity
 from parley.proposals import Proposal
 from parley.questions import Issue
+from parley.scoring import Estimate
 
 MIN_OTHER_VOTERS = 2
 """A prediction needs this many other voters. With one, it would only repeat that person's vote."""
@@ -119,22 +120,23 @@ def _fit_cached(votes: bytes, texts: tuple[str, ...], vectors: bytes) -> VoteMod
     return VoteModel(Votes(*np.frombuffer(votes, dtype=np.intp).reshape(3, -1)), texts, matrix)
 
 
-def lacks_evidence(stance: Stance) -> bool:
-    """Return whether a stance has no veto and rests on a prediction or on nothing."""
-    return stance.veto is None and (stance.predicted or not stance.evidence)
+def lacks_evidence(estimate: Estimate | Stance) -> bool:
+    """Return whether a score rests on a prediction or on nothing."""
+    return estimate.predicted or not estimate.evidence
 
 
-def apply_prediction(stance: Stance, probability: float | None) -> Stance:
-    """Score a stance that lacks evidence as 5 times the probability of agreement.
+def apply_prediction(estimate: Estimate, probability: float | None) -> Estimate:
+    """Score an estimate that lacks evidence as 5 times the probability of agreement.
 
-    The stance is returned unchanged if it has evidence, or if the probability is None or close to 0.5.
+    The estimate is returned unchanged if it has evidence, or if the probability is None or close to 0.5.
     """
-    if probability is None or abs(probability - 0.5) < _MIN_MARGIN or not lacks_evidence(stance):
-        return stance
-    changed = {
-        "score": round(5 * probability, 3),
-        "confidence": round(max(probability, 1 - probability), 3),
-        "reasons": (f"would probably be {'for' if probability > 0.5 else 'against'} it, going by earlier votes",),
-        "predicted": True,
-    }
-    return stance.model_copy(update=changed)
+    if probability is None or abs(probability - 0.5) < _MIN_MARGIN or not lacks_evidence(estimate):
+        return estimate
+    return Estimate(
+        score=round(5 * probability, 3),
+        confidence=round(max(probability, 1 - probability), 3),
+        reasons=(f"would probably be {'for' if probability > 0.5 else 'against'} it, going by earlier votes",),
+        predicted=True,
+        grounds=estimate.grounds,
+        evidence=estimate.evidence,
+    )

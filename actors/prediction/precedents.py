@@ -1,13 +1,14 @@
-"""Adjust stances by the person's earlier choices and votes. Nothing here casts or lifts a veto."""
+"""Adjust estimates by the person's earlier choices and votes. Nothing here casts or lifts a veto."""
 
 import math
 from collections.abc import Callable, Sequence
 from statistics import fmean
 
-from parley.ballots import Ground, SealedPosition, Stance
+from parley.ballots import Ground
 from parley.options import NO_OPINION
 from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
 from parley.profile.entries import Profile
+from parley.scoring import Estimate
 from parley.text.words import collect_stems, list_content_words, split_words
 
 type Similarity = Callable[[str, str], float]
@@ -24,31 +25,6 @@ _CLEAR_SHIFT = 0.4  # points
 _OUTDATED_WEIGHT = 0.25
 _SIMILARITY_REASONS = ("chose something like it before", "chose otherwise before")
 _BARE_ANSWERS = frozenset(["yes", "no", "maybe", "agree", "disagree", "pass", "abstain", "option", "ja", "nein"])
-
-
-def exclude_room_votes(profile: Profile, room: str, position: SealedPosition | None = None) -> Profile:
-    """Return the profile without the person's votes in a room.
-
-    Args:
-        profile: The person's profile.
-        room: The room's ID.
-        position: An earlier position in that room, to compare with. If given, votes in other rooms that are later
-            than every decision that it cites are dropped too: they did not influence it.
-    """
-    decisions = [
-        (id, decision)
-        for id, decision in profile.decisions.items()
-        if decision.answer or not decision.subject.startswith(f"room/{room}#")
-    ]
-    if position is not None:
-        cited = {id for issue in position.stances for stance in issue.stances for id in stance.evidence}
-        last_cited = max((index for index, (id, _) in enumerate(decisions) if id in cited), default=-1)
-        decisions = [
-            (id, decision)
-            for index, (id, decision) in enumerate(decisions)
-            if index <= last_cited or decision.answer or not decision.subject.startswith("room/")
-        ]
-    return profile.model_copy(update={"decisions": dict(decisions)})
 
 
 def list_precedents(profile: Profile) -> dict[str, Decision]:
@@ -68,18 +44,18 @@ def is_descriptive(label: str) -> bool:
 
 
 def apply_similar_decisions(
-    stances: Sequence[Stance],
+    estimates: Sequence[Estimate],
     examples: dict[str, Decision],
     question: str,
     labels: Sequence[str],
     similarity: Similarity,
     *,
     guess: bool,
-) -> list[Stance]:
-    """Move stances towards what was chosen on similar questions, and away from the rest (Rocchio 1971).
+) -> list[Estimate]:
+    """Move estimates towards what was chosen on similar questions, and away from the rest (Rocchio 1971).
 
     Args:
-        stances: One per label.
+        estimates: One per label.
         examples: Earlier decisions by journal ID.
         question: What the options answer.
         labels: The options' labels.
@@ -96,10 +72,10 @@ def apply_similar_decisions(
         for id, weight in _weigh_nearest(relevance).items()
     }
     adjusted = []
-    for index, stance in enumerate(stances):
-        shifted = _shift_stance(stance, {id: points[index] for id, points in shifts.items()})
-        is_clear = shifted.predicted and abs(shifted.score - stance.score) >= _CLEAR_SHIFT
-        adjusted.append(shifted if guess or is_clear else stance)
+    for index, estimate in enumerate(estimates):
+        shifted = _shift_estimate(estimate, {id: points[index] for id, points in shifts.items()})
+        is_clear = shifted.predicted and abs(shifted.score - estimate.score) >= _CLEAR_SHIFT
+        adjusted.append(shifted if guess or is_clear else estimate)
     return adjusted
 
 
@@ -108,11 +84,11 @@ def list_texts(decision: Decision) -> list[str]:
     return [decision.question, *(option.label for option in decision.options)]
 
 
-def apply_same_decisions(stance: Stance, profile: Profile, question: str, label: str) -> Stance:
-    """Move a stance towards the scores that the person gave this very option. The latest counts most.
+def apply_same_decisions(estimate: Estimate, profile: Profile, question: str, label: str) -> Estimate:
+    """Move an estimate towards the scores that the person gave this very option. The latest counts most.
 
     Args:
-        stance: The twin's stance so far. One with a veto is returned unchanged.
+        estimate: The twin's estimate so far.
         question: The question being decided. A decision on the same question weighs more.
         label: The option's label, which is compared with those of earlier decisions, ignoring case.
     """
@@ -123,10 +99,10 @@ def apply_same_decisions(stance: Stance, profile: Profile, question: str, label:
         if option.label.casefold() == label.casefold()
         and (is_descriptive(label) or split_words(question) == split_words(decision.question))
     ]
-    if not matches or stance.veto is not None:
-        return stance
-    cited = [entry for entry in profile.current if entry.id in stance.evidence]
-    score = stance.score
+    if not matches:
+        return estimate
+    cited = [entry for entry in profile.current if entry.id in estimate.evidence]
+    score = estimate.score
     for _, decision, own_score in matches:
         newer = (entry.value.to_edge() for entry in cited if entry.stated_at > decision.at)
         if any(edge.polarity * (own_score - NO_OPINION) < 0 for edge in newer):
@@ -138,16 +114,15 @@ def apply_same_decisions(stance: Stance, profile: Profile, question: str, label:
         score += weight * decision.strength * (own_score - score)
     latest_id, _, latest_score = matches[-1]
     reason = "chose it before" if latest_score > NO_OPINION else "passed it over before"
-    other_reasons = (each for each in stance.reasons if each not in _SIMILARITY_REASONS)
-    changes = {
-        "score": round(score, 3),
-        "confidence": max(stance.confidence, round(1 - 0.2 / len(matches), 3)),
-        "reasons": (reason, *other_reasons)[:4],
-        "grounds": (Ground(text=reason, evidence_id=latest_id), *stance.grounds),
-        "evidence": tuple(dict.fromkeys([latest_id, *stance.evidence])),
-        "predicted": False,
-    }
-    return stance.model_copy(update=changes)
+    other_reasons = (each for each in estimate.reasons if each not in _SIMILARITY_REASONS)
+    return Estimate(
+        score=round(score, 3),
+        confidence=max(estimate.confidence, round(1 - 0.2 / len(matches), 3)),
+        reasons=(reason, *other_reasons)[:4],
+        grounds=(Ground(text=reason, evidence_id=latest_id), *estimate.grounds),
+        evidence=tuple(dict.fromkeys([latest_id, *estimate.evidence])),
+        predicted=False,
+    )
 
 
 def _weigh_nearest(cosines: dict[str, float]) -> dict[str, float]:
@@ -176,18 +151,18 @@ def _contrast(decision: Decision, labels: Sequence[str], similarity: Similarity)
     return [each - fmean(points) for each in points]
 
 
-def _shift_stance(stance: Stance, points_by_decision: dict[str, float]) -> Stance:
+def _shift_estimate(estimate: Estimate, points_by_decision: dict[str, float]) -> Estimate:
     """Add points to a score, which saturates at 0 and 5. A score with no other evidence is marked as predicted."""
     points = sum(points_by_decision.values())
-    if stance.veto is not None or abs(points) < 0.005:
-        return stance
-    before = math.atanh(max(-0.99, min(0.99, stance.score / NO_OPINION - 1)))
+    if abs(points) < 0.005:
+        return estimate
+    before = math.atanh(max(-0.99, min(0.99, estimate.score / NO_OPINION - 1)))
     cited = (id for id, part in points_by_decision.items() if part / points > 0.15)
-    changes = {
-        "score": round(NO_OPINION * (1 + math.tanh(before + points / NO_OPINION)), 3),
-        "confidence": max(stance.confidence, round(0.7 * math.tanh(abs(points)), 3)),
-        "reasons": (*stance.reasons, _SIMILARITY_REASONS[points < 0])[:4] if abs(points) >= 0.25 else stance.reasons,
-        "evidence": tuple(dict.fromkeys([*stance.evidence, *cited])),
-        "predicted": stance.predicted or not stance.evidence,
-    }
-    return stance.model_copy(update=changes)
+    return Estimate(
+        score=round(NO_OPINION * (1 + math.tanh(before + points / NO_OPINION)), 3),
+        confidence=max(estimate.confidence, round(0.7 * math.tanh(abs(points)), 3)),
+        reasons=(*estimate.reasons, _SIMILARITY_REASONS[points < 0])[:4] if abs(points) >= 0.25 else estimate.reasons,
+        evidence=tuple(dict.fromkeys([*estimate.evidence, *cited])),
+        predicted=estimate.predicted or not estimate.evidence,
+        grounds=estimate.grounds,
+    )

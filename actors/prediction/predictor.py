@@ -22,11 +22,11 @@ from actors.prediction.questions import (
     estimate_stakes,
     rank_questions,
 )
-from parley.ballots import Stance
 from parley.batching import Batcher, share_calls
 from parley.errors import RetrievalError, SyncError
 from parley.ports import Embedder
 from parley.profile.entries import Profile
+from parley.scoring import Estimate
 
 log = logging.getLogger(__name__)
 
@@ -45,7 +45,7 @@ class Predictor:
 
     async def predict_votes(self, profile: Profile, project: str, room: str = "") -> VotePredictions:
         """Predict the person's votes from the project's votes outside `room`. Empty if a store is unavailable."""
-        own = collect_opinions(precedents.exclude_room_votes(profile, room).decisions.values())
+        own = collect_opinions(profile.decisions.values())
         try:
             if own and (crowd := await self._load_crowd(project, room)):
                 return await run_scoring(crowd.predict_agreement, self._person, own)
@@ -53,20 +53,20 @@ class Predictor:
             log.warning("a store is unavailable; no votes are predicted", extra={"code": error.code})
         return {}
 
-    async def adjust_stances(
+    async def adjust_estimates(
         self,
-        stances: Sequence[Stance],
+        estimates: Sequence[Estimate],
         profile: Profile,
         question: str,
         labels: Sequence[str],
         predictions: VotePredictions,
         *,
         guess: bool = False,
-    ) -> list[Stance]:
-        """Adjust the stances on one issue by earlier decisions and predicted votes. Vetoes stay as they are.
+    ) -> list[Estimate]:
+        """Adjust the estimates on one issue by earlier decisions and predicted votes.
 
         Args:
-            stances: One per label.
+            estimates: One per label.
             profile: Holds the decisions that may count.
             question: What the options answer.
             labels: The options' labels.
@@ -80,15 +80,15 @@ class Predictor:
         if examples and labels and all(map(precedents.is_descriptive, labels)):
             texts = (text for decision in examples.values() for text in precedents.list_texts(decision))
             vectors = await self._similarity.embed_texts([question, *labels, *texts])
-            stances = precedents.apply_similar_decisions(
-                stances, examples, question, labels, lambda a, b: float(vectors[a] @ vectors[b]), guess=guess
+            estimates = precedents.apply_similar_decisions(
+                estimates, examples, question, labels, lambda a, b: float(vectors[a] @ vectors[b]), guess=guess
             )
         return [
             apply_prediction(
-                precedents.apply_same_decisions(stance, profile, question, label),
+                precedents.apply_same_decisions(estimate, profile, question, label),
                 predictions.get(Proposition(question, label)),
             )
-            for stance, label in zip(stances, labels, strict=True)
+            for estimate, label in zip(estimates, labels, strict=True)
         ]
 
     async def find_earlier_choices(self, profile: Profile, question: str) -> list[str]:

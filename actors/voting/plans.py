@@ -1,25 +1,22 @@
-"""Judge a plan item by item, and find the smallest change that would remove each objection."""
+"""What a plan adds to an evaluation: its total price, doubts that other items settle, and objections."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta
 from textwrap import shorten
 
 from actors.matching.offline.checks import MEALS, TRIPS, categorise_terms
 from actors.matching.offline.labels import read_label
 from parley.attributes import ConstraintCheck
-from parley.ballots import Objection
-from parley.matching import MatchOption
+from parley.ballots import Objection, ObjectionKind
 from parley.options import Candidate
 from parley.pricing import MAX_FIXED_PERIOD
-from parley.profile.access import ACCESS_LABELS, AccessNeed
 from parley.profile.agenda import check_interval
-from parley.profile.assessment import Assessment, build_check
-from parley.profile.conditions import Conditional, TextConstraint
+from parley.profile.assessment import MAX_REASON_CHARS, Assessment, build_check
+from parley.profile.base import REPLACE_ITEM, CheckContext
+from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile
 from parley.profile.facts import Knowledge
-from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
-from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.questions.plan import PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Plan
@@ -29,64 +26,71 @@ DISLIKE_WEIGHT = -0.3
 """A contribution of this weight or lower is an objection."""
 
 _MAX_SHIFT_DAYS = 60
-_MAX_REASON_CHARS = 200
-
-type ItemAssessments = Mapping[MatchOption, Assessment]
 
 
-def list_plan_options(plan: Plan) -> list[MatchOption]:
-    """Return the items that a matcher judges. The total price needs only arithmetic: see `assess_total`."""
-    return [MatchOption(issue="plan", candidate=item) for item in plan.items if item is not plan.total]
-
-
-def assess_total(plan: Plan, profile: Profile, group_size: int) -> dict[MatchOption, Assessment]:
-    """Check the total price, if there is one. A limit on meals is not broken by the price of a whole trip.
+def assess_total(plan: Plan, total: Candidate, profile: Profile, group_size: int) -> Assessment:
+    """Check a plan's total price. A limit on meals is not broken by the price of a whole trip.
 
     Args:
         group_size: The number of people, used to convert between prices per person and per group.
     """
-    if (total := plan.total) is None:
-        return {}
-    kinds = [_categorise(each.candidate) for each in list_plan_options(plan) if each.candidate.id != PLAN_DATES]
+    kinds = [_categorise(item) for item in plan.items if item.id not in (total.id, PLAN_DATES)]
     checks: list[ConstraintCheck] = []
     for entry in profile.constraints:
-        if isinstance(limit := entry.value, PriceLimit) and (finding := limit.check_price(total, group_size)):
-            is_trip = limit.category == "travel" and any(each & TRIPS for each in kinds)
-            scope = MEALS if limit.category in MEALS else {limit.category}
-            if finding == "met" or limit.category is None or is_trip or all(each & scope for each in kinds):
+        if isinstance(entry.value, PriceLimit):
+            finding = entry.value.check_price(total, group_size)
+            if finding and (finding == "met" or _covers_plan(entry.value, kinds)):
                 checks.append(build_check(entry, total, finding))
-        elif isinstance(limit, TextConstraint) and limit.topic == "money":
-            checks.append(build_check(entry, total, "unknown"))
-    return {MatchOption(issue="plan", candidate=total): Assessment(checks=tuple(checks))}
+        elif entry.value.disclosure == "money":
+            finding = entry.constraint.check(total, CheckContext(group_size))
+            checks.append(build_check(entry, total, finding or "unknown"))
+    return Assessment(checks=tuple(checks))
 
 
-def drop_settled_doubts(assessments: ItemAssessments, profile: Profile) -> dict[MatchOption, Assessment]:
-    """Remove the unknown checks that another item answers.
+def _covers_plan(limit: PriceLimit, kinds: Sequence[frozenset[str]]) -> bool:
+    if limit.category is None or (limit.category == "travel" and any(each & TRIPS for each in kinds)):
+        return True
+    scope = MEALS if limit.category in MEALS else {limit.category}
+    return all(each & scope for each in kinds)
+
+
+def drop_settled_doubts(
+    checks: Mapping[Candidate, Sequence[ConstraintCheck]], profile: Profile
+) -> dict[Candidate, list[ConstraintCheck]]:
+    """Return the checks of each item, without the unknown ones that another item answers.
 
     Judged alone, a hotel may be too expensive or need a flight. In a plan, the total price and the journey tell.
     """
     values = {entry.id: entry.value for entry in profile.constraints}
-    checked = [(option.candidate, check) for option, each in assessments.items() for check in each.checks]
+    checked_items = dict[str, list[Candidate]]()
+    for item, own in checks.items():
+        for check in own:
+            checked_items.setdefault(check.evidence_id, []).append(item)
 
-    def is_settled(item: Candidate, evidence_id: str) -> bool:
-        others = [other for other, check in checked if check.evidence_id == evidence_id]
-        match values.get(evidence_id):
-            case PriceLimit() | TextConstraint(topic="money"):
-                return not item.attributes.prices and any(other.id == PLAN_TOTAL for other in others)
-            case TextConstraint(excludes=names) if names and all(_categorise_text(x) == {"travel"} for x in names):
-                kinds = _categorise(item)
-                return bool(kinds) and "travel" not in kinds and any("travel" in _categorise(each) for each in others)
-            case _:
-                return False
+    def is_settled(item: Candidate, check: ConstraintCheck) -> bool:
+        value, others = values.get(check.evidence_id), checked_items[check.evidence_id]
+        if check.status != "unknown" or value is None:
+            return False
+        if value.disclosure == "money":
+            return not item.attributes.prices and any(other.id == PLAN_TOTAL for other in others)
+        if not _excludes_only_travel(value):
+            return False
+        kinds = _categorise(item)
+        return bool(kinds) and "travel" not in kinds and any("travel" in _categorise(each) for each in others)
 
-    def settle(item: Candidate, assessment: Assessment) -> Assessment:
-        kept = (x for x in assessment.checks if x.status != "unknown" or not is_settled(item, x.evidence_id))
-        return assessment.model_copy(update={"checks": tuple(kept)})
+    kept = dict[Candidate, list[ConstraintCheck]]()
+    for item, own in checks.items():
+        kept[item] = [check for check in own if not is_settled(item, check)]
+    return kept
 
-    return {option: settle(option.candidate, each) for option, each in assessments.items()}
+
+def _excludes_only_travel(value: ProfileValue) -> bool:
+    if not isinstance(value, TextConstraint) or not value.excludes:
+        return False
+    return all(_categorise_text(name) == {"travel"} for name in value.excludes)
 
 
-def merge_assessments(assessments: ItemAssessments) -> Assessment:
+def merge_assessments(assessments: Mapping[Candidate, Assessment]) -> Assessment:
     """Assess the whole plan. Each piece of evidence counts once, however many items it concerns."""
     checks = [check for each in assessments.values() for check in each.checks]
     certain = {each.evidence_id: each for each in checks if each.status == "violated" and not each.question}
@@ -107,58 +111,44 @@ def list_objections(
         is_vetoed: The twin vetoes the item. Otherwise a violated constraint is reported as "unknown".
     """
     values = {entry.id: entry.value for entry in profile.entries}
-    for check in (each for each in assessment.checks if each.status != "met"):
-        value, is_violated = values.get(check.evidence_id), is_vetoed and check.status == "violated"
-        reason = value.describe(profile.timezone) if value else check.reason
-        is_unpriced = isinstance(value, PriceLimit) and not item.attributes.prices
-        hint = "State its price, or the plan's total." if is_unpriced else ""
-        yield Objection(
-            candidate=item.id,
-            evidence_id=check.evidence_id,
-            kind="unavailable" if isinstance(value, Knowledge) else "violated" if is_violated else "unknown",
-            reason=shorten(reason, _MAX_REASON_CHARS),
-            suggestion=_suggest_change(item, check.evidence_id, value, profile)
-            if is_violated or isinstance(value, Knowledge)
-            else hint,
-        )
-    checked = {each.evidence_id for each in assessment.checks if each.status != "met"}
-    for part in (
-        each for each in assessment.contributions if each.weight <= DISLIKE_WEIGHT and each.evidence_id not in checked
-    ):
-        value = values.get(part.evidence_id)
-        yield Objection(
-            candidate=item.id,
-            evidence_id=part.evidence_id,
-            kind="dislike",
-            reason=shorten(value.describe(profile.timezone) if value else part.reason, _MAX_REASON_CHARS),
-            suggestion=_suggest_change(item, part.evidence_id, value, profile),
-        )
+
+    def build(kind: ObjectionKind, evidence_id: str, reason: str) -> Objection:
+        value = values.get(evidence_id)
+        suggestion = ""
+        if kind != "unknown":
+            suggestion = _suggest_change(item, evidence_id, value, profile)
+        elif isinstance(value, PriceLimit) and not item.attributes.prices:
+            suggestion = "State its price, or the plan's total."
+        reason = shorten(value.describe(profile.timezone) if value else reason, MAX_REASON_CHARS)
+        return Objection(candidate=item.id, evidence_id=evidence_id, kind=kind, reason=reason, suggestion=suggestion)
+
+    failed = [check for check in assessment.checks if check.status != "met"]
+    for check in failed:
+        if isinstance(values.get(check.evidence_id), Knowledge):
+            yield build("unavailable", check.evidence_id, check.reason)
+        elif is_vetoed and check.status == "violated":
+            yield build("violated", check.evidence_id, check.reason)
+        else:
+            yield build("unknown", check.evidence_id, check.reason)
+    cited = {check.evidence_id for check in failed}
+    for part in assessment.contributions:
+        if part.weight <= DISLIKE_WEIGHT and part.evidence_id not in cited:
+            yield build("dislike", part.evidence_id, part.reason)
 
 
 def _suggest_change(item: Candidate, evidence_id: str, value: ProfileValue | None, profile: Profile) -> str:
     match value:
-        case PriceLimit():
-            what = "the total" if item.id in (PLAN_TOTAL, PLAN_SUM) else "its price"
-            return f"Lower {what} to {value.describe_amount()}."
+        case PriceLimit() if item.id in (PLAN_TOTAL, PLAN_SUM):
+            return f"Lower the total to {value.describe_amount()}."
         case Availability():
             entries = tuple(each for each in profile.entries if each.id == evidence_id)
-            return _suggest_time(item, profile.model_copy(update={"entries": entries, "busy": ()}))
+            return _suggest_time(item, profile.replace(entries=entries, busy=()))
         case None if any(each.evidence_id == evidence_id for each in profile.busy):
-            return _suggest_time(item, profile.model_copy(update={"entries": ()}))
-        case Allergy():
-            return f"Replace it with something free from {value.allergen}."
-        case AccessNeed():
-            return f"Provide {ACCESS_LABELS[value.need]}."
-        case Conditional():
-            return f"Meet this condition: {value.condition}."
-        case TextConstraint() if value.excludes:
-            return f"Replace it with something without {', '.join(value.excludes)}."
-        case Preference() if value.over and value.score > 0:
-            return f"Replace it with {value.subject}."
-        case _ if value and value.is_hard:
-            return f"Change it to fit: {value.describe(profile.timezone).rstrip('.')}."
+            return _suggest_time(item, profile.replace(entries=()))
+        case None:
+            return REPLACE_ITEM
         case _:
-            return "Replace it, or leave it out."
+            return value.suggest_change()
 
 
 def _suggest_time(item: Candidate, profile: Profile) -> str:

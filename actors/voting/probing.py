@@ -12,6 +12,7 @@ from decimal import Decimal
 from itertools import pairwise
 from math import floor
 
+from parley.attributes import ConstraintCheck
 from parley.disclosure import LimitUse
 from parley.identity import derive_id
 from parley.matching import MatchOption
@@ -58,13 +59,14 @@ class ProbingGuard:
 
     def review(
         self, assessments: Mapping[MatchOption, Assessment], group_size: int
-    ) -> tuple[dict[MatchOption, Assessment], list[LimitUse]]:
-        """Return the assessments with refused checks made unknown, and one use per affected constraint.
+    ) -> tuple[dict[MatchOption, tuple[ConstraintCheck, ...]], list[LimitUse]]:
+        """Return each option's checks with the refused ones made unknown, and one use per affected constraint.
 
         Args:
             group_size: The number of people, used to convert between prices per person and per group.
         """
-        reviewed, uses = dict(assessments), list[LimitUse]()
+        reviewed = {option: each.checks for option, each in assessments.items()}
+        uses = list[LimitUse]()
         for entry in self.limits:
             amounts = {option: _list_amounts(entry, option, group_size) for option in assessments}
             use = self._decide(entry, assessments, amounts)
@@ -75,7 +77,8 @@ class ProbingGuard:
             for option in assessments:
                 is_refused = use.suspended or amounts[option] & set(use.refused)
                 if is_refused and _hash_option(option, amounts[option]) not in vetoed:
-                    reviewed[option] = _leave_to_person(reviewed[option], entry, option)
+                    others = [check for check in reviewed[option] if check.evidence_id != entry.id]
+                    reviewed[option] = (*others, build_check(entry, option.candidate, "unknown"))
         self.history.extend(use for use in uses if use not in self.history)
         return reviewed, uses
 
@@ -138,11 +141,6 @@ def _is_touched(entry: ProfileEntry, option: MatchOption, assessment: Assessment
     if isinstance(entry.value, Capacity) and option.kind == "task":
         return True
     return any(check.evidence_id == entry.id and check.status != "met" for check in assessment.checks)
-
-
-def _leave_to_person(assessment: Assessment, entry: ProfileEntry, option: MatchOption) -> Assessment:
-    others = (check for check in assessment.checks if check.evidence_id != entry.id)
-    return assessment.model_copy(update={"checks": (*others, build_check(entry, option.candidate, "unknown"))})
 
 
 def _is_violated(entry: ProfileEntry, assessment: Assessment) -> bool:

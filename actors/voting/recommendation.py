@@ -4,19 +4,21 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
+from itertools import chain
 
 from actors.prediction.crowd import format_issue_question
 from actors.prediction.predictor import Predictor
 from actors.prediction.questions import OpenDecision, Question
 from actors.profile.disclosure import DisclosurePolicy
-from actors.voting.evaluation import Evaluation, Evaluator, StanceBuilder, build_request
-from actors.voting.voter import MAX_SUGGESTIONS
+from actors.voting.ballot import MAX_SUGGESTIONS
+from actors.voting.evaluation import Evaluation, Evaluator
+from actors.voting.scores import StanceBuilder
 from parley.ballots import BaseStance
 from parley.candidates import derive_candidate_id
 from parley.context import describe_checks
 from parley.context_checks import add_facts, check_choices, keeps_context
 from parley.identity import derive_id
-from parley.matching import MatchOption, OptionMatcher, Passage, Suggestions
+from parley.matching import MatchOption, MatchRequest, OptionMatcher, Passage, Suggestions
 from parley.options import Candidate, Choice, Option
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision, RatedOption
 from parley.profile.entries import Profile, ProfileEntry
@@ -118,17 +120,24 @@ class Adviser:
             if request.options is None
             else Suggestions(candidates=issue.candidates)
         )
-        proposal = add_facts(proposal.close([issue.model_copy(update={"candidates": options.candidates})]))
+        proposal = add_facts(proposal.close([issue.with_candidates(options.candidates)]))
         evaluation = await self._evaluator.evaluate(profile, proposal, predictions)
         advice = [_build_advice(evaluation, candidate) for each in proposal.issues for candidate in each.candidates]
         advice.sort(key=lambda each: (each.is_ruled_out, -each.stance.score, -each.stance.confidence, each.label))
-        fallbacks = [*request.fallbacks, request.project_context.fallback, options.fallback, evaluation.fallback]
+        fallbacks = [
+            *request.fallbacks,
+            request.project_context.fallback,
+            options.fallback,
+            evaluation.evidence.fallback,
+        ]
         return RecommendationRecord(
             request=request,
             advice=tuple(each for each in advice if request.options is not None or not each.is_ruled_out),
             fallbacks=tuple(dict.fromkeys(each for each in fallbacks if each)),
             rejected=dict(
-                Counter(request.rejected) + Counter(request.project_context.rejected) + Counter(evaluation.rejected)
+                Counter(request.rejected)
+                + Counter(request.project_context.rejected)
+                + Counter(evaluation.evidence.rejected)
             ),
         )
 
@@ -140,9 +149,15 @@ class Adviser:
             evidence=Evidence(id="reply", source="chat", quote=reply, whose="own"), question="Which would you like?"
         )
         options = tuple(MatchOption(issue=ISSUE_NAME, candidate=each) for each in candidates)
-        blank = build_request(profile, build_proposal(request, profile.person, profile.timezone))
         result = await self._evaluator.matcher.match(
-            blank.model_copy(update={"options": options, "passages": (passage,), "for_owner": True})
+            MatchRequest(
+                profile=profile,
+                question=request.context,
+                options=options,
+                passages=(passage,),
+                asked_at=request.asked_at,
+                for_owner=True,
+            )
         )
         builder = StanceBuilder(profile)
         return {
@@ -157,7 +172,7 @@ class Adviser:
             evaluation = await self._offline.evaluate(profile, proposal)
             for issue in evaluation.issues.values():
                 if issue.subject_kind != "task":
-                    stances = {each.label: evaluation.stances[issue.name, each.id] for each in issue.candidates}
+                    stances = {each.label: evaluation.get_stance(issue, each) for each in issue.candidates}
                     pending.append(OpenDecision(format_issue_question(proposal, issue), stances))
         return await self._predictor.list_questions(pending, profile)
 
@@ -166,20 +181,20 @@ class Adviser:
         found = await self._evaluator.suggest(profile, proposal, proposal.issues[0], MAX_SUGGESTIONS)
         chosen = await self._predictor.find_earlier_choices(profile, proposal.question)
         distinct = {each.label.casefold(): each for each in (*build_candidates(chosen), *found.candidates)}
-        return found.model_copy(update={"candidates": tuple(distinct.values())})
+        return Suggestions(candidates=tuple(distinct.values()), fallback=found.fallback)
 
 
 def _build_advice(evaluation: Evaluation, candidate: Candidate) -> Advice:
-    issue, key = evaluation.issues[ISSUE_NAME], (ISSUE_NAME, candidate.id)
-    stance = evaluation.stances[key]
+    issue = evaluation.issues[ISSUE_NAME]
+    stance = evaluation.get_stance(issue, candidate)
     context = check_choices(evaluation.proposal, [Choice(issue=issue.name, candidates=(candidate,))])
     if reasons := describe_checks(each for each in context if each.status == "violated"):
-        stance = stance.model_copy(update={"score": 0.0, "confidence": 1.0, "reasons": (*reasons, *stance.reasons)})
+        stance = stance.replace(score=0.0, confidence=1.0, reasons=(*reasons, *stance.reasons))
     return Advice(
         label=candidate.label,
         stance=stance,
         context=tuple(context),
-        checks=() if issue.declines(candidate) else evaluation.assessments[key].checks,
+        checks=() if issue.declines(candidate) else evaluation.get_assessment(issue, candidate).checks,
         candidate=issue.find_subject(candidate),
     )
 
@@ -243,8 +258,9 @@ class PrivateAdviser:
             (issue, tuple(each for each in chosen.get(issue.name, ()) if issue.commits(person, each)))
             for issue in proposal.issues
         )
-        decided = proposal.close(issue.model_copy(update={"candidates": candidates}) for issue, candidates in own)
-        profile = policy.profile.model_copy(update={"entries": tuple(unused.values())})
+        decided = proposal.close(issue.with_candidates(candidates) for issue, candidates in own)
+        profile = policy.profile.replace(entries=tuple(unused.values()))
         evaluation = await self._evaluator.evaluate(profile, decided)
-        checks = (check for each in evaluation.assessments.values() for check in each.checks if check.status != "met")
+        assessments = chain(*(each.values() for each in evaluation.checks.assessments.values()))
+        checks = (check for each in assessments for check in each.checks if check.status != "met")
         return [unused[id] for id in dict.fromkeys(check.evidence_id for check in checks) if id in unused]

@@ -27,6 +27,7 @@ type Finding = ConstraintStatus | Literal["disputed"]
 NOT_IN_FORM: dict[str, JsonValue] = {"x-hidden": True}
 NOT_FREE = "is not free then"
 MAY_NOT_BE_FREE = "may not be free then"
+REPLACE_ITEM = "Replace it, or leave it out."
 
 _MAX_QUOTED_CHARS = 120
 
@@ -98,7 +99,7 @@ class BaseValue(Value):
 
     def suggest_change(self) -> str:
         """Tell a planner how to change an item that conflicts with it."""
-        return "Replace it, or leave it out."
+        return REPLACE_ITEM
 
 
 class Constraint(BaseValue):

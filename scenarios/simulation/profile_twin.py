@@ -16,8 +16,9 @@ from actors.moves.job import build_policy
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import build_memories
-from actors.voting.evaluation import Evaluator, may_rule_out
-from actors.voting.voter import RoomContext, Voter
+from actors.voting.ballot import RoomContext, Voter
+from actors.voting.checks import may_rule_out
+from actors.voting.evaluation import Evaluator
 from ingestion.events.drafts import UploadContext
 from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.registry import parse_file

@@ -7,7 +7,6 @@ from typing import get_args
 
 from actors.prediction.crowd import format_issue_question
 from actors.twin import Twin
-from actors.voting.answers import record_answer
 from actors.voting.recommendation import rate_option
 from ingestion.extraction.privacy import is_private
 from negotiation.state import RoomHistory
@@ -20,6 +19,7 @@ from parley.identity import derive_id, room_address, twin_address
 from parley.journal import Draft
 from parley.options import Candidate, Option
 from parley.outcomes import PendingReason
+from parley.profile.answers import record_answer
 from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
 from parley.proposals import Proposal
 from parley.questions import Issue

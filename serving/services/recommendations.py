@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from uuid import uuid4
 
 from actors.twin import Twin
-from actors.voting.answers import record_answer
 from actors.voting.recommendation import ISSUE_NAME, build_candidates, build_proposal, record_choice, record_scores
 from memory.journal.registry import Person
 from negotiation.context.scope import name_issue
@@ -14,6 +13,7 @@ from parley.errors import RequestError
 from parley.identity import new_transaction, parse_owner, twin_address
 from parley.log import bind_scope
 from parley.options import NO_OPINION
+from parley.profile.answers import record_answer
 from parley.questions.yes_no import YesNoIssue
 from parley.recommendations import Advice, RecommendationRecord, RecommendationRequest
 from parley.text.quotation import FIRST_PERSON

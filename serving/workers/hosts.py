@@ -18,7 +18,7 @@ from actors.stores_host import Stores
 from actors.tracing import span
 from actors.twin import Twin
 from actors.twin_actor import OpenFactory, TwinActor
-from actors.voting.evaluation import may_rule_out
+from actors.voting.checks import may_rule_out
 from memory.journal.registry import Person
 from negotiation.journal import RoomJournal, find_opening
 from negotiation.mediation.job import build_mediator

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from actors.voting.evaluation import may_rule_out
+from actors.voting.checks import may_rule_out
 from negotiation.debate import run_group_chat
 from negotiation.options.assignment import solve_assignment
 from negotiation.options.opinions import Opinions

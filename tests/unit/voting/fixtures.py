@@ -7,8 +7,8 @@ from pydantic import TypeAdapter
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.twin import Twin
+from actors.voting.ballot import RoomContext
 from actors.voting.evaluation import Evaluation, Evaluator
-from actors.voting.voter import RoomContext
 from parley.disclosure import DisclosureChange, DisclosureSettings
 from parley.matching import MatchOption, MatchRequest, MatchResult, Suggestions, assess_typed
 from parley.options import Candidate, Choice, Option, make_option

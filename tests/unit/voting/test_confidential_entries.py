@@ -8,7 +8,7 @@ from typing import Any, cast
 import pytest
 
 from actors.twin import Twin
-from actors.voting.voter import Voter
+from actors.voting.ballot import Voter
 from negotiation.validation import redact_ballot
 from parley.ballots import SealedBallot, SealedPosition
 from parley.debate import Speech, Turn

@@ -6,13 +6,13 @@ from typing import Any, cast
 
 import pytest
 
-from actors.voting.answers import record_answer
-from actors.voting.voter import Voter, cast_ballot
+from actors.voting.ballot import Voter, cast_ballot
 from negotiation.tally.audit import AuditedParticipant
 from parley.attributes import OptionAttributes, Price
 from parley.ballots import SealedBallot, SealedPosition
 from parley.disclosure import Permissions
 from parley.options import Candidate
+from parley.profile.answers import record_answer
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.time import Availability
 from parley.proposals import Proposal

@@ -9,7 +9,7 @@ import pytest
 from actors.matching.llm import select_sources
 from actors.profile.corrections import fingerprint_sentence
 from actors.profile.fold import ProfileFold
-from actors.voting.passages import MAX_PASSAGES, retrieve_passages
+from actors.voting.evidence import MAX_PASSAGES, retrieve_passages
 from memory.retrieval.namespace import Namespace
 from parley.errors import RetrievalError
 from parley.events.twin import Forgotten

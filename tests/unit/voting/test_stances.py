@@ -9,9 +9,9 @@ from typing import Any, cast
 import pytest
 
 from actors.matching.job import build_matcher
-from actors.voting.answers import record_answer
-from actors.voting.evaluation import StanceBuilder
-from actors.voting.voter import Voter, build_position, cast_ballot, propose_candidates
+from actors.voting.ballot import Voter, cast_ballot
+from actors.voting.position import build_position, propose_candidates
+from actors.voting.scores import StanceBuilder
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
 from parley.ballots import Stance
 from parley.debate import Turn
@@ -19,6 +19,7 @@ from parley.disclosure import Permissions
 from parley.fallback import Fallback
 from parley.matching import MatchRequest, MatchResult
 from parley.options import Candidate
+from parley.profile.answers import record_answer
 from parley.profile.assessment import Assessment
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile

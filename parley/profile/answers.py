@@ -6,14 +6,10 @@ from datetime import datetime, timedelta
 from parley.attributes import ConstraintCheck
 from parley.identity import derive_id
 from parley.options import Candidate
-from parley.profile.access import AccessNeed
-from parley.profile.conditions import Conditional, TextConstraint
+from parley.profile.base import Constraint
 from parley.profile.decisions import CHOSEN_SCORE, ConstraintAnswer, Decision, RatedOption
 from parley.profile.entries import Profile
-from parley.profile.food import Allergy, Diet
-from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
-from parley.profile.work import Capacity
 
 UNDATED_ANSWER_LIFETIME = timedelta(days=7)
 """After this time, "Saturday" is another day, and who drives is an open question again."""
@@ -78,17 +74,19 @@ def _covers(
         return False
     values = {entry.id: entry.value for entry in profile.entries}
     value = values.get(check.evidence_id)
-    if option.start is None and _depends_on_occasion(value) and asked_at - decision.at >= UNDATED_ANSWER_LIFETIME:
+    scope = _find_scope(value)
+    if option.start is None and scope == "occasion" and asked_at - decision.at >= UNDATED_ANSWER_LIFETIME:
         return False
     same = check.evidence_id in answer.constraints or (
         value is not None and value in map(values.get, answer.constraints)
     )
-    return same and (isinstance(value, Allergy | Diet | AccessNeed) or answer.terms == _hash_terms(option))
+    return same and (scope == "option" or answer.terms == _hash_terms(option))
 
 
-def _depends_on_occasion(value: ProfileValue | None) -> bool:
-    is_about_time = isinstance(value, TextConstraint) and value.topic == "time"
-    return is_about_time or isinstance(value, Availability | Capacity | Conditional)
+def _find_scope(value: ProfileValue | None) -> str:
+    if not isinstance(value, Constraint):
+        return "terms"
+    return "occasion" if value.disclosure == "time" else value.answer_scope
 
 
 def _hash_contents(option: Candidate) -> tuple[str, ...]:

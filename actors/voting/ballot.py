@@ -1,0 +1,215 @@
+"""Step 4: seal an evaluation for a room, as a position or a ballot, and speak from it.
+
+Options are matched once per position. Everything that `Voter` returns has only the words that its person allows.
+"""
+
+import asyncio
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from actors.moves.bargaining import choose_offer
+from actors.moves.grounding import ground_speech
+from actors.moves.interface import MovePolicy, MoveRequest
+from actors.moves.offline import OfflinePolicy
+from actors.profile.disclosure import DisclosurePolicy
+from actors.voting.evaluation import Evaluation, Evaluator
+from actors.voting.evidence import exclude_room_votes, find_knowledge
+from actors.voting.position import build_position, propose_candidates
+from actors.voting.probing import ProbingGuard
+from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
+from parley.cost import Cost, collect_costs
+from parley.debate import Speech, Turn
+from parley.disclosure import DisclosureRecord, LimitUse, Permissions, collect_named, list_stances, seal_stance
+from parley.options import Candidate, Option
+from parley.profile.conditions import Conditional
+from parley.profile.facts import Knowledge
+from parley.proposals import Proposal
+from parley.questions import Issue
+
+_CACHED_ROOMS = 32
+_EVALUATED = ("issues", "optional", "claims", "commitments")
+
+MAX_SUGGESTIONS = 5
+
+
+class RoomContext(NamedTuple):
+    """What a twin may use and reveal in one room. Without a `guard`, probing is not stopped."""
+
+    policy: DisclosurePolicy
+    guard: ProbingGuard | None = None
+
+
+class Voter:
+    """Takes positions, votes and speaks for one person.
+
+    Its methods raise RetrievalError like the evaluator.
+    """
+
+    def __init__(self, evaluator: Evaluator, policy: MovePolicy | None = None) -> None:
+        self._evaluator, self._move_policy = evaluator, policy or OfflinePolicy()
+        self._evaluations: dict[str, Evaluation] = {}
+
+    async def propose_candidates(
+        self, context: RoomContext, proposal: Proposal
+    ) -> tuple[SealedCandidates, DisclosureRecord]:
+        """Return candidates for the open issues, and what sending them to the room discloses."""
+        policy = context.policy
+        evaluator = replace(self._restrict(context), nameable=policy.list_nameable())
+        secret = not _narrow(policy.resolve_permissions(frozenset()), proposal).open_ballot
+        proposed = await propose_candidates(evaluator, policy.profile, proposal, secret=secret)
+        named = {id for source in proposed.sources for id in source.evidence}
+        return proposed, _build_record(proposed, proposal, named)
+
+    async def take_position(
+        self, context: RoomContext, proposal: Proposal, earlier: SealedPosition | None = None
+    ) -> tuple[SealedPosition, DisclosureRecord]:
+        """Take a stance on each candidate.
+
+        Args:
+            context: The person's rules for this room.
+            proposal: The room's question.
+            earlier: A position that the result is only compared with. Votes in later rooms are then ignored.
+
+        Returns:
+            The position, and what sending it to the room discloses.
+        """
+        policy = context.policy
+        evaluation = await self._evaluate(context, proposal, earlier)
+        permissions, has_news = _resolve_permissions(policy, evaluation), _has_news(evaluation, policy)
+        position = await asyncio.to_thread(build_position, evaluation, permissions, has_news=has_news)
+        named = collect_named(list_stances(position)) | {
+            each.evidence_id for each in position.objections if each.reason
+        }
+        return position, _build_record(position, proposal, named, evaluation.checks.limit_uses)
+
+    async def vote(self, context: RoomContext, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
+        """Cast the sealed ballot.
+
+        The options are matched again only after a restart, or if the profile changed.
+
+        Args:
+            proposal: The room's question and its issues.
+            options: The complete answers to vote on. Each has one choice for every issue.
+        """
+        evaluation = self._find_evaluation(context, proposal) or await self._evaluate(context, proposal)
+        return await asyncio.to_thread(
+            cast_ballot, evaluation, options, _resolve_permissions(context.policy, evaluation)
+        )
+
+    async def speak(self, context: RoomContext, turn: Turn) -> tuple[Speech, DisclosureRecord]:
+        """Return the moves of one turn, and what sending them to the room discloses."""
+        with collect_costs(costs := list[Cost]()):
+            if turn.proposal.bargaining:
+                speech = choose_offer(turn)
+            else:
+                request = self._build_move_request(context, turn)
+                chosen = Speech(moves=turn.restate) if turn.restate else await self._move_policy.choose(request)
+                speech = ground_speech(chosen, request)
+        named = {id for move in speech.moves for id in move.evidence}
+        return speech.replace(cost=sum(costs, Cost())), _build_record(turn.ballot, turn.proposal, named)
+
+    def _build_move_request(self, context: RoomContext, turn: Turn) -> MoveRequest:
+        """The stances come from the journaled position, so a restarted twin matches nothing again."""
+        policy, proposal = context.policy, turn.proposal
+        nameable = policy.list_nameable() if proposal.disclosure == "reasons" else frozenset[str]()
+        timeout_s = self._evaluator.timeout_s
+        # `suggest` may run after an LLM policy has used up its own timeout.
+        evaluator = replace(self._restrict(context), nameable=nameable, timeout_s=timeout_s and timeout_s / 4)
+
+        async def suggest(issue: Issue) -> Sequence[Candidate]:
+            if issue.subject_kind == "time" or not nameable:
+                return ()
+            return (await evaluator.suggest(policy.profile, proposal, issue, MAX_SUGGESTIONS)).candidates
+
+        return MoveRequest(turn, policy.profile.current, nameable, turn.index_stances(), suggest, timeout_s)
+
+    def _restrict(self, context: RoomContext) -> Evaluator:
+        policy = context.policy
+        namespace = self._evaluator.load_namespace if policy.uses_passages else None
+        return replace(self._evaluator, load_namespace=namespace, unused=policy.unused, guard=context.guard)
+
+    async def _evaluate(
+        self, context: RoomContext, proposal: Proposal, earlier: SealedPosition | None = None
+    ) -> Evaluation:
+        profile = exclude_room_votes(context.policy.profile, proposal.room, earlier)
+        predictions, predictor = None, self._evaluator.predictor
+        if predictor is not None and earlier is None:
+            predictions = await predictor.predict_votes(profile, proposal.project, proposal.room)
+        previous = None if earlier else self._find_previous_version(context, proposal)
+        evaluation = await self._restrict(context).evaluate(profile, proposal, predictions, previous)
+        if earlier is None:
+            self._evaluations = dict([*self._evaluations.items(), (proposal.id, evaluation)][-_CACHED_ROOMS:])
+        return evaluation
+
+    def _find_evaluation(self, context: RoomContext, proposal: Proposal) -> Evaluation | None:
+        known = self._find_latest(context, proposal)
+        return known if known and all(getattr(known.proposal, x) == getattr(proposal, x) for x in _EVALUATED) else None
+
+    def _find_previous_version(self, context: RoomContext, proposal: Proposal) -> Evaluation | None:
+        """A recount starts again at version 1, and so matches everything. So does a retry after a fallback."""
+        known = self._find_latest(context, proposal)
+        return known if known and known.proposal.version < proposal.version and not known.evidence.fallback else None
+
+    def _find_latest(self, context: RoomContext, proposal: Proposal) -> Evaluation | None:
+        known, profile = self._evaluations.get(proposal.id), context.policy.profile
+        return (
+            known if known and (known.profile.entries, known.profile.busy) == (profile.entries, profile.busy) else None
+        )
+
+
+def cast_ballot(evaluation: Evaluation, options: Sequence[Option], permissions: Permissions) -> SealedBallot:
+    """Cast a sealed ballot, with one stance per option in their order."""
+    stances = tuple(seal_stance(each, permissions) for each in evaluation.judge_options(options))
+    ballot = SealedBallot(person=evaluation.profile.person, stances=stances, secret=not permissions.open_ballot)
+    chosen = ballot.find_stance(ballot.choice)
+    return ballot.replace(predicted=chosen is not None and (chosen.predicted or bool(chosen.unknowns)))
+
+
+def _has_news(evaluation: Evaluation, policy: DisclosurePolicy) -> bool:
+    """Whether the twin may share a fact that the room does not count yet, or has a condition that is not met."""
+    profile, proposal = evaluation.profile, evaluation.proposal
+    values = {each.id: each.value for each in profile.current if isinstance(each.value, Knowledge | Conditional)}
+    if not values:
+        return False
+    relevant = set(evaluation.cited)
+    for issue in proposal.issues:
+        for candidate in issue.candidates:
+            relevant.update(find_knowledge(issue.find_subject(candidate), profile, proposal))
+    relevant -= {each.evidence_id for each in proposal.claims}
+    return any(
+        isinstance(value, Conditional) or value.available is False or policy.find_level(id) == "named"
+        for id, value in values.items()
+        if id in relevant
+    )
+
+
+def _resolve_permissions(policy: DisclosurePolicy, evaluation: Evaluation) -> Permissions:
+    return _narrow(policy.resolve_permissions(evaluation.cited), evaluation.proposal)
+
+
+def _narrow(permissions: Permissions, proposal: Proposal) -> Permissions:
+    """Apply the room's own setting, which can only take permissions away."""
+    return Permissions(
+        open_ballot=permissions.open_ballot and proposal.disclosure != "totals",
+        named=permissions.named if proposal.disclosure == "reasons" else frozenset(),
+    )
+
+
+def _build_record(
+    sent: SealedCandidates | SealedPosition | SealedBallot,
+    proposal: Proposal,
+    named: Iterable[str],
+    limits: Sequence[LimitUse] = (),
+) -> DisclosureRecord:
+    listed = () if proposal.is_large else proposal.participants
+    audience = {*listed, proposal.opened_by or sent.person} - {sent.person}
+    return DisclosureRecord(
+        project=proposal.project,
+        room=proposal.room,
+        audience=tuple(sorted(audience)),
+        room_size=len(proposal.participants) if proposal.is_large else None,
+        open_ballot=not sent.secret,
+        named=tuple(sorted(named)),
+        limits=tuple(limits),
+    )

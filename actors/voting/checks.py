@@ -1,0 +1,269 @@
+"""Step 2 of an evaluation: settle whether each subject keeps each hard constraint.
+
+The matcher sees one subject at a time. This adds what depends on the room and on the person's earlier answers.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import time, timedelta
+from functools import partial
+from itertools import chain, product
+from typing import NamedTuple
+
+from actors.voting import plans
+from actors.voting.evidence import GatheredEvidence, Subject, assess_by_arithmetic, find_knowledge, is_about
+from actors.voting.probing import ProbingGuard, find_price_band
+from parley.attributes import ConstraintCheck, OptionAttributes
+from parley.disclosure import LimitUse
+from parley.matching import MatchOption
+from parley.moves import names_candidate, rules_out
+from parley.night import AWAKE, NIGHT_EVIDENCE, list_outside, list_sittings
+from parley.options import Candidate, Choice
+from parley.profile.agenda import has_stated_hours
+from parley.profile.answers import apply_answers
+from parley.profile.assessment import Assessment, ScoreContribution
+from parley.profile.base import NOT_FREE, CheckContext
+from parley.profile.conditions import Conditional, TextConstraint
+from parley.profile.entries import Profile, ProfileEntry, Statement
+from parley.profile.money import PriceLimit
+from parley.profile.work import Capacity
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.assignment import AssignmentIssue
+from parley.questions.plan import PlanIssue
+from parley.schedule import Interval, load_zone, span_hours
+from parley.scoring import JointCheck
+from parley.terms import Need
+
+_SEVERITY = {"met": 0, "unknown": 1, "violated": 2}
+_CONVENIENT = (time(8), time(21, 30))
+
+type Checks = Sequence[ConstraintCheck]
+
+
+class CheckedSubjects(NamedTuple):
+    """The final assessments by issue name and subject, and the uses of constraints that may not be named."""
+
+    assessments: Mapping[str, Mapping[Candidate, Assessment]]
+    limit_uses: Sequence[LimitUse]
+
+
+def check_constraints(
+    profile: Profile, proposal: Proposal, evidence: GatheredEvidence, guard: ProbingGuard | None, *, for_owner: bool
+) -> CheckedSubjects:
+    """Settle the checks of every subject.
+
+    Args:
+        guard: Stops a room from measuring constraints. It records this use.
+        for_owner: The person chose the options themselves, so no night is assumed.
+    """
+    if guard is not None and evidence.matches:
+        allowed, uses = guard.review(evidence.matches, len(proposal.participants))
+    else:
+        allowed, uses = {option: each.checks for option, each in evidence.matches.items()}, ()
+
+    assessments = dict[str, dict[Candidate, Assessment]]()
+    for issue in proposal.issues:
+        subjects = {each.listed.candidate: each for each in evidence.subjects.get(issue.name, ())}
+        checks = {candidate: _apply_terms(each, allowed, profile, proposal) for candidate, each in subjects.items()}
+        if isinstance(issue, PlanIssue):
+            checks = plans.drop_settled_doubts(checks, profile)
+        elif not for_owner:
+            for candidate, check in _check_nights(subjects, profile, proposal).items():
+                checks[candidate].append(check)
+        assessments[issue.name] = {
+            candidate: _settle(issue, candidate, checks[candidate], evidence.matches[each.informed], profile, proposal)
+            for candidate, each in subjects.items()
+        }
+    return CheckedSubjects(assessments, uses)
+
+
+def _settle(
+    issue: Issue, subject: Candidate, checks: Checks, matched: Assessment, profile: Profile, proposal: Proposal
+) -> Assessment:
+    missed = ()
+    if proposal.may_miss(profile.person, issue):
+        checks, missed = _excuse_absence(checks, profile)
+    if isinstance(issue, AssignmentIssue) and issue.hours is None:
+        limits = [id for id, capacity in list_capacities(profile) if capacity.unit == "hours"]
+        checks = [*checks, *(ConstraintCheck(evidence_id=id, status="unknown") for id in limits)]
+    return Assessment(
+        checks=tuple(apply_answers(check, subject, profile, proposal.asked_at) for check in checks),
+        contributions=missed or matched.contributions,
+        displaced_hours=matched.displaced_hours,
+    )
+
+
+def _excuse_absence(checks: Checks, profile: Profile) -> tuple[Checks, tuple[ScoreContribution, ...]]:
+    """An optional person who is not free gives the lowest score. Their other constraints still hold."""
+    about_time = {each.evidence_id for each in profile.busy} | {NIGHT_EVIDENCE}
+    about_time |= {entry.id for entry in profile.constraints if entry.value.disclosure == "time"}
+    kept, missed = list[ConstraintCheck](), list[ScoreContribution]()
+    for check in checks:
+        if check.evidence_id not in about_time:
+            kept.append(check)
+        elif check.status == "violated":
+            missed.append(ScoreContribution(evidence_id=check.evidence_id, weight=-1, confidence=0.95, reason=NOT_FREE))
+    return kept, tuple(missed)
+
+
+def list_capacities(profile: Profile) -> Iterator[tuple[str, Capacity]]:
+    """Yield the person's limits on work, each with its evidence ID."""
+    return ((entry.id, entry.value) for entry in profile.constraints if isinstance(entry.value, Capacity))
+
+
+# Facts and promised help
+
+
+def _apply_terms(
+    subject: Subject, allowed: Mapping[MatchOption, Checks], profile: Profile, proposal: Proposal
+) -> list[ConstraintCheck]:
+    """Facts can violate a constraint, but never clear one: "it has no nuts" is only hearsay."""
+    option, checks = subject.listed, allowed[subject.listed]
+    if subject.informed != option:
+        ranked = sorted([*allowed[subject.informed], *checks], key=lambda each: _SEVERITY[each.status])
+        checks = list({each.evidence_id: each for each in ranked}.values())
+    helped = {*_find_met_needs(option, profile, proposal), *_find_needs_of_other_issues(option, profile, proposal)}
+    unmet = [check for check in checks if check.evidence_id not in helped]
+    return [*unmet, *_check_closures(option.candidate, profile, proposal)]
+
+
+def _find_met_needs(option: MatchOption, profile: Profile, proposal: Proposal) -> Iterator[str]:
+    """A commitment meets the one condition that it was made for."""
+    for commitment in proposal.commitments:
+        if not is_about(commitment, option, proposal):
+            continue
+        for entry in profile.constraints:
+            need = Need(issue=commitment.issue, candidate=commitment.candidate, evidence_id=entry.id)
+            if isinstance(entry.value, Conditional | TextConstraint) and commitment.need == need.key:
+                yield entry.id
+
+
+def _find_needs_of_other_issues(option: MatchOption, profile: Profile, proposal: Proposal) -> Iterator[str]:
+    """Help that is needed for a listed place is settled with that place, so it leaves no doubt about the day."""
+    if option.kind != "time":
+        return
+    others = list(chain(*(issue.candidates for issue in proposal.issues if issue.subject_kind != "time")))
+    for entry in profile.constraints:
+        if isinstance(entry.value, Conditional) and entry.value.needs:
+            is_named = partial(names_candidate, entry.value.subject)
+            if not is_named(option.candidate) and any(map(is_named, others)):
+                yield entry.id
+
+
+def _check_closures(candidate: Candidate, profile: Profile, proposal: Proposal) -> Iterator[ConstraintCheck]:
+    parts = [candidate]
+    if proposal.plan and proposal.plan.dates and not candidate.start:
+        parts.append(proposal.plan.dates)
+    for id, fact in find_knowledge(candidate, profile, proposal).items():
+        if rules_out(fact, parts, proposal):
+            yield ConstraintCheck(evidence_id=id, status="violated", reason="knows that it is not available")
+
+
+# The hours of a person who has not said when they sleep
+
+
+def _check_nights(
+    subjects: Iterable[Candidate], profile: Profile, proposal: Proposal
+) -> dict[Candidate, ConstraintCheck]:
+    """Return a check for each of an issue's subjects that starts in, or runs far into, the person's night.
+
+    The night is only assumed, so the person is always asked. It is a veto if the issue has another time. If all of its
+    times are at night on the organiser's clock too, they were meant to be.
+    """
+    nights = {subject: _list_unstated(AWAKE, subject, profile, proposal) for subject in subjects}
+    if all(list_outside(AWAKE, times, load_zone(proposal.timezone)) for times in nights.values()):
+        return {}
+    check = ConstraintCheck(
+        evidence_id=NIGHT_EVIDENCE,
+        status="unknown" if all(nights.values()) else "violated",
+        reason="may be asleep then",
+        question="Does this work for you, although it is at night in your time zone?",
+    )
+    return {subject: check for subject, times in nights.items() if times}
+
+
+def find_inconvenient(candidates: Sequence[Candidate], profile: Profile, proposal: Proposal) -> set[str]:
+    """Return the IDs of the candidates that are very early or late for the person, unless all of them are."""
+    found = {each.id for each in candidates if _list_unstated(_CONVENIENT, each, profile, proposal)}
+    return found if len(found) < len(candidates) else set()
+
+
+def _list_unstated(
+    hours: tuple[time, time], candidate: Candidate, profile: Profile, proposal: Proposal
+) -> list[Interval]:
+    times = list_outside(hours, list_sittings(candidate, proposal), load_zone(profile.timezone))
+    return [] if times and has_stated_hours(profile, times[0]) else times
+
+
+# Whole options
+
+
+def check_together(
+    profile: Profile, proposal: Proposal, parts: Sequence[tuple[Issue, Candidate]], limit_uses: Sequence[LimitUse]
+) -> JointCheck:
+    """Check what the parts of one option add up to.
+
+    Args:
+        parts: The chosen candidates that commit the person, each with its issue.
+        limit_uses: The constraints that may not be named. Sums must not measure these either.
+    """
+    subjects = [issue.find_subject(candidate) for issue, candidate in parts]
+    clashes = list[ConstraintCheck]()
+    for moment in _join_days_and_hours(subjects, proposal):
+        assessment = assess_by_arithmetic(profile, proposal, MatchOption(issue="time", candidate=moment))
+        clashes += [check for check in assessment.checks if check.status != "met"]
+    unknown = set[str]()
+    if profile.person not in proposal.optional:
+        unknown.update(check.evidence_id for check in clashes)
+
+    task_hours = [issue.hours or 0 for issue, _ in parts if isinstance(issue, AssignmentIssue)]
+    context = CheckContext(len(proposal.participants), task_hours)
+    guarded = {use.evidence_id for use in limit_uses}
+    for entry in profile.constraints:
+        constraint = entry.constraint
+        if isinstance(constraint, PriceLimit) and entry.id in guarded:
+            constraint = constraint.replace(amount=find_price_band(constraint.amount)[0])
+        if constraint.check_together(subjects, context) != "met":
+            unknown.add(entry.id)
+    return JointCheck(tuple(sorted(unknown)), any(check.status == "violated" for check in clashes))
+
+
+def _join_days_and_hours(parts: Sequence[Candidate], proposal: Proposal) -> Iterator[Candidate]:
+    """Yield the times that result if one issue chooses a day and another the hour on it."""
+    zone = load_zone(proposal.timezone)
+    rules = dict.fromkeys(part.attributes.recurrence for part in parts)
+    timed = [rule for rule in rules if rule and rule.rrule == "FREQ=DAILY" and (rule.start_time or rule.end_time)]
+    for day, hours in product(parts, timed):
+        rule = day.attributes.recurrence
+        if day.start and day.end and timedelta(hours=23) <= day.end - day.start <= timedelta(hours=25):
+            span = span_hours(day.start.astimezone(zone).date(), hours.start_time, hours.end_time, hours.get_zone(zone))
+            yield Candidate(id=day.id, label=day.label, start=span.start, end=span.end)
+        elif rule and not (rule.start_time or rule.end_time):
+            rule = rule.replace(start_time=hours.start_time, end_time=hours.end_time)
+            yield Candidate(id=day.id, label=day.label, attributes=OptionAttributes(recurrence=rule))
+
+
+def may_rule_out(statement: Statement, choice: Choice, proposal: Proposal, person: str, timezone: str) -> bool:
+    """Check by arithmetic alone whether a constraint could justify a person's veto of a choice.
+
+    Room audits use this. A partial overlap in time is enough, because two absences may fill a day together.
+
+    Args:
+        statement: The constraint that the veto cites.
+        choice: The vetoed candidates of one issue of `proposal`.
+        timezone: The person's IANA time zone.
+
+    Returns:
+        False only if the choice does not commit the person, or its typed time or price satisfies the constraint.
+    """
+    entry = ProfileEntry.model_validate({**dict(statement), "id": "audited"})
+    profile = Profile(person=person, name=person, timezone=timezone, entries=(entry,))
+    issue = next(each for each in proposal.issues if each.name == choice.issue)
+    committing = [each for each in choice.candidates if issue.commits(person, each)]
+    for subject in chain(*map(issue.list_checked, committing)):
+        option = MatchOption(issue=issue.name, kind=issue.subject_kind, candidate=subject)
+        assessment = assess_by_arithmetic(profile, proposal, option)
+        is_met = {check.status for check in assessment.checks} == {"met"}
+        if not is_met or any(part.weight < 0 for part in assessment.contributions):
+            return True
+    return False

@@ -1,0 +1,282 @@
+"""Step 1 of an evaluation: find what bears on each subject, in the profile and in the person's own words."""
+
+import logging
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
+from datetime import datetime
+from itertools import batched, chain, islice, zip_longest
+from math import ceil
+from typing import NamedTuple
+
+from actors.profile.corrections import fingerprint_statements, remove_withheld
+from actors.profile.fold import ProfileFold
+from actors.profile.memories import cite_memory
+from actors.voting import plans
+from memory.retrieval.namespace import MemoryQuery, Namespace
+from parley.ballots import SealedPosition
+from parley.errors import RetrievalError
+from parley.fallback import Fallback
+from parley.matching import MatchOption, MatchRequest, MatchResult, Passage, assess_typed
+from parley.moves import add_facts, names_candidate
+from parley.options import Candidate
+from parley.profile.assessment import Assessment, is_in_force
+from parley.profile.claims import list_outdated
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.facts import Knowledge
+from parley.profile.tastes import Preference
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.plan import PlanIssue
+from parley.records import Memory
+from parley.terms import Term
+from parley.text.credentials import has_credentials
+from parley.text.quotation import FIRST_PERSON, split_quotable
+from parley.text.words import split_words
+
+log = logging.getLogger(__name__)
+
+MAX_PASSAGES = 32
+MAX_CHARS = 7_000
+MAX_SEARCHES = 8
+
+type LoadNamespace = Callable[[], Awaitable[Namespace]]
+type Match = Callable[[Sequence[MatchOption]], Awaitable[MatchResult]]
+
+
+class Subject(NamedTuple):
+    """One thing to judge: as the room has `listed` it, and `informed` by the facts that are known about it."""
+
+    listed: MatchOption
+    informed: MatchOption
+
+
+class GatheredEvidence(NamedTuple):
+    """What the matcher found.
+
+    Attributes:
+        subjects: By the name of each issue that concerns the person and has candidates.
+        matches: The assessment of both forms of every subject.
+        rejected: The number of discarded LLM judgements, by reason.
+    """
+
+    subjects: Mapping[str, Sequence[Subject]]
+    matches: Mapping[MatchOption, Assessment]
+    fallback: Fallback | None
+    rejected: Mapping[str, int]
+
+
+async def gather_evidence(
+    profile: Profile, proposal: Proposal, match: Match, known: Mapping[MatchOption, Assessment]
+) -> GatheredEvidence:
+    """Assess every subject of a proposal.
+
+    Args:
+        match: Asks the matcher. It is called at most once.
+        known: Earlier assessments that still hold.
+    """
+    found, subjects = dict(known), dict[str, list[Subject]]()
+    plan = proposal.plan
+    for issue in proposal.issues:
+        if not issue.concerns(profile.person) or not issue.candidates:
+            continue
+        subjects[issue.name] = []
+        for option in list_match_options(issue):
+            if plan and option.candidate == plan.total:
+                found[option] = plans.assess_total(plan, option.candidate, profile, len(proposal.participants))
+                informed = option
+            else:
+                informed = _add_known_facts(option, profile, proposal)
+            subjects[issue.name].append(Subject(option, informed))
+
+    everything = list(chain(*subjects.values()))
+    options = dict.fromkeys([each.listed for each in everything] + [each.informed for each in everything])
+    new = [option for option in options if option not in found]
+    result = await match(new) if new else MatchResult(assessments=())
+    found.update(zip(new, result.assessments, strict=True))
+    return GatheredEvidence(subjects, {option: found[option] for option in options}, result.fallback, result.rejected)
+
+
+def list_match_options(issue: Issue) -> list[MatchOption]:
+    """Return an issue's subjects as the matcher gets them. A plan's title says nothing about any one item."""
+    name = "plan" if isinstance(issue, PlanIssue) else issue.name
+    return [MatchOption(issue=name, kind=issue.subject_kind, candidate=each) for each in issue.list_subjects()]
+
+
+def assess_by_arithmetic(profile: Profile, proposal: Proposal, option: MatchOption) -> Assessment:
+    """Assess an option by its typed time, prices and attributes, without the matcher."""
+    request = MatchRequest(
+        profile=profile,
+        question=proposal.question,
+        asked_at=proposal.asked_at,
+        timezone=proposal.timezone,
+        group_size=len(proposal.participants),
+    )
+    return assess_typed(request, option)
+
+
+# The profile
+
+
+def find_knowledge(candidate: Candidate, profile: Profile, proposal: Proposal) -> dict[str, Knowledge]:
+    """Return what the person knows about a candidate, by evidence ID."""
+    return {
+        entry.id: entry.value
+        for entry in profile.current
+        if isinstance(entry.value, Knowledge)
+        and names_candidate(entry.value.subject, candidate)
+        and is_in_force(entry, candidate, proposal.asked_at)
+    }
+
+
+def is_about(term: Term, option: MatchOption, proposal: Proposal) -> bool:
+    """Return whether a claim or a commitment from the debate concerns an option."""
+    return term.issue == option.issue and proposal.find_target(term) == option.candidate
+
+
+def _add_known_facts(option: MatchOption, profile: Profile, proposal: Proposal) -> MatchOption:
+    """Return the option with the claims of others and then the person's own knowledge in its description."""
+    claimed = [each.fact for each in proposal.claims if each.fact and is_about(each, option, proposal)]
+    own = find_knowledge(option.candidate, profile, proposal).values()
+    return option.replace(candidate=add_facts(option.candidate, [*claimed, *own]))
+
+
+def hide_private_quotes(profile: Profile) -> Profile:
+    """Let the matcher see what a private entry rules out but never why, because other people write the options."""
+    entries = (
+        entry.replace(quote=entry.value.describe(profile.timezone)) if entry.private else entry
+        for entry in profile.entries
+    )
+    return profile.replace(entries=tuple(entries))
+
+
+def exclude_room_votes(profile: Profile, room: str, position: SealedPosition | None = None) -> Profile:
+    """Return the profile without the person's votes in a room.
+
+    Args:
+        profile: The person's profile.
+        room: The room's ID.
+        position: An earlier position in that room, to compare with. If given, votes in other rooms that are later
+            than every decision that it cites are dropped too: they did not influence it.
+    """
+    decisions = [
+        (id, decision)
+        for id, decision in profile.decisions.items()
+        if decision.answer or not decision.subject.startswith(f"room/{room}#")
+    ]
+    if position is not None:
+        cited = {id for issue in position.stances for stance in issue.stances for id in stance.evidence}
+        last_cited = max((index for index, (id, _) in enumerate(decisions) if id in cited), default=-1)
+        decisions = [
+            (id, decision)
+            for index, (id, decision) in enumerate(decisions)
+            if index <= last_cited or decision.answer or not decision.subject.startswith("room/")
+        ]
+    return profile.replace(decisions=dict(decisions))
+
+
+# The person's own words
+
+
+async def retrieve_passages(
+    load_namespace: LoadNamespace,
+    fold: ProfileFold,
+    queries: Sequence[str],
+    now: datetime,
+    *,
+    for_owner: bool,
+    unused: Sequence[ProfileEntry] = (),
+) -> tuple[Passage, ...]:
+    """Return the pieces of the person's own text that are most relevant to the queries, best first.
+
+    If the person has written little, all of it is returned, oldest first. If the store is unavailable, nothing is.
+
+    Args:
+        load_namespace: Returns the search index of the person's memories.
+        fold: The person's folded journal.
+        for_owner: The result is for the person alone, so private text and messages to the twin are included. Otherwise
+            they are not, because a later message may make them confidential.
+        unused: Entries that must not count. Paragraphs that state one are left out.
+    """
+    visible = _VisibleText(fold, unused, for_owner=for_owner)
+    try:
+        namespace = await load_namespace()
+        memories = list(islice(filter(visible.is_own, namespace.known.values()), MAX_PASSAGES + 1))
+        memories.sort(key=lambda each: (each.metadata["created_at"], each.metadata.get("start", 0), each.id))
+        if len(memories) > MAX_PASSAGES or sum(len(each.text) for each in memories) > MAX_CHARS:
+            memories = await _search(namespace, MemoryQuery("", [fold.name], now, visible.is_searchable), queries)
+    except RetrievalError:
+        log.warning("Memory store unavailable; matching from the profile only")
+        return ()
+    passages, size = list[Passage](), 0
+    for memory in islice(filter(visible.is_own, memories), MAX_PASSAGES):
+        if size < MAX_CHARS and (quote := visible.read(memory)):
+            previous = namespace.find_question(memory, visible.is_searchable)
+            question = visible.read(previous) if previous else ""
+            passages.append(Passage(evidence=cite_memory(memory).replace(quote=quote), question=question))
+            size += len(quote) + len(question)
+    return tuple(passages)
+
+
+async def _search(namespace: Namespace, search: MemoryQuery, queries: Sequence[str]) -> list[Memory]:
+    """Interleave the results of the queries, so that no option crowds out the others."""
+    groups = batched(queries, ceil(len(queries) / MAX_SEARCHES))
+    rankings = [await namespace.search(search._replace(text=", ".join(group))) for group in groups]
+    return list({each.id: each for each in chain(*zip_longest(*rankings)) if each is not None}.values())
+
+
+class _VisibleText:
+    """Decides which memories, and which of their sentences, may influence a stance."""
+
+    def __init__(self, fold: ProfileFold, unused: Sequence[ProfileEntry], *, for_owner: bool) -> None:
+        profile = fold.profile
+        self._for_owner, self._forgotten = for_owner, fold.forgotten
+        settled = list_outdated(profile) + [entry for entry in profile.entries if entry.id in profile.corrected]
+        self._withdrawn = fold.silenced | fingerprint_statements(settled)
+        private = [*unused, *(entry for entry in profile.entries if entry.private and not for_owner)]
+        ended = [entry for entry in settled if profile.corrected.get(entry.id) == "not_any_more"]
+        subjects = (entry.value.subject for entry in (*private, *ended) if isinstance(entry.value, Preference))
+        quotes = (sentence for entry in private for sentence in split_quotable(entry.quote))
+        self._hidden = set(map(_normalise, chain(subjects, quotes))) - {""}
+        self._is_importing = fold.is_importing
+        self._private_spans = [entry.span for entry in profile.entries if entry.private and entry.span]
+
+    def is_searchable(self, memory: Memory) -> bool:
+        """Other people's messages are searched too: a reply is often found by its question."""
+        data = memory.metadata
+        if data.get("deferred") and not self._for_owner and (self._is_importing or self._has_private_entry(memory)):
+            return False
+        is_text = data["source"] in ("document", "context") or (self._for_owner and data["domain"] == "talk")
+        return is_text and not data.get("calendar") and data["journal_id"] not in self._forgotten
+
+    def _has_private_entry(self, memory: Memory) -> bool:
+        """A message that was journaled before its extraction is not marked as private itself."""
+        data = memory.metadata
+        return any(
+            span.document == data["sha256"] and span.start < data["end"] and data["start"] < span.end
+            for span in self._private_spans
+        )
+
+    def is_own(self, memory: Memory) -> bool:
+        """A shared page without a first person, such as minutes or a plan, belongs to the group."""
+        data = memory.metadata
+        if data.get("whose") != "own" or not self.is_searchable(memory):
+            return False
+        return not (data.get("project") and "chunk" in data) or FIRST_PERSON.search(memory.text) is not None
+
+    def read(self, memory: Memory) -> str:
+        if has_credentials(memory.text):
+            return ""
+        return remove_withheld("\n\n".join(self._list_paragraphs(memory)), self._withdrawn).strip()
+
+    def _list_paragraphs(self, memory: Memory) -> Iterator[str]:
+        data = memory.metadata
+        start, has_private = data.get("start", 0), data.get("private") and not self._for_owner
+        for paragraph in memory.text.split("\n\n"):
+            end, plain = start + len(paragraph.encode()), _normalise(paragraph)
+            private = has_private and data.get("private_from", start) <= end and start <= data.get("private_to", end)
+            if not private and not any(text in plain for text in self._hidden):
+                yield paragraph
+            start = end + 2
+
+
+def _normalise(text: str) -> str:
+    return "".join(f" {word} " for word in split_words(text))

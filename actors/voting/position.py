@@ -1,0 +1,131 @@
+"""What a twin puts forward before the ballot: candidates for open issues, then its position on all candidates."""
+
+import asyncio
+from collections.abc import Iterable
+from datetime import timedelta
+from itertools import islice, product
+
+from actors.voting.checks import list_capacities
+from actors.voting.evaluation import Evaluation, Evaluator
+from actors.voting.evidence import assess_by_arithmetic
+from actors.voting.scores import StanceBuilder
+from parley.ballots import CandidateSource, IssueStance, Objection, SealedCandidates, SealedPosition, Stance
+from parley.disclosure import Permissions, seal_objection, seal_stance
+from parley.matching import MatchOption, Suggestions
+from parley.options import NO_OPINION, Candidate, Choice, Option, make_option
+from parley.profile.entries import Profile
+from parley.profile.time import Availability
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.time import TimeIssue
+from parley.text.words import collect_stems
+
+_MAX_WINDOW_DAYS = 400
+_DEFAULT_WINDOW = timedelta(weeks=4)
+_MAX_PROPOSALS = 3
+_MAX_COMBINATIONS = 81
+
+
+async def propose_candidates(
+    evaluator: Evaluator, profile: Profile, proposal: Proposal, *, secret: bool = True
+) -> SealedCandidates:
+    """Return candidates for the open issues, best first."""
+
+    async def suggest(issue: Issue) -> Suggestions:
+        if isinstance(issue, TimeIssue):
+            return Suggestions(candidates=await asyncio.to_thread(_propose_days, profile, proposal, issue))
+        return await evaluator.suggest(profile, proposal, issue, issue.max_suggestions)
+
+    issues = [each for each in proposal.open_issues if each.concerns(profile.person) and each.subject_kind != "task"]
+    found = await asyncio.gather(*map(suggest, issues))
+    proposed = (each for ideas in found for each in ideas.candidates if each.start is None)
+    sources = (_trace_candidate(each, profile, evaluator.nameable) for each in proposed)
+    return SealedCandidates(
+        person=profile.person,
+        secret=secret,
+        sources=tuple(each for each in sources if each.evidence),
+        candidates={issue.name: each.candidates for issue, each in zip(issues, found, strict=True) if each.candidates},
+        fallback=next((each.fallback for each in found if each.fallback), None),
+    )
+
+
+def _trace_candidate(candidate: Candidate, profile: Profile, nameable: frozenset[str]) -> CandidateSource:
+    """Find the entries that share a word with a proposed candidate."""
+    wanted = collect_stems(" ".join([candidate.label, *candidate.attributes.contains]))
+    entries = (each for each in profile.current if each.id in nameable)
+    evidence = (each.id for each in entries if wanted & collect_stems(each.value.describe(profile.timezone)))
+    return CandidateSource(candidate=candidate.id, evidence=tuple(evidence))
+
+
+def _propose_days(profile: Profile, proposal: Proposal, issue: TimeIssue) -> tuple[Candidate, ...]:
+    """Return the days on which the person may be free, best first, or none if nothing is known about their time."""
+    if not (profile.busy or profile.calendars or any(isinstance(each.value, Availability) for each in profile.current)):
+        return ()
+    builder, stances = StanceBuilder(profile), list[Stance]()
+    days = {day.id: day for day in _list_days(proposal, issue)}
+    for day in days.values():
+        option = MatchOption(issue=issue.name, kind=issue.subject_kind, candidate=day)
+        stances.append(builder.build(day.id, assess_by_arithmetic(profile, proposal, option)))
+    return tuple(days[each.option] for each in _rank_allowed(stances)[: issue.max_suggestions])
+
+
+def _list_days(proposal: Proposal, issue: TimeIssue) -> list[Candidate]:
+    opening = issue.not_before or proposal.asked_at + timedelta(days=1)
+    closing = issue.not_after or opening + _DEFAULT_WINDOW
+    days = issue.list_days(proposal.asked_at, proposal.timezone, min(_MAX_WINDOW_DAYS, (closing - opening).days + 2))
+    return [day for day in days if day.end and day.end <= closing]
+
+
+def build_position(evaluation: Evaluation, permissions: Permissions, *, has_news: bool = False) -> SealedPosition:
+    """Build the position on a proposal without open issues. `has_news` asks for a debate even if all agree."""
+    stances, objections = list[IssueStance](), list[Objection]()
+    for name, issue in evaluation.issues.items():
+        sealed = tuple(seal_stance(each, permissions) for each in evaluation.list_stances(issue))
+        stances.append(IssueStance(issue=name, stances=sealed))
+        objections += [seal_objection(each, permissions) for each in evaluation.scores[name].objections]
+    hours = _find_capacity(evaluation, "hours")
+    tasks = 0 if hours == 0 else _find_capacity(evaluation, "tasks")
+    return SealedPosition(
+        person=evaluation.profile.person,
+        stances=tuple(stances),
+        proposals=_propose_options(evaluation),
+        importance=evaluation.weights,
+        hours=hours,
+        objections=tuple(objections),
+        has_news=has_news,
+        secret=not permissions.open_ballot,
+        max_tasks=None if tasks is None else int(tasks),
+        fallback=evaluation.evidence.fallback,
+        rejected=dict(evaluation.evidence.rejected),
+    )
+
+
+def _find_capacity(evaluation: Evaluation, unit: str) -> float | None:
+    """A room does not say how long its work lasts, so a weekly or monthly limit bounds all of it."""
+    if not evaluation.proposal.tasks:
+        return None
+    suspended = {use.evidence_id for use in evaluation.checks.limit_uses if use.suspended}
+    limits = (each for id, each in list_capacities(evaluation.profile) if id not in suspended)
+    return min((each.amount for each in limits if each.unit == unit and each.per != "day"), default=None)
+
+
+def _propose_options(evaluation: Evaluation) -> tuple[Option, ...]:
+    combinations = product(*(_list_choices(evaluation, issue) for issue in evaluation.proposal.issues))
+    options = {option.id: option for option in map(make_option, islice(combinations, _MAX_COMBINATIONS))}
+    ranked = _rank_allowed(evaluation.judge_options(options.values()))
+    return tuple(options[each.option] for each in ranked[:_MAX_PROPOSALS])
+
+
+def _list_choices(evaluation: Evaluation, issue: Issue) -> list[Choice]:
+    """Return the best ways to settle one issue, best first."""
+    if issue.name not in evaluation.issues:
+        return [Choice(issue=issue.name, candidates=issue.candidates[:1])]
+    candidates = {each.id: each for each in issue.candidates}
+    allowed = _rank_allowed(evaluation.list_stances(issue))
+    liked = [candidates[each.option] for each in allowed if each.score > NO_OPINION]
+    return issue.group_favourites([candidates[each.option] for each in allowed], liked)
+
+
+def _rank_allowed(stances: Iterable[Stance]) -> list[Stance]:
+    allowed = (each for each in stances if each.veto is None)
+    return sorted(allowed, key=lambda each: (-each.score, -each.confidence, each.option))

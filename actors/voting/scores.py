@@ -1,0 +1,298 @@
+"""Step 3 of an evaluation: take a stance on each candidate.
+
+A stance has a score from 0 to 5, an optional veto, and the constraints that could not be checked.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property, partial
+from math import prod
+from typing import NamedTuple
+
+from actors.matching.similarity import run_scoring
+from actors.prediction.crowd import format_issue_question
+from actors.prediction.predictor import Predictor, VotePredictions
+from actors.voting import plans
+from actors.voting.checks import find_inconvenient
+from parley.attributes import ConstraintCheck
+from parley.ballots import MAX_REASONS, Ground, Objection, Stance, Veto
+from parley.matching import MatchOption, has_time
+from parley.night import NIGHT_EVIDENCE
+from parley.options import NO_OPINION, Candidate
+from parley.profile.assessment import Assessment, ScoreContribution
+from parley.profile.base import NOT_FREE, DisclosureCategory
+from parley.profile.conditions import TextConstraint
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.food import Diet
+from parley.profile.time import Availability
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.plan import PlanIssue
+from parley.scoring import MIN_CONFIDENCE, Estimate
+
+MIN_REASON_WEIGHT = 0.1
+"""The weight below which a contribution counts, but is not given as a reason."""
+
+SPILLOVER = 0.4
+"""How much wanting a task counts against giving it to somebody else, and the other way round."""
+
+CAUTION_PENALTY = 0.2
+"""Points that an unknown constraint or being a second choice costs: enough to lose a tie, too few for an objection."""
+
+PLAN_ACCEPTED = 3.0
+"""The lowest score of a plan that a twin has nothing against."""
+
+UNKNOWN_TIME = "whether that time is possible"
+
+_DESCRIPTION_WORDS = 4  # from which an option is described rather than named, and a faint similarity is informative
+
+_VETO_WORDS: dict[DisclosureCategory, tuple[str, str]] = {
+    "time": ("not free at that time", NOT_FREE),
+    "food": ("a dealbreaker about food", "cannot have it"),
+    "money": ("a limit", "finds it beyond the limit"),
+}
+"""All that a room may learn of a violated constraint: the reason of the veto, and that of the score."""
+_OTHER_VETO_WORDS = ("a dealbreaker", "cannot accept it")
+
+
+class Obstacles(NamedTuple):
+    """What is, or may be, in the way of a candidate. The fields are those of a stance."""
+
+    veto: Veto | None = None
+    unknown_constraints: tuple[str, ...] = ()
+    cost: float | None = None
+
+
+class IssueScores(NamedTuple):
+    """The stances on one issue by candidate ID, and for a plan the objections to its items."""
+
+    stances: Mapping[str, Stance]
+    objections: Sequence[Objection] = ()
+
+
+@dataclass(frozen=True)
+class Scorer:
+    """Takes one person's stances on the issues of a proposal.
+
+    Attributes:
+        predictor: Adjusts scores by earlier choices, and by the `predictions` from other people's votes.
+        for_owner: Nobody else sees the result.
+    """
+
+    profile: Profile
+    proposal: Proposal
+    predictor: Predictor | None
+    predictions: VotePredictions
+    for_owner: bool
+
+    async def score_issue(self, issue: Issue, assessments: Mapping[Candidate, Assessment]) -> IssueScores:
+        """Score an issue from the assessment of each of its subjects. Raises RetrievalError."""
+        if isinstance(issue, PlanIssue):
+            return await run_scoring(self._score_plan, issue, assessments)
+        found = [assessments[issue.find_subject(candidate)] for candidate in issue.candidates]
+        stated = list(map(partial(self._estimate, issue), issue.candidates, found))
+        predicted = await self._predict(issue, stated)
+        inconvenient = find_inconvenient(issue.candidates, self.profile, self.proposal)
+
+        stances = dict[str, Stance]()
+        for candidate, assessment, own, adjusted in zip(issue.candidates, found, stated, predicted, strict=True):
+            obstacles, unknowns, doubts = Obstacles(), (), 0
+            if issue.commits(self.profile.person, candidate):
+                obstacles = self._builder.find_obstacles(assessment, avoidable=issue.has_avoidable_items)
+                unknowns = _list_unknowns(issue, candidate, own, obstacles)
+            if issue.judges_candidates:
+                doubts = bool(obstacles.unknown_constraints) + candidate.fallback + (candidate.id in inconvenient)
+            is_violated = any(check.status == "violated" for check in assessment.checks)
+            estimate = own if is_violated else adjusted
+            stances[candidate.id] = _build_stance(candidate.id, estimate, obstacles, unknowns, CAUTION_PENALTY * doubts)
+        return IssueScores(stances)
+
+    @cached_property
+    def _builder(self) -> "StanceBuilder":
+        return StanceBuilder(self.profile, for_owner=self.for_owner)
+
+    def _estimate(self, issue: Issue, candidate: Candidate, assessment: Assessment) -> Estimate:
+        own = self._builder.estimate(assessment)
+        if issue.commits(self.profile.person, candidate):
+            return own
+        if issue.declines(candidate):
+            return own._replace(score=_mirror(own.score))
+        return _estimate_delegation(own, issue.name, is_vetoed=bool(self._builder.find_obstacles(assessment).veto))
+
+    async def _predict(self, issue: Issue, estimates: list[Estimate]) -> list[Estimate]:
+        if self.predictor is None or issue.subject_kind == "task":
+            return estimates
+        labels = [candidate.label for candidate in issue.candidates]
+        guess = self.for_owner and any(len(label.split()) >= _DESCRIPTION_WORDS for label in labels)
+        question = format_issue_question(self.proposal, issue)
+        return await self.predictor.adjust_estimates(
+            estimates, self.profile, question, labels, self.predictions, guess=guess
+        )
+
+    def _score_plan(self, issue: PlanIssue, items: Mapping[Candidate, Assessment]) -> IssueScores:
+        """A twin that could not read the plan, or knows nothing, leaves it to its person."""
+        objections = list[Objection]()
+        for item, assessment in items.items():
+            is_vetoed = bool(self._builder.find_obstacles(assessment).veto)
+            objections += plans.list_objections(item, assessment, self.profile, is_vetoed=is_vetoed)
+
+        whole = plans.merge_assessments(items)
+        veto, unknown, _ = self._builder.find_obstacles(whole)
+        if issue.plan.unread or not (self.profile.constraints or whole.contributions or objections):
+            unknown = tuple(sorted([*unknown, "unchecked"]))
+        estimate = self._builder.estimate(whole)
+        score, confidence = estimate.score, estimate.confidence
+        is_disliked = score < NO_OPINION and any(each.kind != "unknown" for each in objections)
+        if not (veto or is_disliked):
+            score, confidence = max(score, PLAN_ACCEPTED), max(confidence, 0.5)
+
+        cited = tuple(dict.fromkeys([*estimate.evidence, *(each.evidence_id for each in objections)]))
+        accepting = Estimate(score, confidence, estimate.reasons, estimate.grounds, cited)
+        yes = _build_stance("yes", accepting, Obstacles(veto, unknown))
+        no = _build_stance("no", Estimate(_mirror(score), confidence, evidence=cited), Obstacles())
+        return IssueScores({"yes": yes, "no": no}, objections)
+
+
+class StanceBuilder:
+    """Reads one person's assessments. Unless the result is `for_owner`, a veto gives only its topic."""
+
+    def __init__(self, profile: Profile, *, for_owner: bool = False) -> None:
+        self._for_owner = for_owner
+        self._values = {entry.id: entry.value for entry in profile.entries}
+        self._appointments = {known.evidence_id for known in profile.busy} | {NIGHT_EVIDENCE}
+        self._bookings = {known.evidence_id for known in profile.busy if known.is_booking}
+        constraints = {entry.id for entry in profile.constraints if not _is_suspected(entry)}
+        self._binding = constraints | self._appointments | profile.decisions.keys()
+
+    def build(self, option: str, assessment: Assessment) -> Stance:
+        """Build the stance on the candidate with the ID `option` from its assessment alone."""
+        return _build_stance(option, self.estimate(assessment), self.find_obstacles(assessment))
+
+    def find_obstacles(self, assessment: Assessment, *, avoidable: bool = False) -> Obstacles:
+        """Find the veto, and what to ask about. Violating a passage or a suspected constraint is no veto.
+
+        Args:
+            avoidable: It is one dish among others, so that a diet of conviction casts no veto.
+        """
+        binding = [check for check in self._rank_violations(assessment) if check.evidence_id in self._binding]
+        vetoes = (self._build_veto(check) for check in binding if not (avoidable and self._is_conviction(check)))
+        unknown = set[str]()
+        for check in assessment.checks:
+            if check.status != "met" and (check.question or check not in binding):
+                unknown.add(check.evidence_id)
+        return Obstacles(next(vetoes, None), tuple(sorted(unknown)), assessment.displaced_hours)
+
+    def estimate(self, assessment: Assessment) -> Estimate:
+        """Score 0 for a violation. Otherwise contributions of one sign add up, with diminishing returns."""
+        violated = self._rank_violations(assessment)
+        if violated:
+            grounds = [Ground(text=self._word_violation(each), evidence_id=each.evidence_id) for each in violated]
+            return _build_estimate(0.0, 0.95, grounds, violated)
+
+        ranked = sorted(set(assessment.contributions), key=lambda each: (-abs(each.weight), each.evidence_id))
+        net = _combine(each.weight for each in ranked) - _combine(-each.weight for each in ranked)
+        grounds = []
+        for each in ranked:
+            prevails = each.weight * net > 0
+            if abs(each.weight) >= MIN_REASON_WEIGHT and (prevails or self._for_owner):
+                grounds.append(Ground(text=each.reason, evidence_id=each.evidence_id))
+        confidence = max(MIN_CONFIDENCE, _combine(each.confidence for each in ranked))
+        return _build_estimate(NO_OPINION * (1 + net), confidence, grounds, ranked)
+
+    def _rank_violations(self, assessment: Assessment) -> list[ConstraintCheck]:
+        """Undisputed ones come first, and among those the bookings of other rooms."""
+        return sorted(
+            (each for each in assessment.checks if each.status == "violated"),
+            key=lambda each: (bool(each.question), each.evidence_id not in self._bookings, each.evidence_id),
+        )
+
+    def _build_veto(self, check: ConstraintCheck) -> Veto:
+        is_time = check.evidence_id in self._appointments or isinstance(
+            self._values.get(check.evidence_id), Availability
+        )
+        topic, _ = self._find_veto_words(check)
+        return Veto(kind="calendar" if is_time else "dealbreaker", evidence_id=check.evidence_id, reason=topic)
+
+    def _word_violation(self, check: ConstraintCheck) -> str:
+        _, reason = self._find_veto_words(check)
+        return check.reason if self._for_owner else reason
+
+    def _find_veto_words(self, check: ConstraintCheck) -> tuple[str, str]:
+        if check.evidence_id in self._appointments:
+            return _VETO_WORDS["time"]
+        value = self._values.get(check.evidence_id)
+        return _VETO_WORDS.get(value.disclosure, _OTHER_VETO_WORDS) if value else _OTHER_VETO_WORDS
+
+    def _is_conviction(self, check: ConstraintCheck) -> bool:
+        value = self._values.get(check.evidence_id)
+        return isinstance(value, Diet) and value.is_conviction
+
+
+def _build_stance(
+    option: str, estimate: Estimate, obstacles: Obstacles, unknowns: tuple[str, ...] = (), penalty: float = 0
+) -> Stance:
+    return Stance(
+        option=option,
+        score=round(max(0.0, estimate.score - penalty), 3),
+        confidence=estimate.confidence,
+        reasons=estimate.reasons,
+        grounds=estimate.grounds,
+        evidence=estimate.evidence,
+        predicted=estimate.predicted,
+        veto=obstacles.veto,
+        unknown_constraints=obstacles.unknown_constraints,
+        cost=obstacles.cost,
+        unknowns=unknowns,
+    )
+
+
+def _build_estimate(
+    score: float, confidence: float, grounds: Sequence[Ground], cited: Iterable[ConstraintCheck | ScoreContribution]
+) -> Estimate:
+    return Estimate(
+        score=round(score, 3),
+        confidence=round(confidence, 3),
+        reasons=tuple(dict.fromkeys(each.text for each in grounds))[:MAX_REASONS],
+        grounds=tuple(grounds),
+        evidence=tuple(dict.fromkeys(each.evidence_id for each in cited)),
+    )
+
+
+def _estimate_delegation(own: Estimate, task: str, *, is_vetoed: bool) -> Estimate:
+    """Derive the score of somebody else doing a task from that of doing it oneself."""
+    shift = SPILLOVER * (NO_OPINION - own.score)
+    score, confidence = round(NO_OPINION + shift, 3), round(0.6 * own.confidence, 3)
+    if abs(shift) <= 0.2:
+        return Estimate(score, confidence)
+    if is_vetoed:
+        reason = f"cannot do this: {task}"
+    elif shift > 0:
+        reason = f"would rather leave this to somebody else: {task}"
+    else:
+        reason = f"would like to do this: {task}"
+    grounds = tuple(Ground(text=reason, evidence_id=id) for id in own.evidence[:1])
+    return Estimate(score, confidence, (reason,), grounds, own.evidence)
+
+
+def _list_unknowns(issue: Issue, candidate: Candidate, estimate: Estimate, obstacles: Obstacles) -> tuple[str, ...]:
+    """The person would have to be asked about a time on which nothing bears."""
+    if issue.subject_kind == "task" or estimate.evidence or obstacles.unknown_constraints or obstacles.cost is not None:
+        return ()
+    subject = MatchOption(issue=issue.name, kind=issue.subject_kind, candidate=issue.find_subject(candidate))
+    return (UNKNOWN_TIME,) if has_time(subject) else ()
+
+
+def _mirror(score: float) -> float:
+    """Return the score of "no" from that of "yes"."""
+    return round(2 * NO_OPINION - score, 3)
+
+
+def _is_suspected(entry: ProfileEntry) -> bool:
+    """Whether the offline extractor only flagged the sentence as a possible constraint, without understanding it."""
+    unparsed = isinstance(entry.value, TextConstraint) and not entry.value.excludes
+    return unparsed and entry.origin == "offline" and entry.status == "suggested"
+
+
+def _combine(weights: Iterable[float]) -> float:
+    """Combine the positive weights like independent probabilities."""
+    return 1.0 - prod(1.0 - weight for weight in sorted(weights) if weight > 0)

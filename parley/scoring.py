@@ -1,0 +1,119 @@
+"""Combine one person's stances on candidates into their stance on a whole option.
+
+A twin does this for its ballot. A room does the same for a twin that misses a recount.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from math import ceil
+from statistics import fmean
+from typing import NamedTuple
+
+from parley.ballots import BaseStance, Ground
+from parley.options import NO_OPINION, Candidate, Choice, Option
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.assignment import AssignmentIssue
+
+MIN_CONFIDENCE = 0.1
+"""The confidence of a stance that rests on nothing."""
+
+EXTRA_TASK_COST = 0.6
+"""Points that each task beyond an even share takes off an option."""
+
+
+class Estimate(NamedTuple):
+    """How much a person would like something: the fields of a stance that can neither cast nor lift a veto."""
+
+    score: float
+    confidence: float
+    reasons: tuple[str, ...] = ()
+    grounds: tuple[Ground, ...] = ()
+    evidence: tuple[str, ...] = ()
+    predicted: bool = False
+
+
+class JointCheck(NamedTuple):
+    """What only the twin can tell about the parts of an option together.
+
+    Attributes:
+        constraints: The evidence IDs of the constraints that they may violate.
+        has_clash: The person is not free at the chosen hour of the chosen day.
+    """
+
+    constraints: tuple[str, ...] = ()
+    has_clash: bool = False
+
+
+@dataclass(frozen=True)
+class OptionScorer:
+    """Scores the options of a proposal for one person.
+
+    `weights` has the importance of each issue that concerns them, by name.
+    """
+
+    person: str
+    proposal: Proposal
+    weights: Mapping[str, float]
+
+    def list_commitments(self, option: Option) -> Iterator[tuple[Issue, Candidate]]:
+        """Yield the parts of an option that ask something of the person."""
+        for choice in self._list_choices(option):
+            issue = self._issues[choice.issue]
+            for candidate in choice.candidates:
+                if issue.commits(self.person, candidate):
+                    yield issue, candidate
+
+    def average(self, option: Option, score_choice: Callable[[Choice], float]) -> float:
+        """Return the mean of `score_choice` over an option's choices, weighted by the importance of their issues."""
+        choices = self._list_choices(option)
+        weights = [self.weights[choice.issue] for choice in choices]
+        return fmean(list(map(score_choice, choices)), weights) if any(weights) else NO_OPINION
+
+    def combine[S: BaseStance](
+        self, kind: type[S], option: Option, list_members: Callable[[Choice], Sequence[S]], joint: JointCheck
+    ) -> S:
+        """Build the stance on an option.
+
+        Args:
+            kind: The type of the stances.
+            list_members: Returns the stance on each candidate of a choice, in its order.
+            joint: A clash scores the option 0. It is no veto, because the person is asked.
+        """
+        parts = dict[str, S]()
+        for choice in self._list_choices(option):
+            members = list_members(choice)
+            score = self._issues[choice.issue].combine_scores([each.score for each in members])
+            parts[choice.issue] = kind.merge(choice.issue, members, score)
+        if not parts:
+            return kind(option=option.id, score=NO_OPINION, confidence=MIN_CONFIDENCE)
+
+        score = self.average(option, lambda choice: parts[choice.issue].score)
+        score -= EXTRA_TASK_COST * self._count_extra_tasks(option)
+        confidence = self.average(option, lambda choice: parts[choice.issue].confidence)
+        return kind.merge(
+            option.id,
+            list(parts.values()),
+            max(0.0, score),
+            confidence=round(confidence, 3),
+            joint_constraints=joint.constraints,
+            has_clash=joint.has_clash,
+        )
+
+    @cached_property
+    def _issues(self) -> dict[str, Issue]:
+        return {issue.name: issue for issue in self.proposal.issues}
+
+    def _list_choices(self, option: Option) -> list[Choice]:
+        return [choice for choice in option.choices if choice.issue in self.weights]
+
+    def _count_extra_tasks(self, option: Option) -> float:
+        """Count the work beyond an even share, in average tasks."""
+        own = [issue for issue, _ in self.list_commitments(option) if isinstance(issue, AssignmentIssue)]
+        if len(own) < 2:
+            return 0.0
+        tasks = self.proposal.tasks
+        average = fmean([task.hours for task in tasks if task.hours] or [1.0])
+        even_share = ceil(len(tasks) / len(self.proposal.participants))
+        return max(0.0, sum(task.hours or average for task in own) / average - even_share)
