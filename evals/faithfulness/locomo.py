@@ -1,7 +1,7 @@
 """`python -m evals locomo`: import a long conversation as a chat and ask its twins about it.
 
-Recall: the first speaker's twin gets every question, through the product's chat retrieval with spaCy's entities in
-Graphiti. Exact cosine search over the same conversation windows replaces Mem0.
+Recall: the first speaker's twin gets every question, through the product's chat retrieval: Mem0 on Postgres, and
+spaCy's entities in Graphiti.
 
 Abstention: the offline twin of the person that a question names answers it.
 """
@@ -29,12 +29,15 @@ from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
 from ingestion.events.mentions import build_mention_drafts, select_texts
 from ingestion.parsers.base import Item, ParsedDocument
+from memory import embedded_postgres
+from memory.encoders.embedding import QuantisedEmbedder
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
+from memory.retrieval.mem0_recall import Mem0Recall
 from memory.retrieval.ranking import normalise_scores
 from parley.clock import SystemClock
 from parley.events.imports import ItemImported
 from parley.journal import select
-from parley.ports import FactGraph
+from parley.ports import FactGraph, Recall
 from parley.settings import configure_vendors
 from scenarios.charts import Chart
 from scenarios.reporting import Figures, Progress
@@ -67,13 +70,12 @@ def run(bench: Bench, progress: Progress) -> Result:
 
     async def play(dialogue: Dialogue) -> None:
         speakers = list(dict.fromkeys(each.author for each in dialogue.turns))
-        async with _open_graph(embedder) as graph:
-            needed = speakers if bench.options["answers"] else speakers[:1]
-            twins = {name: await _build_twin(name, dialogue.turns, embedder, graph) for name in needed}
-            ablated, baselines = (
-                await _build_twin(speakers[0], dialogue.turns, embedder, None),
-                _Baselines(dialogue.turns, embedder),
-            )
+        async with _open_stores(embedder) as (graph, recall):
+            twins = {speakers[0]: await _build_twin(speakers[0], dialogue.turns, embedder, graph, recall)}
+            if bench.options["answers"]:
+                twins[speakers[1]] = await _build_twin(speakers[1], dialogue.turns, embedder, graph, None)
+            ablated = await _build_twin(speakers[0], dialogue.turns, embedder, None, recall)
+            baselines = _Baselines(dialogue.turns, embedder)
             for item in (each for each in dialogue.questions if each.category in _CATEGORIES):
                 found[OURS].append(await _retrieve_turns(twins[speakers[0]], item.text, dialogue.turns))
                 found["parley without the graph"].append(await _retrieve_turns(ablated, item.text, dialogue.turns))
@@ -93,8 +95,8 @@ def run(bench: Bench, progress: Progress) -> Result:
 
 
 @asynccontextmanager
-async def _open_graph(embedder: BenchEmbedder) -> AsyncGenerator[FactGraph]:
-    """Run the product's graph on a temporary embedded FalkorDB."""
+async def _open_stores(embedder: BenchEmbedder) -> AsyncGenerator[tuple[FactGraph, Recall]]:
+    """Run the product's graph and Mem0 on temporary embedded servers."""
     from graph.graphiti_graph import open_graph  # importing Graphiti takes seconds
 
     async with AsyncExitStack() as stack:
@@ -102,7 +104,10 @@ async def _open_graph(embedder: BenchEmbedder) -> AsyncGenerator[FactGraph]:
         stack.callback(embedded_falkordb.stop, folder)
         graph = open_graph(embedded_falkordb.start_or_join(folder), embedder, SystemClock())
         stack.push_async_callback(graph.close)
-        yield graph
+        stack.callback(embedded_postgres.stop, folder / "postgres")
+        conninfo = embedded_postgres.start_or_join(folder / "postgres")
+        recall = Mem0Recall(conninfo, embedder, SystemClock(), window_embedder=QuantisedEmbedder())
+        yield graph, await stack.enter_async_context(recall)
 
 
 async def _retrieve_turns(twin: VolatileTwin, question: str, turns: Sequence[Item]) -> list[str]:
@@ -173,11 +178,11 @@ def _fuse_with_sigmoid(question: str, cosines: Mapping[str, float], bm25: Mappin
 
 
 async def _build_twin(
-    name: str, turns: Sequence[Item], embedder: BenchEmbedder, graph: FactGraph | None
+    name: str, turns: Sequence[Item], embedder: BenchEmbedder, graph: FactGraph | None, recall: Recall | None
 ) -> VolatileTwin:
     """Import the raw messages, and their entities if there is a graph. No preferences are extracted."""
     now = max(each.at for each in turns if each.at)
-    person = await VolatileTwin(embedder, name, now, graph).wake()
+    person = await VolatileTwin(embedder, name, now, graph, recall=recall).wake()
     text = "\n".join(each.text for each in turns)
     document = ParsedDocument(name="chat", media_type="text/plain", text=text, text_is_upload=True, items=tuple(turns))
     upload = UploadContext(person=person.author, sha256="0" * 64, name="chat", size=len(text), uploaded_at=now)

@@ -25,7 +25,7 @@ from parley.events.twin import ChoiceMade
 from parley.extraction import Author
 from parley.identity import twin_address
 from parley.journal import Draft, Episode
-from parley.ports import FactGraph, NewMemory
+from parley.ports import FactGraph, NewMemory, Recall
 from parley.recommendations import RecommendationRecord, RecommendationRequest
 from parley.records import Evidence, Memory
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
@@ -107,10 +107,18 @@ class _EmptyStores:
 
 
 class VolatileTwin:
-    """One person and their twin. Call `wake` first. Without `graph`, facts are discarded."""
+    """One person and their twin. Call `wake` first.
+
+    Without `graph`, facts are discarded. Without `recall`, exact cosine search in memory replaces Mem0.
+    """
 
     def __init__(
-        self, embedder: BenchEmbedder, name: str = "Ana", now: datetime = NOW, graph: FactGraph | None = None
+        self,
+        embedder: BenchEmbedder,
+        name: str = "Ana",
+        now: datetime = NOW,
+        graph: FactGraph | None = None,
+        recall: Recall | None = None,
     ) -> None:
         me, leases, clock = Principal("me", name, (), "UTC"), VolatileLeases(), FixedClock(now)
         stub = cast(Any, _EmptyStores(me))
@@ -120,7 +128,7 @@ class VolatileTwin:
             self._journal,
             leases,
             stub,
-            cast(Any, _Recall(embedder)),
+            recall or cast(Any, _Recall(embedder)),
             graph or stub,
             embedder,
             stub,
