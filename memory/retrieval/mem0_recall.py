@@ -3,9 +3,10 @@
 Texts are stored verbatim (`infer=False`), so replaying the journal gives the same memories. Their metadata holds:
 
     domain, source, importance, session_id, turn, whose, speaker, journal_id, transaction_id
-                        As in `NewMemory`. Rows from early versions have no `whose`.
+                        As in `NewMemory`.
     created_at          ISO time. `created_epoch` is the same in seconds, for filters.
     expiration_date     ISO date, absent if it never expires. `expires_epoch` is the end of that UTC day.
+    original_text       The memory's text, if Mem0 was given its `embedded_text` to store and index instead.
     other keys          From `NewMemory.extra`.
 
 Messages that are imported in bulk share rows: see `memory.retrieval.windows`.
@@ -15,11 +16,11 @@ import asyncio
 import logging
 import threading
 from collections.abc import Callable, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from contextvars import ContextVar
 from datetime import UTC, date, datetime, time, timedelta
 from functools import partial
-from typing import Any, Self, override
+from typing import Any, Self
 from weakref import WeakValueDictionary
 
 from psycopg.errors import UniqueViolation
@@ -27,7 +28,8 @@ from psycopg_pool import ConnectionPool
 
 from memory.postgres import PostgresSource, ping
 from memory.retrieval import windows
-from memory.retrieval.vector_collection import CollectionSpec, PgVector, VectorCollection
+from memory.retrieval.mem0_embeddings import BlockingEmbedder, build_embedder_config
+from memory.retrieval.vector_collection import CollectionSpec, VectorCollection
 from parley.compat import disable_mem0_history, disable_mem0_spacy
 from parley.errors import RetrievalError, translate_errors
 from parley.identity import derive_id
@@ -39,19 +41,19 @@ from parley.settings import configure_vendors
 _COLLECTION = "memory"
 _NO_LIMIT = 1_000_000_000
 _MAX_WINDOW_LOOKUPS = 8  # for more events, reading all windows is faster
-_RESERVED_KEYS = frozenset({"user_id", "agent_id", "run_id", "actor_id", "role", "data", "hash", "updated_at"})
+_ORIGINAL_TEXT = "original_text"
+_RESERVED_KEYS = frozenset(
+    {"user_id", "agent_id", "run_id", "actor_id", "role", "data", "hash", "updated_at", _ORIGINAL_TEXT}
+)
 
-_next_vector: ContextVar[list[float]] = ContextVar("next_vector")
-"""The embedding for this thread's next Mem0 call.
-
-Mem0 embeds synchronously, one text at a time. Our embedders are asynchronous and faster in batches, so they run first.
-"""
+_THREADS = ThreadPoolExecutor(16, "mem0")
+"""Mem0's calls wait for the embedder, which needs asyncio's default threads, so they must not use those up."""
 
 type _Row = dict[str, Any]
 
 
 class Mem0Recall:
-    """A `Recall` on Mem0's open-source library. It connects on first use.
+    """A `Recall` on Mem0's open-source library. Create it on the event loop that uses it. It connects on first use.
 
     Args:
         source: A Postgres connection string, or a function that starts the server and returns one.
@@ -74,6 +76,7 @@ class Mem0Recall:
     ) -> None:
         self._embedder, self._clock = embedder, clock
         self._window_embedder = window_embedder or embedder
+        self._blocking_embedder = BlockingEmbedder(embedder, asyncio.get_running_loop())
         spec = CollectionSpec(collection=_COLLECTION, model=embedder.model, dimension=embedder.dimension)
         self._collection = VectorCollection(source, spec, connections=connections, deadline_s=deadline_s)
         self._liveness = LivenessMonitor(lambda: ping(self._collection.conninfo))
@@ -119,30 +122,34 @@ class Mem0Recall:
     async def _add(self, person: str, memories: Sequence[NewMemory], embedder: Embedder) -> None:
         if not memories:
             return
-        vectors = await embedder.embed([memory.embedded_text or memory.text for memory in memories])
+        texts = [memory.embedded_text or memory.text for memory in memories]
+        vectors = dict(zip(texts, await embedder.embed(texts), strict=True))
 
         def add(client: Any) -> None:
-            for memory, vector in zip(memories, vectors, strict=True):
-                _next_vector.set(vector)
-                with suppress(UniqueViolation):
-                    client.add(memory.text, user_id=person, metadata=build_metadata(memory), infer=False)
+            with self._blocking_embedder.cache_batch(vectors):
+                for memory, text in zip(memories, texts, strict=True):
+                    metadata = build_metadata(memory)
+                    if text != memory.text:
+                        metadata[_ORIGINAL_TEXT] = memory.text
+                    with suppress(UniqueViolation):
+                        client.add(text, user_id=person, metadata=metadata, infer=False)
 
         await self._run(add)
 
     async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
         """Return the most similar unexpired memories, best first, with the cosine (>= 0) as `score`.
 
+        Mem0 selects them by meaning and keywords. Only the cosine is passed on: our ranking weighs keywords itself.
         A window counts once toward `limit`, and its messages share its score.
         """
         if not query.strip() or limit < 1:
             return []
-        [vector] = await self._embedder.embed([query])
         now = self._clock.now().timestamp()  # Mem0's own expiry would use the system clock
 
         def search(filters: _Row, client: Any) -> list[_Row]:
-            _next_vector.set(vector)
-            # A text without words spares Mem0 its keyword search, whose scores we do not use.
-            response = client.search("?", top_k=limit, filters=filters, threshold=0.0, show_expired=True, explain=True)
+            response = client.search(
+                query, top_k=limit, filters=filters, threshold=0.0, show_expired=True, explain=True
+            )
             return response["results"]
 
         # The expiry filter slows the scan of every row, and is rarely needed: expired rows are deleted each night.
@@ -218,12 +225,12 @@ class Mem0Recall:
     async def _run_in_thread[T](self, operation: Callable[[], T]) -> T:
         """If the server hangs, the caller gets an error and the thread is left to finish on its own."""
         with translate_errors(RetrievalError, "Memory store not responding", PeerUnresponsive, retryable=True):
-            return await self._liveness.run(asyncio.to_thread(operation))
+            return await self._liveness.run(_run_blocking(operation))
 
     def _get_client(self, pool: ConnectionPool) -> Any:
         with self._client_lock:
             if self._client is None or self._client[0] is not pool:
-                self._client = (pool, _create_client(pool, self._collection.vectors))
+                self._client = (pool, _create_client(pool, self._collection.vectors, self._blocking_embedder))
             return self._client[1]
 
     def _disconnect(self) -> None:
@@ -232,6 +239,10 @@ class Mem0Recall:
         if connected is not None:
             connected[1].close()
         self._collection.close()
+
+
+async def _run_blocking[T](operation: Callable[[], T]) -> T:
+    return await asyncio.get_running_loop().run_in_executor(_THREADS, operation)
 
 
 def plan_rows(person: str, memories: Sequence[NewMemory]) -> tuple[list[NewMemory], list[NewMemory]]:
@@ -280,27 +291,17 @@ def _parse_memory(row: _Row, score: float = 0.0) -> Memory:
     """A row that Parley did not write may have no metadata, and keeps Mem0's ID."""
     dates = {key: row[key] for key in ("created_at", "expiration_date") if row.get(key) is not None}
     metadata: _Row = {**(row["metadata"] or {}), **dates}
-    metadata.pop("hubness", None)  # written by earlier versions
+    text = metadata.pop(_ORIGINAL_TEXT, row["memory"])
     person, event = row["user_id"], metadata.get("journal_id")
     id = derive_id("memory", person, event, metadata.get("part", 0)) if event else row["id"]
-    return Memory(id=str(id), person=person, text=row["memory"], metadata=metadata, score=score)
+    return Memory(id=str(id), person=person, text=text, metadata=metadata, score=score)
 
 
-def _create_client(pool: ConnectionPool, spec: CollectionSpec) -> Any:
+def _create_client(pool: ConnectionPool, spec: CollectionSpec, embedder: BlockingEmbedder) -> Any:
     """Create a `mem0.Memory` that connects only to Postgres. It closes `pool` when it is collected."""
     configure_vendors()
-    # These imports take seconds, and Mem0 reads MEM0_DIR and MEM0_TELEMETRY during them.
+    # This import takes seconds, and Mem0 reads MEM0_DIR and MEM0_TELEMETRY during it.
     import mem0
-    from langchain.embeddings import Embeddings
-
-    class PrecomputedEmbeddings(Embeddings):
-        @override
-        def embed_query(self, text: str) -> list[float]:
-            return PgVector(_next_vector.get())
-
-        @override
-        def embed_documents(self, texts: list[str]) -> list[list[float]]:
-            raise NotImplementedError("Mem0 embeds one text at a time")
 
     logging.getLogger("mem0").setLevel(logging.CRITICAL)  # its log lines quote memories
     disable_mem0_spacy()
@@ -313,7 +314,7 @@ def _create_client(pool: ConnectionPool, spec: CollectionSpec) -> Any:
     client = mem0.Memory.from_config(
         {
             "vector_store": {"provider": "pgvector", "config": store},
-            "embedder": {"provider": "langchain", "config": {"model": PrecomputedEmbeddings()}},
+            "embedder": build_embedder_config(embedder),
             # Mem0 requires an LLM, but never calls it with `infer=False`.
             "llm": {"provider": "openai", "config": {"api_key": "unused", "openai_base_url": "http://llm.invalid"}},
             "history_db_path": ":memory:",

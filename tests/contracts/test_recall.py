@@ -245,6 +245,11 @@ async def test_search_returns_best_up_to_limit(recall: Mem0Recall) -> None:
     assert len(await recall.search("ana", "cat", limit=200)) == 81
 
 
+async def test_a_burst_of_searches_does_not_starve_the_embedder_of_threads(recall: Mem0Recall) -> None:
+    await recall.write("ana", [make_memory("j1", "The bus left.")])
+    assert all(await asyncio.gather(*(recall.search("ana", f"bus {number}") for number in range(40))))
+
+
 async def test_embedded_text_can_differ_from_stored_text(recall: Mem0Recall) -> None:
     await recall.write(
         "ana", [make_memory("j1", "Yes.", embedded_text="Do you eat fish? Yes."), make_memory("j2", "The bus left.")]
