@@ -323,7 +323,7 @@ class VotingRound:
             except VoteError:
                 if person not in positions or not self._has_voted(person):
                     raise
-                ballot = infer_ballot(person, opinions, pool.options)
+                ballot = infer_ballot(person, opinions, pool.options, self._journal.history.ballot_records)
             secret = ballot.secret or (person in positions and positions[person].secret)
             stances = positions[person].stances if person in positions else ()
             ballot = self._mandates[person].apply_to_ballot(

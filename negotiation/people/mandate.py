@@ -1,16 +1,19 @@
 """Apply a person's own input and their twin's autonomy level to the twin's position and ballot."""
 
 from collections.abc import Iterable, Sequence
+from functools import partial
 
 from negotiation.options.opinions import Opinions
 from negotiation.people.own_input import OwnInput, OwnMark
 from negotiation.people.submissions import Submissions, Target
+from negotiation.state import RoundRecord
 from parley.ballots import IssueStance, SealedBallot, SealedPosition, SealedStance, Veto
 from parley.disclosure import OWN_VOTE_REASON
-from parley.options import NO_OPINION, Candidate, Option
+from parley.options import NO_OPINION, Candidate, Choice, Option
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.rooms.config import RoomTerms
+from parley.scoring import JointCheck, OptionScorer
 
 ACCEPTED_SCORE = 3.5
 """The minimum score of a candidate that the person accepted: the same as free time in a calendar."""
@@ -93,7 +96,9 @@ class Mandate:
         for twin_stance in original.stances:
             stance = self._reconcile(twin_stance, by_id[twin_stance.option], opinions)
             stance = self._apply_autonomy(self._apply_option_score(stance))
-            stances.append(stance.replace(joint_constraints=twin_stance.joint_constraints))
+            stances.append(
+                stance.replace(joint_constraints=twin_stance.joint_constraints, has_clash=twin_stance.has_clash)
+            )
         return original.replace(stances=stances, own=self.has_input, predicted=self._is_predicted)
 
     def _allow_absence(self, stance: SealedStance, issue: Issue, proposal: Proposal) -> SealedStance:
@@ -110,7 +115,7 @@ class Mandate:
 
     def _reconcile(self, twin_stance: SealedStance, option: Option, opinions: Opinions) -> SealedStance:
         """Apply the person's marks, and keep what the twin holds against the option as a whole, such as its price."""
-        implied = _infer_stance(self._person, opinions, option)
+        implied = _combine_marks(self._person, opinions, option)
         keys = [(choice.issue, each.id) for choice in option.choices for each in choice.candidates]
         if implied.veto or (any(map(self._own.favours, keys)) and not any(map(self._own.is_outdated, keys))):
             return implied
@@ -214,17 +219,44 @@ def _apply_score(stance: SealedStance, score: float, evidence: str) -> SealedSta
     )
 
 
-def infer_ballot(person: str, opinions: Opinions, options: Sequence[Option]) -> SealedBallot:
-    """Derive a sealed ballot from the person's stances on candidates, using their issue weights."""
-    ordered = sorted(options, key=lambda option: option.id)
-    return SealedBallot(person=person, stances=tuple(_infer_stance(person, opinions, each) for each in ordered))
+def infer_ballot(
+    person: str, opinions: Opinions, options: Sequence[Option], earlier: Sequence[RoundRecord] = ()
+) -> SealedBallot:
+    """Derive a sealed ballot from the person's stances on candidates, as their twin does.
+
+    Args:
+        earlier: The room's ballots so far, oldest first. They hold what the twin found against each whole option.
+    """
+
+    def list_members(choice: Choice) -> list[SealedStance]:
+        ids = (each.id for each in choice.candidates)
+        return [opinions.find_stance(person, choice.issue, id) or _make_neutral_stance(id) for id in ids]
+
+    scorer, stances = _build_scorer(person, opinions), list[SealedStance]()
+    for option in sorted(options, key=lambda option: option.id):
+        stances.append(scorer.combine(SealedStance, option, list_members, _find_joint_check(person, option, earlier)))
+    return SealedBallot(person=person, stances=tuple(stances))
 
 
-def _infer_stance(person: str, opinions: Opinions, option: Option) -> SealedStance:
-    weights = {issue.name: opinions.get_weight(person, issue) for issue in opinions.proposal.issues}
+def _find_joint_check(person: str, option: Option, records: Sequence[RoundRecord]) -> JointCheck:
+    for record in reversed(records):
+        ballot = record.sealed_ballots.get(person)
+        stance = ballot.find_stance(option.id) if ballot else None
+        if stance and record.pool and option in record.pool.options:
+            return JointCheck(stance.joint_constraints, stance.has_clash)
+    return JointCheck()
+
+
+def _build_scorer(person: str, opinions: Opinions) -> OptionScorer:
+    issues = (issue for issue in opinions.proposal.issues if issue.concerns(person))
+    return OptionScorer(person, opinions.proposal, {issue.name: opinions.get_weight(person, issue) for issue in issues})
+
+
+def _combine_marks(person: str, opinions: Opinions, option: Option) -> SealedStance:
+    """A person's own marks count as given, without the twin's deductions for a clash or for extra tasks."""
     found = (
         opinions.find_stance(person, choice.issue, each.id) for choice in option.choices for each in choice.candidates
     )
     parts = [stance for stance in found if stance is not None]
-    offset = sum(weights[each.issue] * (opinions.score_choice(person, each) - NO_OPINION) for each in option.choices)
-    return SealedStance.merge(option.id, parts, NO_OPINION + offset)
+    score = _build_scorer(person, opinions).average(option, partial(opinions.score_choice, person))
+    return SealedStance.merge(option.id, parts, score)

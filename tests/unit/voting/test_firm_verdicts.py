@@ -155,3 +155,19 @@ async def test_an_answer_about_a_weekday_lapses_after_a_week(days_ago: int, poss
         make_profile(shift, decisions={"id": answer}), ChoiceIssue(name="day", candidates=(day,))
     )
     assert stance.status == status
+
+
+@pytest.mark.parametrize("missed", [{"sealed"}, {"position", "sealed"}])
+async def test_a_clash_scores_the_same_in_a_recount_that_the_twin_misses(missed: set[str]) -> None:
+    harness = make_harness(day=["Tuesday"], hour=["10:00", "19:00"])
+    ana = make_twin("ana", make_absence(19, 21))
+    await run_round(harness, ana)
+    absent = ScriptedTwin("ana", fails_in=frozenset(missed))
+    if "position" not in missed:
+        absent.take_position = ana.take_position
+    await harness.submit(harness.paper.parse_vote("ben", "19:00", {}))
+    assert (await run_round(harness, absent)).provisional
+
+    cast_by_twin, inferred = (each.sealed_ballots["ana"].stances for each in (await harness.history()).rounds)
+    assert min(each.score for each in cast_by_twin) == 0
+    assert {each.option: each.score for each in inferred} == {each.option: each.score for each in cast_by_twin}
