@@ -16,7 +16,7 @@ from actors.chat.retraction import build_forgetting_drafts, list_exchange_ids, p
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import TwinDependencies
 from actors.profile.attribution import may_answer_for_owner
-from actors.profile.corrections import fingerprint_sentence, fingerprint_statements, plan_correction
+from actors.profile.corrections import plan_correction
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from actors.profile.validity import is_outdated
@@ -28,6 +28,7 @@ from parley.extraction import ProfileUpdate
 from parley.journal import Draft, Episode, select_events
 from parley.profile.claims import identify_claim
 from parley.profile.entries import ProfileEntry, Statement
+from parley.profile.withheld import fingerprint_sentence, fingerprint_statements
 from parley.records import Evidence, Memory
 from parley.text.quotation import quote_text, split_quotable
 from parley.text.words import measure_overlap, split_words

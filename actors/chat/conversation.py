@@ -17,15 +17,14 @@ from actors.chat.confirmation import (
 from actors.chat.evidence import cite_entries
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.retraction import preview_drafts
-from actors.chat.retrieval import Retrieval, RetrievalRequest, Retrieved, as_stored
+from actors.chat.retrieval import Retrieval, RetrievalRequest, Retrieved
 from actors.chat.tool_schemas import BUTTON_TOOLS
 from actors.chat.toolbox import Toolbox, find_proposed
 from actors.chat.visibility import build_request, redact_memory
 from actors.dependencies import Principal, TwinDependencies
-from actors.profile.corrections import remove_withheld
 from actors.profile.fold import ProfileFold
 from actors.profile.golden import GoldenFact, GoldenFactResult
-from actors.profile.memories import build_memories, cite_memory
+from actors.profile.memories import as_stored, build_memories, cite_memory
 from parley.answers import Answer
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten
@@ -35,6 +34,7 @@ from parley.journal import Draft, Episode, select
 from parley.llm.tool_calling import parse_call
 from parley.ports import ToolCall
 from parley.profile.entries import ProfileEntry
+from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Memory
 from parley.text.quotation import split_by_author
 

@@ -7,13 +7,13 @@ from functools import partial
 
 from actors.dependencies import TwinDependencies
 from actors.profile.attribution import PROJECT
-from actors.profile.corrections import remove_withheld
 from memory.retrieval.keyword_index import KeywordIndex
 from parley.context import ContextSource
 from parley.errors import RequestError, RetrievalError, SyncError
 from parley.events.project import DocumentShared, NoteAdded, PassageShared, SentencesWithheld
 from parley.identity import parse_owner, project_address
 from parley.journal import Episode, has_event, select, select_events
+from parley.profile.withheld import remove_withheld
 from parley.records import Authorship, Evidence, Span
 from parley.text.credentials import has_credentials, redact_credentials
 from parley.text.quotation import sanitise_name

@@ -13,7 +13,7 @@ from math import sumprod
 from actors.chat.entities import EntitySearch, Redactor
 from actors.chat.project_context import SharedContext
 from actors.dependencies import Principal, TwinDependencies
-from actors.profile.memories import build_memories, cite_memory, list_retracted_ids
+from actors.profile.memories import as_stored, build_memories, cite_memory, list_retracted_ids
 from graph.ontology import twin
 from memory.retrieval.namespace import MemoryQuery, Namespace
 from memory.retrieval.query import RewrittenQuery, rewrite_query
@@ -22,7 +22,7 @@ from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn, MessageSent
 from parley.events.imports import ItemImported
 from parley.events.twin import Retracted
-from parley.identity import derive_id, person_group, project_group
+from parley.identity import person_group, project_group
 from parley.journal import Episode, select, select_events
 from parley.ports import NewMemory
 from parley.records import Evidence, Fact, Memory
@@ -265,15 +265,3 @@ def _is_imported_message(memory: Memory) -> bool:
 def _is_question(memory: Memory) -> bool:
     """Earlier questions resemble a new one more than its answer does, so they come last, and only in a wide search."""
     return memory.metadata["domain"] == "chat" and all(part.endswith("?") for part in split_quotable(memory.text))
-
-
-def as_stored(person: str, new: NewMemory) -> Memory:
-    """Return a memory as the store will return it."""
-    part = new.extra.get("part", 0)
-    fields = new.model_dump(mode="json", exclude={"text", "extra", "embedded_text"})
-    return Memory(
-        id=str(derive_id("memory", person, new.journal_id, part)),
-        person=person,
-        text=new.text,
-        metadata=fields | dict(new.extra),
-    )

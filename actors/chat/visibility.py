@@ -10,7 +10,7 @@ from actors.chat.evidence import contains_words, is_source, normalise_text, span
 from actors.chat.interface import AnswerRequest, ChatPassage
 from actors.chat.retrieval import RetrievalRequest, Retrieved
 from actors.profile.attribution import PROJECT
-from actors.profile.corrections import drop_forgotten_turns, fingerprint_statements, remove_withheld
+from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from graph.ontology import Relation
@@ -19,6 +19,7 @@ from parley.journal import Episode
 from parley.ports import ChatMessage
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.records import Evidence, Memory
 from parley.text.quotation import split_quotable
 from parley.text.words import split_words

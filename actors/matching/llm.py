@@ -14,7 +14,6 @@ from typing import Literal, NamedTuple
 from pydantic import Field
 
 from actors.matching.proposals import select_candidates
-from actors.matching.similarity import run_scoring
 from parley.attributes import Category, ConstraintCheck, ConstraintStatus, OptionAttributes
 from parley.candidates import build_candidate
 from parley.errors import LlmTruncated
@@ -44,6 +43,7 @@ from parley.records import Value
 from parley.schedule import load_zone
 from parley.text.quotation import escape_label
 from parley.text.words import collect_stems
+from parley.threads import run_scoring
 
 ENTRY_CHARS, PASSAGE_CHARS = 10_000, 8_000
 """Prompt budgets for soft entries and for passages. Hard constraints are never left out."""

@@ -1,10 +1,7 @@
 """Embedding similarity, with a cache that all twins of a process share."""
 
-import asyncio
 from collections import OrderedDict
-from collections.abc import Callable, Iterable, Sequence
-from concurrent.futures import ThreadPoolExecutor
-from contextvars import copy_context
+from collections.abc import Iterable, Sequence
 from functools import lru_cache
 
 import numpy as np
@@ -16,14 +13,6 @@ type Vector = NDArray[np.float32]
 
 CACHED_VECTORS = 32_000
 """About 60 MB at 384 dimensions."""
-
-_SCORING_THREAD = ThreadPoolExecutor(1, "scoring")
-
-
-async def run_scoring[*A, T](work: Callable[[*A], T], *args: *A) -> T:
-    """Run CPU-bound scoring in one shared thread, so that many rooms cannot starve a chat."""
-    context = copy_context()
-    return await asyncio.get_running_loop().run_in_executor(_SCORING_THREAD, lambda: context.run(work, *args))
 
 
 class SimilarityService:

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from functools import lru_cache, partial
 
 from actors.dependencies import SharedVotes, TwinDependencies
-from actors.matching.similarity import SimilarityService, run_scoring
+from actors.matching.similarity import SimilarityService
 from actors.prediction import precedents
 from actors.prediction.crowd import (
     MIN_OTHER_VOTERS,
@@ -27,6 +27,7 @@ from parley.errors import RetrievalError, SyncError
 from parley.ports import Embedder
 from parley.profile.entries import Profile
 from parley.scoring import Estimate
+from parley.threads import run_scoring
 
 log = logging.getLogger(__name__)
 

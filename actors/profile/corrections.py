@@ -1,9 +1,7 @@
 """Build the events that correct a profile entry, and keep withheld sentences out of other text."""
 
-import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
+from collections.abc import Iterator, Mapping, Sequence, Set
 from datetime import datetime
-from hashlib import sha256
 from math import copysign
 from typing import get_args
 
@@ -19,9 +17,8 @@ from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Profile, ProfileEntry, Statement
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.values import ProfileValue
+from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.profile.work import Skill, SkillLevel
-from parley.text.quotation import split_quotable
-from parley.text.words import split_words
 
 _STRENGTH_STEP = 0.2
 
@@ -152,29 +149,6 @@ def _notify_projects(
             event = SentencesWithheld(person=fold.person, cause=entry_id, fingerprints=fingerprints)
             stream = project_address(fold.projects[entry_id])
             yield Draft(stream=stream, key=f"{own.key}:{entry_id}", occurred_at=own.occurred_at, event=event)
-
-
-def fingerprint_sentence(sentence: str) -> str:
-    """Hash a sentence, so that it can be recognised without being stored."""
-    return sha256(" ".join(split_words(sentence)).encode()).hexdigest()[:32]
-
-
-def fingerprint_statements(statements: Iterable[Statement]) -> frozenset[str]:
-    """Return the hash of every sentence in the statements' quotes."""
-    return frozenset(
-        fingerprint_sentence(part) for each in statements for part in split_quotable(each.quote) if split_words(part)
-    )
-
-
-def remove_withheld(text: str, withheld: Set[str]) -> str:
-    """Remove each sentence whose fingerprint, or that of one of its clauses, is in `withheld`."""
-    for sentence in split_quotable(text) if withheld else ():
-        if any(
-            fingerprint_sentence(part) in withheld
-            for part in (sentence, *re.split(r"[,;:|]", sentence), sentence.partition(": ")[2])
-        ):
-            text = text.replace(sentence, "", 1).strip()
-    return text
 
 
 def drop_forgotten_turns(

@@ -246,3 +246,15 @@ def cite_memory(memory: Memory) -> Evidence:
             "score": memory.score,
         }
     )
+
+
+def as_stored(person: str, new: NewMemory) -> Memory:
+    """Return a memory as the store will return it."""
+    part = new.extra.get("part", 0)
+    fields = new.model_dump(mode="json", exclude={"text", "extra", "embedded_text"})
+    return Memory(
+        id=str(derive_id("memory", person, new.journal_id, part)),
+        person=person,
+        text=new.text,
+        metadata=fields | dict(new.extra),
+    )

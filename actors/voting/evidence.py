@@ -7,7 +7,6 @@ from itertools import batched, chain, islice, zip_longest
 from math import ceil
 from typing import NamedTuple
 
-from actors.profile.corrections import fingerprint_statements, remove_withheld
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from actors.voting import plans
@@ -23,6 +22,7 @@ from parley.profile.claims import list_outdated
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.profile.tastes import Preference
+from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.plan import PlanIssue

@@ -9,7 +9,6 @@ from functools import cached_property, partial
 from math import prod
 from typing import NamedTuple
 
-from actors.matching.similarity import run_scoring
 from actors.prediction.crowd import format_issue_question
 from actors.prediction.predictor import Predictor, VotePredictions
 from actors.voting import plans
@@ -29,6 +28,7 @@ from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.plan import PlanIssue
 from parley.scoring import MIN_CONFIDENCE, Estimate
+from parley.threads import run_scoring
 
 MIN_REASON_WEIGHT = 0.1
 """The weight below which a contribution counts, but is not given as a reason."""

@@ -7,11 +7,12 @@ from typing import Any, cast, override
 import numpy as np
 
 from actors.chat.job import build_answerer
-from actors.chat.retrieval import Retrieval, RetrievalRequest, as_stored
+from actors.chat.retrieval import Retrieval, RetrievalRequest
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.matching.similarity import Vector
 from actors.profile.golden import GoldenFact
+from actors.profile.memories import as_stored
 from actors.twin import Twin
 from actors.voting.recommendation import record_choice
 from ingestion.events.normalise import ChatTurnInput, build_message_draft

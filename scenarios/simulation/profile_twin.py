@@ -9,13 +9,12 @@ from functools import cache
 from hashlib import sha256
 from typing import cast
 
-from actors.chat.retrieval import as_stored
 from actors.matching.job import build_matcher
 from actors.moves.interface import MovePolicy
 from actors.moves.job import build_policy
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.profile.memories import build_memories
+from actors.profile.memories import as_stored, build_memories
 from actors.voting.ballot import RoomContext, Voter
 from actors.voting.checks import may_rule_out
 from actors.voting.evaluation import Evaluator

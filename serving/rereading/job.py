@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 from functools import partial
 
-from actors.profile.corrections import fingerprint_statements
 from actors.profile.fold import ProfileFold
 from ingestion.events.drafts import UploadContext, build_draft, build_preference_draft
 from ingestion.events.versions import hash_parts
@@ -19,6 +18,7 @@ from parley.journal import Draft, Episode, select
 from parley.log import bind_scope
 from parley.ports import ChatModel
 from parley.profile.entries import Statement
+from parley.profile.withheld import fingerprint_statements
 from serving.composition import Adapters
 from serving.rereading.merge import StatementMerger
 from serving.rereading.privacy import apply_private_marks, hide_successors

@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence, Set
 from dataclasses import dataclass
 
-from actors.profile.corrections import remove_withheld
 from actors.profile.fold import ProfileFold
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
@@ -16,6 +15,7 @@ from parley.events.twin import ConsentChanged, Corrected, Forgotten, PreferenceS
 from parley.extraction import ExtractedStatement, SourceText
 from parley.journal import Draft, Episode, select
 from parley.profile.entries import Statement
+from parley.profile.withheld import remove_withheld
 from parley.records import Span
 from parley.text.quotation import split_quotable
 

@@ -7,8 +7,7 @@ from functools import partial
 from itertools import pairwise
 from zoneinfo import ZoneInfo
 
-from actors.chat.retrieval import as_stored
-from actors.profile.memories import build_memories, cite_memory
+from actors.profile.memories import as_stored, build_memories, cite_memory
 from memory.journal.events import PostgresJournal
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported

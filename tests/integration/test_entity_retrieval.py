@@ -9,13 +9,13 @@ import pytest_asyncio
 
 from actors.chat.retrieval import RetrievalRequest
 from actors.chat.visibility import redact_memory
-from actors.profile.corrections import fingerprint_sentence
 from ingestion.entities import make_extractor
 from ingestion.events.mentions import MentionTagger
 from parley.errors import RetrievalError
 from parley.events.twin import Forgotten
 from parley.identity import new_transaction, twin_address
 from parley.journal import Draft
+from parley.profile.withheld import fingerprint_sentence
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 pytestmark = pytest.mark.slow

@@ -8,7 +8,6 @@ from typing import Any
 import pytest
 import pytest_asyncio
 
-from actors.profile.corrections import fingerprint_sentence
 from actors.profile.memories import build_memories
 from ingestion.pipeline import IngestionPipeline
 from memory.backlog.store import BacklogStore
@@ -22,6 +21,7 @@ from parley.events.project import PassageShared, SentencesWithheld
 from parley.extraction import SourceText
 from parley.identity import new_transaction, project_address
 from parley.profile.entries import Change
+from parley.profile.withheld import fingerprint_sentence
 from serving.backlog.job import abandon_next_file, work_on_backlog
 from serving.backlog.progress import estimate_progress
 from serving.erasure.receipts import ErasureTarget

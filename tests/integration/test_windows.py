@@ -9,7 +9,7 @@ import psycopg
 import pytest
 import pytest_asyncio
 
-from actors.chat.retrieval import as_stored
+from actors.profile.memories import as_stored
 from actors.reconciliation import ProjectionAuditor
 from memory.retrieval.mem0_recall import build_metadata, plan_rows
 from memory.retrieval.windows import unpack_row

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from actors.matching.offline.checks import MEALS, OUTINGS, TRIPS, categorise_terms, find_issue_topics, screen_option
 from actors.matching.offline.labels import read_label
 from actors.matching.proposals import select_candidates
-from actors.matching.similarity import SimilarityService, run_scoring
+from actors.matching.similarity import SimilarityService
 from memory.encoders.foreign import is_foreign
 from parley.candidates import build_candidate
 from parley.inference.stance import StanceInput, load_stance_model
@@ -36,6 +36,7 @@ from parley.profile.work import Skill
 from parley.text.quotation import split_quotable
 from parley.text.tables import Terms, load_tables, normalise
 from parley.text.words import collect_stems, measure_overlap
+from parley.threads import run_scoring
 
 MAX_SUBJECT_WORDS = 6
 

@@ -2,7 +2,7 @@
 
 from hashlib import sha256
 
-from actors.profile.corrections import remove_withheld
+from parley.profile.withheld import remove_withheld
 
 TEXT = 'I see Dr. Wolf. I owe 3,000 €; I can\u2019t pay. ok then\nZoë\'s mum said "No. Never." to me! I like tea.'
 HIDDEN = ("i see dr", "wolf", "i owe 3 000", "i can't pay ok then", "zoe mum said no never to me")

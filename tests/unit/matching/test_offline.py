@@ -11,12 +11,13 @@ import pytest
 from actors.matching import similarity
 from actors.matching.offline import matcher
 from actors.matching.offline.matcher import OfflineMatcher
-from actors.matching.similarity import SimilarityService, run_scoring
+from actors.matching.similarity import SimilarityService
 from parley.inference.stance import StanceInput, StanceScores
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.work import Skill
 from parley.text.caches import clear_caches
+from parley.threads import run_scoring
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.matching.requests import NullEmbedder, make_option, make_passage, make_request
 

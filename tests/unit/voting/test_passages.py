@@ -7,7 +7,6 @@ from uuid import uuid4
 import pytest
 
 from actors.matching.llm import select_sources
-from actors.profile.corrections import fingerprint_sentence
 from actors.profile.fold import ProfileFold
 from actors.voting.evidence import MAX_PASSAGES, retrieve_passages
 from memory.retrieval.namespace import Namespace
@@ -15,6 +14,7 @@ from parley.errors import RetrievalError
 from parley.events.twin import Forgotten
 from parley.journal import Draft
 from parley.matching import Passage
+from parley.profile.withheld import fingerprint_sentence
 from parley.records import Memory
 from scenarios.simulation.room import build_episode, build_profile_draft
 from tests.profiles import NOW, make_entry

@@ -1,0 +1,32 @@
+"""Recognise sentences that a person has withdrawn or made private, without storing them."""
+
+import re
+from collections.abc import Iterable, Set
+from hashlib import sha256
+
+from parley.profile.entries import Statement
+from parley.text.quotation import split_quotable
+from parley.text.words import split_words
+
+
+def fingerprint_sentence(sentence: str) -> str:
+    """Hash a sentence, so that it can be recognised without being stored."""
+    return sha256(" ".join(split_words(sentence)).encode()).hexdigest()[:32]
+
+
+def fingerprint_statements(statements: Iterable[Statement]) -> frozenset[str]:
+    """Return the hash of every sentence in the statements' quotes."""
+    return frozenset(
+        fingerprint_sentence(part) for each in statements for part in split_quotable(each.quote) if split_words(part)
+    )
+
+
+def remove_withheld(text: str, withheld: Set[str]) -> str:
+    """Remove each sentence whose fingerprint, or that of one of its clauses, is in `withheld`."""
+    for sentence in split_quotable(text) if withheld else ():
+        if any(
+            fingerprint_sentence(part) in withheld
+            for part in (sentence, *re.split(r"[,;:|]", sentence), sentence.partition(": ")[2])
+        ):
+            text = text.replace(sentence, "", 1).strip()
+    return text
