@@ -23,6 +23,9 @@ from serving.routes import oauth, web
 from serving.routes.table import ROUTES
 from serving.twin_host import open_twin_factory
 
+PROTOCOL_ROUTERS = (oauth.router, web.router, websocket.router, mcp_endpoint.router, a2a.router)
+"""The routes that are not operations, and are left out of OpenAPI."""
+
 
 def create_app(settings: Settings) -> FastAPI:
     """Create the API application. On start-up it connects to the stores and starts the actor hosts."""
@@ -57,7 +60,7 @@ def create_app(settings: Settings) -> FastAPI:
     for tag, routes in ROUTES.items():
         for route in routes:
             route.add_to(app.router, tag)
-    for module in (oauth, web, websocket, mcp_endpoint, a2a):
-        app.include_router(module.router)
+    for router in PROTOCOL_ROUTERS:
+        app.include_router(router)
     problems.install_handlers(app)
     return app

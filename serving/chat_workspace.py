@@ -1,4 +1,4 @@
-"""Projects, rooms and the inbox for a twin's chat tools, built on the same functions as the HTTP routes."""
+"""Projects, rooms and the inbox for a twin's chat tools, which call operations as the twin's person."""
 
 from collections.abc import Mapping, Sequence
 from textwrap import shorten
@@ -6,32 +6,28 @@ from textwrap import shorten
 from actors.chat.tool_schemas import CastVote, OpenRoom, Recommend
 from actors.chat.workspace import OwnBallotReport, ToolResult
 from actors.twin_actor import OpenFactory
-from memory.journal.registry import Project
-from negotiation.config import RoomRequest
-from negotiation.journal import build_opening
 from negotiation.people.mandate import Mandate
-from negotiation.publication import Reader
 from negotiation.state import RoomHistory
 from parley.answers import PageLink
 from parley.ballots import SealedStance
 from parley.errors import RequestError
 from parley.events.room import VerdictReached
-from parley.identity import derive_id, new_transaction, parse_owner, room_address
-from parley.log import bind_scope
+from parley.identity import derive_id, parse_owner
 from parley.records import Evidence
-from parley.rooms.submissions import Submission
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.composition import Adapters
-from serving.projection.recounts import read_stream
 from serving.replica import Replica
 from serving.schemas.notifications import NotificationOut
+from serving.schemas.people import ProjectSummary
 from serving.schemas.recommendations import Recommendation, RecommendationIn
+from serving.schemas.rooms import VoteIn
 from serving.services.notifications import list_notifications
-from serving.services.recommendations import rank_options
-from serving.services.room_setup import configure_room
-from serving.services.room_submissions import build_ballot_paper, load_room_to_vote, submit
-from serving.services.rooms import load_own_room
+from serving.services.projects import list_projects
+from serving.services.recommendations import recommend
+from serving.services.room_submissions import cast_vote, check_vote
+from serving.services.room_views import view_own_room, view_person_rooms, view_room
+from serving.services.rooms import ask_project
 from serving.views.room_view import RoomView
 
 _MAX_ROOMS, _MAX_LABELS, _MAX_PARTICIPANTS, _MAX_NOTIFICATIONS = 20, 16, 24, 50
@@ -41,14 +37,14 @@ class ChatWorkspace:
     """Implements `Workspace`."""
 
     def __init__(self, adapters: Adapters, open_twins: OpenFactory) -> None:
-        self._journal, self._registry = adapters.journal, adapters.registry
+        self._postgres, self._journal = adapters.postgres, adapters.journal
         self._replica = Replica(adapters, open_twins, listens=False)
 
     async def list_targets(self, person: str) -> Sequence[Mapping[str, object]]:
         """Describe the person's projects and their latest 20 rooms."""
         projects = [
-            {"project": each.id, "title": each.title, "with": await self._name_others(person, each)}
-            for each in await self._registry.list_person_projects(person)
+            {"project": each.id, "title": each.title, "with": _name_others(person, each)}
+            for each in await list_projects(self._replica, self._act_as(person), person)
         ]
         return [*projects, *map(_describe_target, await self._load_rooms(person))]
 
@@ -89,7 +85,7 @@ class ChatWorkspace:
         body = RecommendationIn.model_construct(
             person=person, project=project, context=tool.question, options=list(tool.options) or None
         )
-        ranking = await rank_options(body, self._replica, is_preview=True)
+        ranking = await recommend(self._replica, self._act_as(person), body, is_preview=True)
         return [_describe_advice(each) for each in ranking.recommendations]
 
     async def preview(self, person: str, action: OpenRoom | CastVote) -> ToolResult:
@@ -98,7 +94,7 @@ class ChatWorkspace:
             project = await self._find_group(person, action.project)
             return ToolResult(f"Shall I open a room and ask everybody in “{project.title}”: “{action.question}”")
         view = await self._load_room(person, action.room)
-        await self._parse_vote(person, action)
+        await check_vote(self._replica, self._act_as(person), action.room, person, _build_vote(action))
         text = f"Shall I cast your vote {_describe_vote(action, view)}\nIt replaces any earlier vote of yours there."
         return _cite_room(text, view)
 
@@ -106,75 +102,56 @@ class ChatWorkspace:
         """Carry out a confirmed action, at most once per `key`."""
         name = derive_id("chat action", person, key).hex
         if isinstance(action, OpenRoom):
-            await self._open_room(person, action, room := name[:16])
+            await self._find_group(person, action.project)
+            room = await ask_project(self._replica, self._act_as(person), action, name)
             return _cite_room(f"I've opened the room: “{action.question}”", await self._load_room(person, room))
         view = await self._load_room(person, action.room)
-        await submit(await self._parse_vote(person, action), view.history, self._replica, name=name)
+        await cast_vote(self._replica, self._act_as(person), action.room, person, _build_vote(action), key=name)
         return _cite_room(f"I've cast your vote {_describe_vote(action, view)}", view)
 
     def _act_as(self, person: str) -> Access:
         """A twin has its person's rights and no others, also on a server without sign-in."""
-        return Access(Caller(person, person), self._replica.adapters.postgres, self._replica.limiter)
+        return Access(Caller(person, person), self._postgres, self._journal, self._replica.limiter)
 
-    async def _open_room(self, person: str, action: OpenRoom, room: str) -> None:
-        with bind_scope(room=room):
-            if not await self._journal.head(room_address(room)):
-                project = await self._find_group(person, action.project)
-                await self._replica.limiter.spend(person, "rooms")
-                request = RoomRequest(
-                    project=project.id,
-                    question=action.question,
-                    participants=project.members,
-                    expected=len(project.members),
-                )
-                config = (await configure_room(room, request, self._replica)).model_copy(update={"opened_by": person})
-                await self._journal.append([build_opening(config)], new_transaction())
-            await self._replica.hosts.start_room(room)
-
-    async def _parse_vote(self, person: str, action: CastVote) -> Submission:
-        paper = build_ballot_paper(await load_room_to_vote(person, action.room, self._replica))
-        if action.against:
-            return paper.parse_vote(person, None, {action.option: 0})
-        return paper.parse_vote(person, action.option, {})
-
-    async def _find_project(self, person: str, id: str) -> Project:
-        for project in await self._registry.list_person_projects(person):
+    async def _find_project(self, person: str, id: str) -> ProjectSummary:
+        for project in await list_projects(self._replica, self._act_as(person), person):
             if project.id == id:
                 return project
         raise RequestError("You are in no such project. Create or join one first.", 404, "See your projects.")
 
-    async def _find_group(self, person: str, id: str) -> Project:
+    async def _find_group(self, person: str, id: str) -> ProjectSummary:
         project = await self._find_project(person, id)
         if not 1 < len(project.members) <= _MAX_PARTICIPANTS:
             problem = f"I can ask a project of 2 to {_MAX_PARTICIPANTS} members. Please ask on the project's page."
             raise RequestError(problem, 422, "Invite people, or choose the participants.")
         return project
 
-    async def _name_others(self, person: str, project: Project) -> list[str]:
-        people = await self._registry.list_people([*project.members[:_MAX_PARTICIPANTS]])
-        return [each.name for each in people if each.uid != person]
-
     async def _load_rooms(self, person: str) -> list[RoomView]:
-        streams = await self._journal.list_person_rooms(person, _MAX_ROOMS)
-        return [RoomView(events) for each in streams if (events := await read_stream(self._journal, each))]
+        return await view_person_rooms(self._replica, self._act_as(person), person, _MAX_ROOMS)
 
     async def _load_room(self, person: str, room: str) -> RoomView:
-        """Hide even the open ballots of others: an answer is stored, and they may withdraw their consent later."""
         try:
-            view = await load_own_room(person, room, self._replica)
-            await self._find_project(person, view.history.get_config().proposal.project)
+            return await view_own_room(self._replica, self._act_as(person), room, person)
         except RequestError:
             raise RequestError("You take part in no such room.", 404, "See your projects.") from None
-        return RoomView(view.episodes, Reader(person, insider=True))
 
     async def _describe_notification(self, person: str, notification: NotificationOut) -> ToolResult:
         text = f"{notification.heading if _needs_reply(notification) else 'Unread'}: “{notification.title}”"
         if notification.room_id is None:
             link = PageLink(label=notification.title, fragment=notification.link)
             return ToolResult(f"{text} {notification.text}", link=link)
-        view = RoomView(await read_stream(self._journal, room_address(notification.room_id)))
+        view = await view_room(self._replica, self._act_as(person), notification.room_id)
         questions = (each.text for each in view.history.list_open_questions(person))
         return _cite_room(" ".join([text, *questions, notification.text]), view)
+
+
+def _name_others(person: str, project: ProjectSummary) -> list[str]:
+    listed = sorted(project.members[:_MAX_PARTICIPANTS])
+    return [project.names[uid] for uid in listed if uid != person]
+
+
+def _build_vote(action: CastVote) -> VoteIn:
+    return VoteIn(scores={action.option: 0}) if action.against else VoteIn(option=action.option)
 
 
 def _split_by_issue(

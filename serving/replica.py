@@ -11,6 +11,7 @@ from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from memory.accounts.links import LinkStore
 from memory.accounts.sessions import SessionStore
 from memory.feedback import FeedbackStore
+from memory.journal.receipts import ReceiptStore
 from memory.quotas import Quotas
 from negotiation.parsing.interface import QuestionParser
 from negotiation.parsing.job import build_parser
@@ -38,7 +39,7 @@ class Replica:
         settings = adapters.settings
         self.settings, self.adapters = settings, adapters
         self.hosts, self.directory = Hosts(settings, open_twins), build_directory(adapters, open_twins)
-        self.feedback = FeedbackStore(adapters.postgres)
+        self.feedback, self.receipts = FeedbackStore(adapters.postgres), ReceiptStore(adapters.postgres)
         self.sessions, self.links = SessionStore(adapters.postgres), LinkStore(adapters.postgres, adapters.clock)
         self.stores = Stores(settings, build_stores)
         probe = partial(self.stores.recall.list_memories, _PROBE_UID)

@@ -9,9 +9,12 @@ from memory.journal.membership import MembershipStore, ResourceType
 from memory.journal.planners import PlannerStore
 from memory.journal.registry import Person, Project, Registry
 from memory.postgres import Postgres
+from negotiation.journal import find_opening
 from parley.errors import RequestError
+from parley.identity import room_address
+from parley.ports import Journal
 from serving.auth.rate_limits import RateLimiter, RateName
-from serving.auth.tokens import ANONYMOUS, Caller, build_auth_error
+from serving.auth.tokens import ANONYMOUS, OWNER, Caller, build_auth_error, identify_caller
 
 type Arguments = Mapping[str, object]
 """The arguments of one call of an operation, by parameter name."""
@@ -49,8 +52,8 @@ class Access:
         caller: Who calls, with the roles that the latest check found.
     """
 
-    def __init__(self, caller: Caller, postgres: Postgres, limiter: RateLimiter) -> None:
-        self.caller = caller
+    def __init__(self, caller: Caller, postgres: Postgres, journal: Journal, limiter: RateLimiter) -> None:
+        self.caller, self._journal = caller, journal
         self._postgres, self._registry, self._limiter = postgres, Registry(postgres), limiter
         self._rate_limit_key = caller.person or f"program {caller.subject}"
 
@@ -102,6 +105,18 @@ class Access:
     async def can_access(self, resource: ResourceType, ids: Sequence[str]) -> bool:
         """Return whether `ids` is not empty and the caller can access all of these resources."""
         return await MembershipStore(self._postgres).can_access(self.caller.person, self.caller.plans, resource, ids)
+
+    async def manages_room(self, room: str) -> bool:
+        """Return whether the caller is a planner of a room's project, or opened the room and is still a member."""
+        if not await self.can_access("room", [room]):
+            return False
+        opening = await find_opening(self._journal, room_address(room))
+        if opening is None:  # deleted meanwhile
+            return False
+        caller, config = self.caller, opening.event.config
+        opened_it = caller.person is not None and caller.person == config.opened_by
+        inherited_it = caller.succeeds_owner and config.opener == identify_caller(OWNER)
+        return opened_it or inherited_it or config.proposal.project in caller.plans
 
     async def list_projects(self) -> list[Project]:
         """List the projects of which the caller is a member or planner, ordered by ID."""

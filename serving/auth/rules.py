@@ -79,6 +79,16 @@ owns_dead_letter = _resource_rule("dead_letter", "the job's owner")
 shares_project = _resource_rule("person", "anybody who shares a project with the named people")
 
 
+def manages_room(name: str) -> AccessRule:
+    """Build a rule that the caller manages the room whose ID is the parameter `name`."""
+
+    async def allows(access: Access, arguments: Arguments) -> bool:
+        (room,) = _read_ids(arguments, name)
+        return await access.manages_room(room)
+
+    return AccessRule("the room's opener or a planner of its project", allows)
+
+
 def can_ask_twin(name: str) -> AccessRule:
     """Build a rule that the parameter `name` is the caller or somebody in one of their projects."""
     return is_self(name) | shares_project(name)

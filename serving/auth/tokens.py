@@ -18,7 +18,7 @@ import httpx
 import jwt
 
 from parley.errors import RequestError
-from parley.identity import UID_PATTERN
+from parley.identity import UID_PATTERN, derive_id
 from parley.settings import AuthSettings
 
 log = logging.getLogger(__name__)
@@ -241,3 +241,8 @@ def _derive_uid(name: str) -> str:
     if re.fullmatch(UID_PATTERN, name) and not re.fullmatch(_DERIVED_UID_PREFIX + "[0-9a-f]{32}", name):
         return name
     return _DERIVED_UID_PREFIX + hashlib.sha256(name.encode()).hexdigest()[:32]
+
+
+def identify_caller(caller: Caller) -> str:
+    """Return the value by which a room's config records the program or the person that opened its room."""
+    return derive_id("caller", caller.subject).hex

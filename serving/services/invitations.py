@@ -14,7 +14,7 @@ from parley.errors import RequestError
 from parley.identity import MAX_MEMBERS
 from parley.settings import Settings
 from serving.auth.access import Access
-from serving.auth.rules import PUBLIC, if_present, in_room, is_invited, is_member, is_self
+from serving.auth.rules import PUBLIC, if_present, is_invited, is_member, is_self, manages_room
 from serving.replica import Replica
 from serving.runtime.record import find_base_url
 from serving.schemas.base import Uid
@@ -31,7 +31,7 @@ from serving.schemas.invitations import (
 from serving.services.operation import operation
 from serving.services.participants import fill_ballot
 from serving.services.room_submissions import seat_member
-from serving.services.rooms import load_room_events, require_manager
+from serving.services.rooms import load_room_events
 from serving.views.room_view import RoomView
 
 _WITHOUT_LINK = JoinIn(token=None)
@@ -51,13 +51,12 @@ async def preview_question(replica: Replica, access: Access, uid: Uid, body: Que
     return QuestionDraftOut(title=config.title, understanding=understanding)
 
 
-@operation(is_member("id") & if_present(in_room, "body.room"), limit="rooms")
+@operation(is_member("id") & if_present(manages_room, "body.room"), limit="rooms")
 async def create_link(replica: Replica, access: Access, id: Uid, body: LinkIn, base_url: str) -> LinkOut:
     """Create a link with which anybody can join the project. Only its opener may invite to a room."""
     await replica.adapters.registry.get_project(id)
     if body.room:
         config = RoomHistory(await load_room_events(body.room, replica)).get_config()
-        require_manager(config, access)
         if config.proposal.project != id:
             raise RequestError("The room belongs to another project.", 422, "Create the link in the room's project.")
     link = await replica.links.create(id, body.room, access.caller.person, timedelta(days=body.days))

@@ -7,14 +7,14 @@ from negotiation.state import RoomHistory
 from parley.ballots import SealedPosition
 from parley.rooms.submissions import AttendanceChanged, GroupSizeChanged, Left
 from serving.auth.access import Access
-from serving.auth.rules import in_room, is_self
+from serving.auth.rules import in_room, is_self, manages_room
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.rooms import BallotIn, ExpectedIn, SubmissionOut
 from serving.services.choices import predict_stances
 from serving.services.operation import operation
 from serving.services.room_submissions import build_ballot_paper, load_room_to_vote, seat_member, submit
-from serving.services.rooms import load_own_room, load_room_events, require_manager
+from serving.services.rooms import load_own_room, load_room_events
 
 
 @operation(in_room("id"), limit="rooms")
@@ -30,30 +30,28 @@ async def add_participant(replica: Replica, access: Access, id: Uid, uid: Uid, o
     if becomes_required or not (
         access.may_speak_as(uid) and (config.admits(uid) or uid in config.proposal.participants)
     ):
-        require_manager(config, access)
+        await access.require(manages_room("id"), id=id)
     if uid not in config.proposal.participants:
         await seat_member(uid, history, replica, optional=bool(optional))
     elif optional not in (None, uid in config.optional):
         await submit(AttendanceChanged(kind="optional" if optional else "required", person=uid), history, replica)
 
 
-@operation(in_room("id"), limit="rooms")
+@operation((is_self("uid") & in_room("id")) | manages_room("id"), limit="rooms")
 async def remove_participant(replica: Replica, access: Access, id: Uid, uid: Uid) -> None:
     """Leave a room or, as its opener or a planner, remove somebody with their scores and vetoes."""
     history = RoomHistory(await load_room_events(id, replica))
     config = history.get_config()
-    if not access.may_speak_as(uid):
-        require_manager(config, access)
     if uid in config.proposal.participants:
         check_can_leave(config, uid)
         await submit(Left(person=uid), history, replica)
 
 
-@operation(in_room("id"), limit="rooms")
+@operation(manages_room("id"), limit="rooms")
 async def set_expected_people(replica: Replica, access: Access, id: Uid, body: ExpectedIn) -> None:
     """Change how many people a room expects, and recount. Only its opener and planners may do so."""
     history = RoomHistory(await load_room_events(id, replica))
-    require_manager(config := history.get_config(), access)
+    config = history.get_config()
     if body.expected != config.expected:
         await submit(GroupSizeChanged(expected=body.expected), history, replica)
 

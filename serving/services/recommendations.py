@@ -39,13 +39,10 @@ from serving.views.profile_view import load_evidence
 
 
 @operation(is_self("body.person") & if_present(is_member, "body.project"))
-async def recommend(replica: Replica, access: Access, body: RecommendationIn) -> RecommendationsOut:
+async def recommend(
+    replica: Replica, access: Access, body: RecommendationIn, *, is_preview: bool = False
+) -> RecommendationsOut:
     """Rank options for a person, best first, with reasons and evidence."""
-    return await rank_options(body, replica)
-
-
-async def rank_options(body: RecommendationIn, replica: Replica, *, is_preview: bool = False) -> RecommendationsOut:
-    """Parse the options and let the twin rank them. A preview is not stored."""
     person = await replica.adapters.registry.get_person(body.person)
     if body.project is not None:
         await require_member(replica, body.person, body.project)

@@ -34,7 +34,7 @@ from parley.rooms.submissions import (
     Vote,
 )
 from serving.auth.access import Access
-from serving.auth.rules import LOCAL_OWNER, in_room, is_self
+from serving.auth.rules import LOCAL_OWNER, in_room, is_self, manages_room
 from serving.projection.recounts import build_submission_draft
 from serving.replica import Replica
 from serving.schemas.base import Uid
@@ -47,7 +47,7 @@ from serving.services.choices import (
 )
 from serving.services.operation import operation
 from serving.services.projects import require_member
-from serving.services.rooms import load_own_room, load_room_events, require_manager
+from serving.services.rooms import load_own_room, load_room_events
 from serving.views.profile_view import load_evidence
 from serving.views.room_view import RoomView
 from serving.views.withdrawal import withdraw_proposals
@@ -56,11 +56,11 @@ MAX_SUBMISSIONS = 50
 """The limit per kind, person and room."""
 
 
-@operation(in_room("id"), limit="rooms")
+@operation(manages_room("id"), limit="rooms")
 async def correct_understanding(replica: Replica, access: Access, id: Uid, body: UnderstandingIn) -> Understanding:
     """Confirm or correct a room's issues. Only its opener and the project's planners may do so."""
     history = RoomHistory(await load_room_events(id, replica))
-    require_manager(config := history.get_config(), access)
+    config = history.get_config()
     issues = ()
     if body.issues:
         members = (await replica.adapters.registry.get_project(config.proposal.project)).members
@@ -74,12 +74,19 @@ async def correct_understanding(replica: Replica, access: Access, id: Uid, body:
 
 
 @operation(is_self("uid") & in_room("id"))
-async def cast_vote(replica: Replica, access: Access, id: Uid, uid: Uid, body: VoteIn) -> SubmissionOut:
+async def cast_vote(
+    replica: Replica, access: Access, id: Uid, uid: Uid, body: VoteIn, *, key: str = ""
+) -> SubmissionOut:
     """Vote in person, at any time. The vote replaces your twin's and any earlier one of yours."""
     history = await load_room_to_vote(uid, id, replica)
-    return await submit(
-        build_ballot_paper(history).parse_vote(uid, body.option, body.scores), history, replica, body.why or ""
-    )
+    vote = build_ballot_paper(history).parse_vote(uid, body.option, body.scores)
+    return await submit(vote, history, replica, body.why or "", name=key)
+
+
+@operation(is_self("uid") & in_room("id"))
+async def check_vote(replica: Replica, access: Access, id: Uid, uid: Uid, body: VoteIn) -> None:
+    """Raise RequestError unless the person is a voter and the vote names options of the room. Nothing is cast."""
+    build_ballot_paper(await load_room_to_vote(uid, id, replica)).parse_vote(uid, body.option, body.scores)
 
 
 @operation(LOCAL_OWNER)
@@ -133,11 +140,10 @@ async def recount_room(replica: Replica, access: Access, id: Uid) -> SubmissionO
     return await submit(RecountRequested(), RoomHistory(await load_room_events(id, replica)), replica)
 
 
-@operation(in_room("id"))
+@operation(manages_room("id"))
 async def cancel_room(replica: Replica, access: Access, id: Uid) -> SubmissionOut:
     """Cancel a room permanently, even after its verdict. Only its opener and planners may do so."""
     history = RoomHistory(await load_room_events(id, replica))
-    require_manager(history.get_config(), access)
     return await submit(RoomCancelled(), history, replica)
 
 

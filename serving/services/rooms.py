@@ -9,8 +9,9 @@ from typing import Annotated
 
 from pydantic import BaseModel, Field
 
+from actors.chat.tool_schemas import OpenRoom
 from negotiation.config import RoomRequest
-from negotiation.journal import build_opening, find_opening
+from negotiation.journal import build_opening
 from negotiation.publication import Reader
 from negotiation.state import RoomHistory
 from negotiation.tally.audit import EventLookup, find_own_event
@@ -27,8 +28,8 @@ from parley.rooms.config import RoomConfig
 from parley.schedule import Timestamp
 from parley.verdicts import Certificate
 from serving.auth.access import Access
-from serving.auth.rules import if_present, in_project, in_room, is_self, shares_project
-from serving.auth.tokens import OWNER
+from serving.auth.rules import if_present, in_project, in_room, is_member, is_self, manages_room, shares_project
+from serving.auth.tokens import identify_caller
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.projection.recounts import read_stream
 from serving.replica import Replica
@@ -37,7 +38,7 @@ from serving.schemas.rooms import OwnCertificate, OwnVeto, RoomIn, RoomOut, Room
 from serving.services.operation import operation
 from serving.services.room_setup import configure_room, require_group
 from serving.views.profile_view import cite_statement
-from serving.views.room_view import RoomView, identify_caller, identify_reader
+from serving.views.room_view import RoomView, identify_reader
 
 _MAX_EVENT_DELAY_S = 10.0
 
@@ -65,6 +66,15 @@ async def preview_room(replica: Replica, access: Access, body: RoomIn) -> Unders
     return describe_understanding(config)
 
 
+@operation(is_member("action.project"), limit="rooms")
+async def ask_project(replica: Replica, access: Access, action: OpenRoom, key: str) -> str:
+    """Open a room for all members, and return its ID. Repeating `key` gives the same room, whoever has joined since."""
+    members = (await replica.adapters.registry.get_project(action.project)).members
+    request = RoomRequest(project=action.project, question=action.question, participants=members, expected=len(members))
+    config = await create_room(action, lambda room: configure_room(room, request, replica), replica, access, key)
+    return config.proposal.room
+
+
 async def create_room(
     body: BaseModel,
     configure: Callable[[str], Awaitable[RoomConfig]],
@@ -85,7 +95,7 @@ async def create_room(
         if not stored:  # a retry is not parsed again; of concurrent requests, the journal keeps the first
             caller = access.caller
             opener = {"opened_by": caller.person} if caller.person else {"opener": identify_caller(caller)}
-            config = (await configure(room)).model_copy(update=opener)
+            config = (await configure(room)).replace(**opener)
             stored = await replica.adapters.journal.append([build_opening(config)], transaction)
         await replica.hosts.start_room(room)
     return stored[0].narrow(RoomOpened).event.config
@@ -139,21 +149,10 @@ async def stream_room_events(replica: Replica, access: Access, id: Uid, after: i
     return _follow_while_allowed(id, _follow_events(id, after, reader, replica), access)
 
 
-@operation(in_room("id"), limit="erasures")
+@operation(manages_room("id"), limit="erasures")
 async def delete_room(replica: Replica, access: Access, id: Uid) -> ErasureReceipt:
     """Erase a room with its ballots, debate and verdicts. Only its opener and planners may do so."""
-    if opening := await find_opening(replica.adapters.journal, room_address(id)):
-        require_manager(opening.event.config, access)
     return await replica.hosts.erase(ErasureTarget(what="room", name=id))
-
-
-def require_manager(config: RoomConfig, access: Access) -> None:
-    """Raise RequestError (403) unless the caller opened the room or is a planner of its project."""
-    caller = access.caller
-    opened_it = caller.person is not None and caller.person == config.opened_by
-    opened_it = opened_it or (caller.succeeds_owner and config.opener == identify_caller(OWNER))
-    if not (caller.owner or opened_it or config.proposal.project in caller.plans):
-        raise RequestError("Only the room's opener or a planner may do this.", 403, "Ask them, or open a new room.")
 
 
 async def _follow_while_allowed[T](room: str, events: AsyncGenerator[T], access: Access) -> AsyncGenerator[T]:

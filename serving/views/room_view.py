@@ -38,12 +38,12 @@ from parley.events.room import (
     WaitExpired,
     WaitStarted,
 )
-from parley.identity import derive_id, is_pseudonym, parse_owner
+from parley.identity import is_pseudonym, parse_owner
 from parley.journal import Episode, select
 from parley.proposals import format_option
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Vote, is_signed
-from serving.auth.tokens import Caller
+from serving.auth.tokens import Caller, identify_caller
 from serving.schemas.rooms import RoomState, RoomStep, RoundSummary
 from serving.views.withdrawal import withdraw_proposals
 
@@ -51,11 +51,6 @@ log = logging.getLogger(__name__)
 
 
 _MAX_LARGE_ROOM_ROUNDS = 10
-
-
-def identify_caller(caller: Caller) -> str:
-    """Return the value by which a room's config records the program or the person that opened its room."""
-    return derive_id("caller", caller.subject).hex
 
 
 def identify_reader(config: RoomConfig, caller: Caller, person: str | None = None) -> Reader:

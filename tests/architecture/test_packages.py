@@ -1,9 +1,12 @@
-"""Module names, and what our package names resolve to."""
+"""Module names, import cycles, and what our package names resolve to."""
 
 import subprocess
 import sys
 from collections.abc import Iterator
+from graphlib import TopologicalSorter
 from pathlib import Path
+
+import grimp
 
 from parley.settings import REPOSITORY
 from serving.runtime.packages import PACKAGES
@@ -21,6 +24,14 @@ def list_modules() -> Iterator[Path]:
 def test_modules_are_named_after_what_they_hold() -> None:
     parts = {part for file in list_modules() for part in file.relative_to(REPOSITORY).with_suffix("").parts}
     assert len(parts) > 100 and parts & VAGUE_NAMES == set()
+
+
+def test_no_module_imports_itself_through_others() -> None:
+    """Imports inside functions and under `TYPE_CHECKING` count too."""
+    folders = [package for package in PACKAGES if (REPOSITORY / package).is_dir()]
+    graph = grimp.build_graph(*folders, cache_dir=None)
+    imports = {module: graph.find_modules_directly_imported_by(module) for module in graph.modules}
+    TopologicalSorter(imports).prepare()  # raises CycleError, which lists the modules
 
 
 def test_a_folder_that_shadows_one_of_our_packages_is_refused_by_name(tmp_path: Path) -> None:

@@ -3,13 +3,17 @@
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from typing import Any
+from uuid import uuid4
 
 import pytest
+from websockets.exceptions import InvalidStatus
 
 from parley.client import Problem
 from parley.settings import LimitSettings
 from serving.auth.tokens import issue_local_token
 from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, make_options, wait_for
+from tests.e2e.test_chat_tools import use
+from tests.e2e.test_integrations import call_expecting_error, connect_mcp, make_user_message, open_socket
 from tests.openapi import list_operations
 
 type SignedIn = Callable[..., ApiClient]
@@ -119,6 +123,46 @@ def test_stranger_gets_the_same_403_for_existing_and_missing_resources(
         assert assert_problem(existing, 403) == assert_problem(
             stranger.request(each.method, each.format_path(), **each.body), 403
         ), each.path
+
+
+async def assert_agents_are_refused(server: RunningServer, who: str, reason: str, skill: str, **arguments: Any) -> None:
+    """Assert that MCP and A2A refuse a call for the same reason."""
+    token = issue_local_token(server.state, who)
+    async with connect_mcp(server, token) as mcp_client:
+        assert reason in await call_expecting_error(mcp_client, skill, **arguments)
+    message = {"messageId": uuid4().hex, "role": "ROLE_USER", "parts": [{"data": {"skill": skill, **arguments}}]}
+    request = {"jsonrpc": "2.0", "id": 1, "method": "SendMessage", "params": {"message": message}}
+    with ApiClient.at(server.url, token).http as http:
+        assert reason in http.post("/a2a", json=request, headers={"A2A-Version": "1.0"}).json()["error"]["message"]
+
+
+@pytest.mark.usefixtures("club")
+async def test_no_entry_point_lets_a_stranger_ask_a_twin(server: RunningServer, signed_in: SignedIn) -> None:
+    eve, question = signed_in(EVE), "What do you love?"
+    reason = assert_problem(eve.chat(ANA, question), 403)["detail"]
+    assert_problem(eve.http.post(f"/twin/{ANA}/chat?stream=true", json={"message": question}), 403)
+    completion = {"model": ANA, "messages": [make_user_message(question)]}
+    assert eve.http.post("/v1/chat/completions", json=completion).status_code == 403
+    with pytest.raises(InvalidStatus, match="403"), open_socket(server, ANA, issue_local_token(server.state, EVE)):
+        pass
+    await assert_agents_are_refused(server, EVE, reason, "ask_twin", person=ANA, question=question)
+
+
+async def test_no_entry_point_lets_a_stranger_read_a_room(
+    server: RunningServer, signed_in: SignedIn, club: dict[str, str]
+) -> None:
+    eve, room = signed_in(EVE), club["room_id"]
+    reason = assert_problem(eve.http.get(f"/rooms/{room}"), 403)["detail"]
+    await assert_agents_are_refused(server, EVE, reason, "get_room", room_id=room)
+    assert "no such room" in use(eve, EVE, "explain_decision", room=room)["answer"]
+    assert "What for dinner?" in use(signed_in(BEN), BEN, "explain_decision", room=room)["answer"]
+
+
+async def test_no_entry_point_lets_a_member_cancel_anothers_room(
+    server: RunningServer, signed_in: SignedIn, club: dict[str, str]
+) -> None:
+    reason = assert_problem(signed_in(BEN).http.post(f"/rooms/{club['room_id']}/cancel"), 403)["detail"]
+    await assert_agents_are_refused(server, BEN, reason, "cancel_room", room_id=club["room_id"])
 
 
 def test_member_cannot_correct_a_room_they_did_not_open(signed_in: SignedIn, club: dict[str, str]) -> None:

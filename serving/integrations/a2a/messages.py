@@ -13,7 +13,6 @@ from a2a.helpers import get_data_parts, get_message_text, new_data_part
 from a2a.types import Message, Role, Task
 from a2a.utils.errors import ContentTypeNotSupportedError, InvalidParamsError, UnsupportedOperationError
 
-from memory.journal.receipts import ReceiptStore
 from parley.identity import derive_id
 from serving.integrations.a2a.tasks import OPEN_STATES, load_task
 from serving.integrations.operations import OperationCall, get_operation
@@ -36,7 +35,7 @@ async def handle_message(message: Message, call: OperationCall) -> Task | Messag
     arguments = operation.parse_arguments(values)
     if operation.effect == "reads" or skill == "ask_twin":  # a twin repeats its stored answer
         return _reply(message, key, (await operation.function(arguments, call)).model_dump(mode="json"))
-    receipts = ReceiptStore(call.replica.adapters.postgres)
+    receipts = call.replica.receipts
     receipt = await receipts.claim(key, _hash_content(message))
     if receipt.done:
         return await load_task(receipt.task, call) if receipt.task else _reply(message, key, {"repeated": True})

@@ -7,16 +7,13 @@ from a2a.types import Artifact, ListTasksRequest, ListTasksResponse, Message, Ro
 from a2a.utils.errors import InvalidParamsError, TaskNotFoundError
 from a2a.utils.task import validate_page_size
 
-from memory.journal.listings import Listings
-from memory.journal.receipts import ReceiptStore
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derive_id
 from serving.integrations.operations import OperationCall, build_room_report
-from serving.projection.recounts import read_stream
 from serving.schemas.rooms import RoomState
 from serving.services.projects import list_accessible_projects
+from serving.services.room_views import view_project_rooms
 from serving.services.rooms import get_room
-from serving.views.room_view import RoomView
 
 OPEN_STATES = (TaskState.TASK_STATE_WORKING, TaskState.TASK_STATE_INPUT_REQUIRED)
 
@@ -46,11 +43,10 @@ async def load_task(room: str, call: OperationCall) -> Task:
 async def list_tasks(request: ListTasksRequest, call: OperationCall) -> ListTasksResponse:
     """List the latest rooms of the caller's projects, the last updated first."""
     validate_page_size(size := request.page_size or _DEFAULT_PAGE_SIZE)
-    adapters, tasks = call.replica.adapters, list[Task]()
+    tasks = list[Task]()
     for project in await list_accessible_projects(call.replica, call.access):
-        for stream in await Listings(adapters.postgres, _LISTED_ROOMS, 0).list_rooms(project.id):
-            if episodes := await read_stream(adapters.journal, stream):
-                tasks.append(await _build_task(RoomView(episodes).build_state(), call))
+        async for view in await view_project_rooms(call.replica, call.access, project.id, _LISTED_ROOMS):
+            tasks.append(await _build_task(view.build_state(), call))
     tasks = sorted((each for each in tasks if _matches(each, request)), key=_get_cursor, reverse=True)
     if request.page_token and not request.page_token.partition("/")[0].isdigit():
         raise InvalidParamsError("Take `pageToken` from the previous page.")
@@ -77,7 +73,7 @@ def _get_cursor(task: Task) -> str:
 
 async def _build_task(state: RoomState, call: OperationCall) -> Task:
     """A task stays completed during a recount, because A2A does not reopen tasks."""
-    context = await ReceiptStore(call.replica.adapters.postgres).find_context(state.room_id) or state.project
+    context = await call.replica.receipts.find_context(state.room_id) or state.project
     task = Task(id=state.room_id, context_id=context, status=TaskStatus(state=TaskState.TASK_STATE_WORKING))
     task.status.timestamp.FromDatetime(max(step.at for step in state.timeline))
     if state.verdict:

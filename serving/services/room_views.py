@@ -1,0 +1,48 @@
+"""Operations for the entry points that put rooms into their own words: chat tools and A2A.
+
+These views leave out even the open ballots of other people, so they may be quoted after a consent has been withdrawn.
+"""
+
+from collections.abc import AsyncGenerator, Sequence
+
+from memory.journal.listings import Listings
+from negotiation.publication import Reader
+from serving.auth.access import Access
+from serving.auth.rules import in_project, in_room, is_self
+from serving.projection.recounts import read_stream
+from serving.replica import Replica
+from serving.services.operation import operation
+from serving.services.rooms import load_own_room, load_room_events
+from serving.views.room_view import RoomView
+
+
+@operation(in_room("id"))
+async def view_room(replica: Replica, access: Access, id: str) -> RoomView:
+    """Return what everybody in its project may see of a room."""
+    return RoomView(await load_room_events(id, replica))
+
+
+@operation(is_self("uid") & in_room("id"))
+async def view_own_room(replica: Replica, access: Access, id: str, uid: str) -> RoomView:
+    """Return a room with one participant's own ballot."""
+    return RoomView((await load_own_room(uid, id, replica)).episodes, Reader(uid, insider=True))
+
+
+@operation(is_self("uid"))
+async def view_person_rooms(replica: Replica, access: Access, uid: str, limit: int) -> list[RoomView]:
+    """List the rooms in which a person takes part, newest first."""
+    streams = await replica.adapters.journal.list_person_rooms(uid, limit)
+    return [view async for view in _load_views(streams, replica)]
+
+
+@operation(in_project("id"))
+async def view_project_rooms(replica: Replica, access: Access, id: str, limit: int) -> AsyncGenerator[RoomView]:
+    """Return a project's rooms, newest first. They are read one at a time."""
+    return _load_views(await Listings(replica.adapters.postgres, limit, 0).list_rooms(id), replica)
+
+
+async def _load_views(streams: Sequence[str], replica: Replica) -> AsyncGenerator[RoomView]:
+    for stream in streams:
+        episodes = await read_stream(replica.adapters.journal, stream)
+        if episodes:  # unless deleted meanwhile
+            yield RoomView(episodes)

@@ -1,0 +1,73 @@
+"""No entry point can act without an access rule."""
+
+import ast
+import inspect
+from collections.abc import Iterator
+from importlib import import_module
+from pathlib import Path
+
+import pytest
+
+from parley.settings import REPOSITORY
+from serving.api.authentication import is_public
+from serving.app import PROTOCOL_ROUTERS
+from serving.auth.rules import PUBLIC
+from serving.routes.table import ROUTES
+
+SERVING = REPOSITORY / "serving"
+ENTRY_POINTS = sorted(
+    [*SERVING.glob("routes/*.py"), *SERVING.glob("integrations/**/*.py"), SERVING / "chat_workspace.py"]
+)
+PROTOCOL_STATE = {"settings", "stream_slots", "limiter", "receipts"}
+"""The parts of a replica that hold nobody's data."""
+
+
+def find_bypasses(source: str) -> Iterator[str]:
+    """Yield each use of a service function that has no rule, and of a replica's stores and actors."""
+    nodes, used = list(ast.walk(ast.parse(source))), dict[str, object]()
+    for node in nodes:
+        if isinstance(node, ast.ImportFrom) and node.module.startswith("serving.services"):
+            for each in node.names:
+                used[each.asname or each.name] = getattr(import_module(node.module), each.name)
+    for node in nodes:
+        if isinstance(node, ast.Attribute):
+            owner = ast.unparse(node.value)
+            if inspect.ismodule(used.get(owner)):
+                used[node.attr] = getattr(used[owner], node.attr)
+            elif owner.endswith("replica") and node.attr not in PROTOCOL_STATE:
+                yield node.attr
+    yield from (name for name, value in used.items() if inspect.isfunction(value))
+
+
+@pytest.mark.parametrize(
+    ("source", "bypass"),
+    [
+        ("from serving.services.rooms import get_room, load_room_events", "load_room_events"),
+        ("from serving.services import rooms; rooms.get_room(); rooms.create_room()", "create_room"),
+        ("call.replica.twin('ana')", "twin"),
+    ],
+)
+def test_a_bypass_is_found(source: str, bypass: str) -> None:
+    assert list(find_bypasses(source)) == [bypass]
+
+
+@pytest.mark.parametrize("file", ENTRY_POINTS, ids=lambda file: str(file.relative_to(SERVING)))
+def test_an_entry_point_calls_only_operations(file: Path) -> None:
+    assert list(find_bypasses(file.read_text())) == [], "call a service function that is marked @operation(rule)"
+
+
+def test_credentials_are_optional_for_exactly_the_public_operations() -> None:
+    for routes in ROUTES.values():
+        for route in routes:
+            method, path = route.address.split()
+            assert is_public({"method": method, "path": path}) == (route.operation.rule is PUBLIC), route.address
+
+
+def test_a_route_outside_the_table_is_public_or_carries_another_protocol() -> None:
+    restricted = set[str]()
+    for router in PROTOCOL_ROUTERS:
+        for route in router.routes:
+            (method,) = getattr(route, "methods", ["WS"])
+            if not is_public({"method": method, "path": route.path}):
+                restricted.add(route.path)
+    assert restricted == {"/mcp", "/a2a", "/twin/{uid}/ws"}
