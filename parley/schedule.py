@@ -7,7 +7,7 @@ from contextlib import suppress
 from datetime import UTC, date, datetime, time, timedelta
 from functools import lru_cache
 from itertools import takewhile
-from typing import Annotated, Any, Self
+from typing import Annotated, Self
 from zoneinfo import ZoneInfo
 
 from pydantic import AfterValidator, AwareDatetime, BeforeValidator, Field, field_validator, model_validator
@@ -288,11 +288,11 @@ def load_zone(name: str) -> ZoneInfo:
         return ZoneInfo("UTC")
 
 
-def _reject_numeric_time(time: Any) -> Any:
+def _reject_numeric_time(value: object) -> object:
     """Reject plain numbers: Pydantic reads Unix time where the sender usually meant a date."""
-    if isinstance(time, int | float) or (isinstance(time, str) and re.fullmatch(r"\s*[-+]?[\d.]+\s*", time)):
+    if isinstance(value, int | float) or (isinstance(value, str) and re.fullmatch(r"\s*[-+]?[\d.]+\s*", value)):
         raise ValueError("use ISO 8601, such as 2026-06-01T18:00:00+02:00")
-    return time
+    return value
 
 
 Timestamp = Annotated[AwareDatetime, BeforeValidator(_reject_numeric_time)]

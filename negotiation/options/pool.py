@@ -62,10 +62,14 @@ def resolve_package(option: Option, opinions: Opinions) -> Option | None:
     choices = _resolve_choices(option, issues)
     if choices is None or not (_is_feasible(choices, issues, proposal) and keeps_limits(opinions, choices)):
         return None
-    for choice, issue in zip(choices, proposal.issues, strict=True):
-        if not build_solver(issue, opinions).allows(choice):
+    admitted: list[Choice] = []
+    for drafted, issue in zip(choices, proposal.issues, strict=True):
+        choice = build_solver(issue, opinions).admit(drafted)
+        if choice is None:
             return None
-    return make_option(choices) if is_available(make_option(choices), proposal) else None
+        admitted.append(choice)
+    resolved = make_option(admitted)
+    return resolved if is_available(resolved, proposal) else None
 
 
 def _compose_with_tasks(

@@ -32,9 +32,12 @@ class Solver[Kind: Issue]:
             return self.solve()
         return [self.issue.choose(each) for each in sorted(self.issue.candidates, key=lambda each: each.id)]
 
-    def allows(self, drafted: Choice) -> bool:
-        """Return whether a choice that was put forward in the debate may be voted on."""
-        return any(set(each.candidates) == set(drafted.candidates) for each in self.list_votable())
+    def admit(self, drafted: Choice) -> Choice | None:
+        """Return the room's own form of a choice from the debate, or None if it may not be voted on."""
+        for choice in self.list_votable():
+            if set(choice.candidates) == set(drafted.candidates):
+                return choice
+        return None
 
     def adapt(self, proposed: Choice) -> Choice:
         """Return the form in which a twin's own favourite goes on the ballot."""

@@ -34,9 +34,9 @@ class SubsetSolver(Solver[SubsetIssue]):
         return [self.issue.choose(*selected)] if selected else super().solve()
 
     @override
-    def allows(self, drafted: Choice) -> bool:
+    def admit(self, drafted: Choice) -> Choice | None:
         """Seats and money are shared out proportionally, so only a set without such limits can be redrafted."""
-        return not self.issue.is_limited or super().allows(drafted)
+        return super().admit(drafted) if self.issue.is_limited else drafted
 
     @override
     def adapt(self, proposed: Choice) -> Choice:

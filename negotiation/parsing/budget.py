@@ -16,7 +16,7 @@ def mark_as_budget(issue: Issue) -> Issue:
 
 
 def apply_budget(parsed: ParsedQuestion, group_size: int) -> ParsedQuestion:
-    """Set `Issue.budget` and `Candidate.price`, both in the unit of the budget.
+    """Set `ListIssue.budget` and `Candidate.price`, both in the unit of the budget.
 
     A stated budget is added to `unused` unless every possible result keeps it. That happens if a price is missing or
     in another currency, if nothing is cheap enough, or if several issues can exceed the budget together.
