@@ -211,7 +211,12 @@ class StanceBuilder:
             self._values.get(check.evidence_id), Availability
         )
         topic, _ = self._find_veto_words(check)
-        return Veto(kind="calendar" if is_time else "dealbreaker", evidence_id=check.evidence_id, reason=topic)
+        return Veto(
+            kind="calendar" if is_time else "dealbreaker",
+            evidence_id=check.evidence_id,
+            reason=topic,
+            booked=check.evidence_id in self._bookings,
+        )
 
     def _word_violation(self, check: ConstraintCheck) -> str:
         _, reason = self._find_veto_words(check)

@@ -38,12 +38,15 @@ _MAX_LISTED_CHANGES = 4
 _MAX_INCREMENTAL_SHARE = 0.5  # More changes than this share of the room deserve a new debate.
 
 
-def needs_recount(before: SealedPosition, now: SealedPosition, *, was_asked: bool, has_result: bool = False) -> bool:
+def needs_recount(
+    before: SealedPosition, now: SealedPosition, *, was_asked: bool, has_result: bool = False, is_waiting: bool = False
+) -> bool:
     """Return whether a twin's position has changed enough to reopen a room.
 
     Corrected evidence and any change to a veto, an unknown constraint or a limit on work are enough. An additional
     preference is enough only if the person `was_asked` a question by the room. A room that `has_result` is not
-    reopened for a time that another room had booked.
+    reopened for a time that another room had booked. A new booking concerns only a room that `is_waiting`: a running
+    round notices it when it commits.
 
     Args:
         before: The position that the room counted.
@@ -53,6 +56,8 @@ def needs_recount(before: SealedPosition, now: SealedPosition, *, was_asked: boo
     for key, new in _index_stances(now).items():
         old = earlier.get(key)
         if has_result and old and old.veto and old.veto.booked:
+            continue
+        if not is_waiting and new.veto and new.veto.booked:
             continue
         if old and not old.struck and old.unknown_constraints != new.unknown_constraints:
             return True

@@ -13,7 +13,7 @@ from actors.twin import Twin
 from memory.journal.events import PostgresJournal
 from negotiation.outcomes.changes import needs_recount
 from negotiation.state import RoomHistory, RoundRecord
-from parley.ballots import SealedPosition
+from parley.ballots import SealedBallot, SealedPosition
 from parley.batching import Batcher, share_calls
 from parley.clock import next_timestamp
 from parley.errors import VoteError
@@ -177,9 +177,7 @@ class RecountScheduler:
         history = await self._load_room(room)
         if history.last is None or not any(each.decides_time for each in history.get_config().proposal.issues):
             return False
-        if history.current.verdict:
-            return not _has_result(history)
-        return history.current.waiting is not None or (is_release and not _has_result(history))
+        return _is_waiting(history) or (is_release and not _has_result(history))
 
     async def _request_recounts(
         self, rooms: Sequence[str], person: str, change_id: str, preferences: _SoftPreferences | None
@@ -231,7 +229,12 @@ class RecountScheduler:
             )
             config = history.get_config(record)
             has_news = config.has_debate and now.has_news and not previous.has_news
-            if has_news or needs_recount(previous, now, was_asked=was_asked, has_result=_has_result(history)):
+            has_result, is_waiting = _has_result(history), _is_waiting(history)
+            if has_news or needs_recount(
+                previous, now, was_asked=was_asked, has_result=has_result, is_waiting=is_waiting
+            ):
+                return True
+            if not has_result and _cites_released_booking(record.sealed_ballots.get(person), now):
                 return True
             if preferences is None and await self._is_ballot_affected(history.build_proposal(record), record, previous):
                 return True
@@ -268,7 +271,7 @@ class RecountScheduler:
             return False
         cited = {id for issue in previous.stances for stance in issue.stances for id in stance.evidence}
         return any(
-            (now.veto and not before[now.option].veto and now.veto.evidence_id not in cited)
+            (now.veto and not now.veto.booked and not before[now.option].veto and now.veto.evidence_id not in cited)
             or now.joint_constraints != before[now.option].joint_constraints
             for now in (await self.twin(previous.person).vote(proposal, options)).stances
         )
@@ -295,6 +298,24 @@ def _find_asking_room(event: Event) -> str | None:
 def _has_result(history: RoomHistory) -> bool:
     verdicts = (record.verdict for record in history.completed_rounds[-1:])
     return any(verdict and (verdict.winner or verdict.subgroups) for verdict in verdicts)
+
+
+def _is_waiting(history: RoomHistory) -> bool:
+    """Whether a room has no result, and no round is running."""
+    if history.current.verdict:
+        return not _has_result(history)
+    return history.current.waiting is not None
+
+
+def _cites_released_booking(ballot: SealedBallot | None, now: SealedPosition) -> bool:
+    """A time that was booked between a twin's position and its ballot shows only in the ballot."""
+    if ballot is None:
+        return False
+    cited = {stance.veto.evidence_id for stance in ballot.stances if stance.veto and stance.veto.booked}
+    for issue in now.stances:
+        for stance in issue.stances:
+            cited -= stance.obstacles
+    return bool(cited)
 
 
 def has_ended(history: RoomHistory, now: datetime) -> bool:

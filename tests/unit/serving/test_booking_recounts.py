@@ -43,8 +43,8 @@ def make_twin(*booked: str, kind: type[ScriptedTwin] = BookedTwin) -> ScriptedTw
     return kind("ana", {"10": 5, "15": 4}, frozenset(booked))
 
 
-async def project(harness: RoomHarness, event: TwinEvent) -> bool:
-    """Project an event now that Ana is free at all times. Return whether it requests a recount."""
+async def project(harness: RoomHarness, event: TwinEvent, *booked: str) -> bool:
+    """Project an event now that Ana is free at all but the `booked` times. Return whether it requests a recount."""
 
     class Journal:
         read, append = harness.journal.read, harness.journal.append
@@ -54,7 +54,7 @@ async def project(harness: RoomHarness, event: TwinEvent) -> bool:
 
     draft = Draft(stream="twin/ana", key="1", occurred_at=OPENED_AT, event=event)
     scheduler = RecountScheduler(
-        cast(Any, Journal()), harness.clock, lambda _: make_handle(make_twin()), cast(Any, None)
+        cast(Any, Journal()), harness.clock, lambda _: make_handle(make_twin(*booked)), cast(Any, None)
     )
     await scheduler.handle_events([build_episode(draft, OPENED_AT)])
     return (await harness.history()).has_new_submissions
@@ -84,3 +84,19 @@ async def test_room_gets_a_time_that_is_released_while_it_votes(harness: RoomHar
 
     verdict = await harness.room(make_twin("10", "15", kind=ReleasedTwin)).run()
     assert verdict.winner and verdict.winner.parts == {("when", "10")}
+
+
+async def test_unrelated_event_does_not_reopen_a_decision_for_a_later_booking(harness: RoomHarness) -> None:
+    """That recount could start after a release, and take the time from a room without a result."""
+    await harness.room(make_twin()).run()
+    assert not await project(harness, make_stated(make_entry(Allergy(allergen="kiwi"))), "15")
+
+
+async def test_room_gets_a_time_that_was_booked_between_position_and_ballot(harness: RoomHarness) -> None:
+    class OvertakenTwin(BookedTwin):
+        @override
+        async def vote(self, *args: Any) -> Any:
+            return await make_twin("10", "15").vote(*args)
+
+    assert (await harness.room(make_twin(kind=OvertakenTwin)).run()).winner is None
+    assert await project(harness, make_time_booked(room="other", slots=[]))
