@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 from actors.interpreter import tune_interpreter
 from parley.compat import bind_serve_replica_to_loopback
 from parley.settings import Settings, load_settings
+from parley.settings.groups import MAX_REPLICA_REQUESTS
 
 if TYPE_CHECKING:
     from ray.serve import Application
@@ -34,8 +35,8 @@ def build(settings: Settings) -> "Application":
     @serve.deployment(
         name="api",
         ray_actor_options={"num_cpus": 0},
-        max_ongoing_requests=settings.serve.requests,
-        max_queued_requests=settings.serve.requests,  # further requests get a 503 at once
+        max_ongoing_requests=MAX_REPLICA_REQUESTS,
+        max_queued_requests=MAX_REPLICA_REQUESTS,  # further requests get a 503 at once
         graceful_shutdown_timeout_s=5,
         health_check_period_s=1,
         num_replicas=settings.serve.replicas,

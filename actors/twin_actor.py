@@ -63,11 +63,13 @@ class _Slot:
 
 
 class TwinActor:
-    """Wakes a twin on its first call, and evicts it when it is idle for too long or the host is full."""
+    """Wakes a twin on its first call, and evicts it after `idle_s` idle seconds or beyond `capacity` twins."""
 
-    def __init__(self, settings: Settings, name: str, open_factory: OpenFactory) -> None:
+    def __init__(
+        self, settings: Settings, name: str, open_factory: OpenFactory, *, idle_s: float = 900.0, capacity: int = 1000
+    ) -> None:
         start_tracing(settings)
-        self._idle_s, self._capacity = settings.ray.twin_idle_s, settings.ray.twins_per_host
+        self._idle_s, self._capacity = idle_s, capacity
         self._factory = AsyncLazy(partial(open_factory, settings, name))
         self._slots: OrderedDict[str, _Slot] = OrderedDict()  # least recently used first
         self._releasing: set[asyncio.Task[None]] = set()

@@ -15,6 +15,7 @@ from parley.journal import Draft
 from parley.ports import Clock, Journal
 from parley.profile.calendars import derive_live_id
 
+_STALE_S = 6 * 3600  # since the last successful read, after which a failing calendar is stale
 LIVE_KINDS = frozenset({"ical", "caldav", "google_calendar"})
 
 
@@ -32,14 +33,12 @@ class LiveCalendars:
     """The steps that a calendar adds to a poll.
 
     Attributes:
-        stale_s: Seconds after the last successful read from which a failing calendar is stale.
         load_decisions: Returns a person's current decisions as iCalendar texts by UID.
     """
 
     connections: ConnectionStore
     journal: Journal
     clock: Clock
-    stale_s: float
     load_decisions: Callable[[str], Awaitable[Mapping[str, str]]]
 
     async def sync[T](self, source: SourceConnection, connector: Connector, read: Callable[[], Awaitable[T]]) -> T:
@@ -58,7 +57,7 @@ class LiveCalendars:
             return await read()
         except Exception as error:
             now, read_at = self.clock.now(), source.cursor.get("read_at")
-            is_recent = read_at and (now - datetime.fromisoformat(read_at)).total_seconds() < self.stale_s
+            is_recent = read_at and (now - datetime.fromisoformat(read_at)).total_seconds() < _STALE_S
             if isinstance(error, RejectedInputError) or not is_recent:
                 outage = source.cursor.get("outage", uuid4().hex)
                 if await self.connections.advance(source, {"outage": outage}):  # The next read imports it again.

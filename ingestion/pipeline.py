@@ -36,7 +36,6 @@ from ingestion.extraction.llm import measure_source
 from ingestion.extraction.triage import trim_context
 from ingestion.parsers.base import (
     DEFAULT_OCR_LANGUAGES,
-    DEFAULT_SPEECH_MODEL,
     Item,
     ParsedDocument,
     ParseOptions,
@@ -115,7 +114,6 @@ class IngestionStores:
     tries: int = MAX_ATTEMPTS
     retry_s: float = 1.0
     ocr_languages: str = DEFAULT_OCR_LANGUAGES
-    speech_model: str = DEFAULT_SPEECH_MODEL
 
     def build_parse_options(self, person: Person, now: datetime) -> ParseOptions:
         """Return the options for a file that a person uploaded at `now`."""
@@ -125,7 +123,6 @@ class IngestionStores:
             names=(person.name, *person.aliases),
             limit_bytes=self.limit_bytes,
             ocr_languages=self.ocr_languages,
-            speech_model=self.speech_model,
         )
 
 

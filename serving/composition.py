@@ -115,11 +115,11 @@ def move_originals(settings: Settings) -> None:
             folder.delete(key)
 
 
-async def open_adapters(settings: Settings, connections: int | None = None) -> Adapters:
+async def open_adapters(settings: Settings, connections: int = 6) -> Adapters:
     """Connect this process to the stores, using embedded servers where no URL is configured.
 
     Args:
-        connections: Maximum size of the Postgres pool. None uses the configured size.
+        connections: Maximum size of the Postgres pool.
 
     Raises:
         SyncError: Postgres is unavailable.
@@ -130,7 +130,7 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
     start_cache_sweeper()
     load_server_rules(settings.room.voting_rules)
     stores, clock = settings.stores, settings.clock
-    postgres = await Postgres(postgres_source(settings), connections=connections or stores.connections).open()
+    postgres = await Postgres(postgres_source(settings), connections=connections).open()
     redis = stores.redis_url or partial(embedded_falkordb.start_or_join, graph_folder(settings))
     return Adapters(
         settings=settings,
@@ -151,11 +151,13 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
 
 def _build_memory_store(settings: Settings, embedder: Embedder) -> "Mem0Recall | Mem0Cloud":
     from memory.encoders.embedding import QuantisedEmbedder
-    from memory.retrieval.mem0_cloud import Mem0Cloud
+    from memory.retrieval.mem0_cloud import COOLDOWN_S, Mem0Cloud
     from memory.retrieval.mem0_recall import Mem0Recall
 
     if settings.mem0_api_key is not None:
-        return Mem0Cloud(settings.mem0_api_key.get_secret_value(), settings.mem0, settings.clock)
+        return Mem0Cloud(
+            settings.mem0_api_key.get_secret_value(), settings.mem0, settings.clock, COOLDOWN_S * settings.pause_scale
+        )
     faster = None if settings.embedding.base_url else QuantisedEmbedder(threads=settings.ray.cpus)
     return Mem0Recall(postgres_source(settings), embedder, settings.clock, window_embedder=faster)
 

@@ -222,8 +222,8 @@ async def _check_abilities(settings: Settings, postgres: Postgres) -> AsyncItera
     jobs = (EXTRACT, MATCH, PARSE, ANSWER, DEBATE)
     async with AsyncExitStack() as stack:
         # An open circuit breaker would make a slow model look like an outage.
-        main_model = settings.model.model_copy(update={"smaller": None, "breaker_failures": sys.maxsize})
-        model = OpenAIModel.from_settings(settings.model_copy(update={"model": main_model}))
+        main_model = settings.model.replace(smaller=None)
+        model = OpenAIModel.from_settings(settings.model_copy(update={"model": main_model, "pause_scale": 0}))
         stack.push_async_callback(model.close)
         async for check in check_abilities(jobs, model, ModelAbilities(postgres, settings).save):
             yield check

@@ -48,7 +48,6 @@ def build_ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -
         tries=adapters.settings.ingestion.tries,
         retry_s=adapters.settings.ingestion.retry_s,
         ocr_languages=adapters.settings.ingestion.ocr_languages,
-        speech_model=adapters.settings.ingestion.speech_model,
     )
 
 
@@ -75,12 +74,12 @@ def load_connectors(settings: Settings) -> Mapping[str, Connector]:
     """Return the connectors by source kind. Their SDKs are imported on the first call."""
     from ingestion.connectors.calendars.ical import IcalConnector
     from ingestion.connectors.linkedin import LinkedInConnector
-    from ingestion.connectors.website import WebsiteConnector
+    from ingestion.connectors.website import CrawlLimits, WebsiteConnector
 
     connectors: list[Connector] = [
         IcalConnector(settings.calendars, settings.clock),
-        WebsiteConnector(settings.website),
-        LinkedInConnector(settings.linkedin, settings.website),
+        WebsiteConnector(settings.website, CrawlLimits(delay_s=CrawlLimits.delay_s * settings.pause_scale)),
+        LinkedInConnector(settings.website),
     ]
     if has_extra("caldav"):
         from ingestion.connectors.calendars.dav import CalDavConnector

@@ -19,6 +19,7 @@ from parley.errors import RequestError
 from parley.events.chat import MessageSent
 from parley.journal import Draft
 from parley.liveness import CachedCall
+from parley.settings.groups import MAX_REPLICA_REQUESTS
 from serving.auth.rate_limits import RateLimiter, StreamSlots
 from serving.auth.tokens import LOCAL_ISSUER
 from serving.composition import Adapters, build_directory, build_stores
@@ -26,6 +27,7 @@ from serving.notifier import JournalNotifier
 from serving.project_context import ProjectContextService
 from serving.workers.hosts import Hosts
 
+_CLOUD_PROBE_S = 60.0  # between health probes of Mem0 Cloud, which use its quota
 _PROBE_UID = "healthz?"  # Not a valid ID, so it matches nobody.
 
 
@@ -43,9 +45,11 @@ class Replica:
         self.sessions, self.links = SessionStore(adapters.postgres), LinkStore(adapters.postgres, adapters.clock)
         self.stores = Stores(settings, build_stores)
         probe = partial(self.stores.recall.list_memories, _PROBE_UID)
-        self.probe_memories = probe if settings.mem0_api_key is None else CachedCall(probe, settings.mem0.probed_s)
-        self.stream_slots = StreamSlots(settings.serve.requests // 2)  # Half is reserved for requests.
-        self.limiter = RateLimiter(settings.limits, Quotas(adapters.streams))
+        self.probe_memories = (
+            probe if settings.mem0_api_key is None else CachedCall(probe, _CLOUD_PROBE_S * settings.pause_scale)
+        )
+        self.stream_slots = StreamSlots(MAX_REPLICA_REQUESTS // 2)  # Half is reserved for requests.
+        self.limiter = RateLimiter(settings.serve.rate_limit_scale, Quotas(adapters.streams))
         self.notifier = JournalNotifier()
         self._notifier_task = (
             asyncio.create_task(self.notifier.dispatch(adapters.journal.listen())) if listens else None

@@ -27,9 +27,9 @@ class MailServer:
             "port": port,
             "security": "none",
             "sender": "parley@example.org",
-            "delay_s": 0,
         }
         self.env = {f"PARLEY_SMTP__{name.upper()}": str(value) for name, value in self.settings.items()}
+        self.env["PARLEY_PAUSE_SCALE"] = "0"
 
     def __enter__(self) -> Self:
         self._controller.start()

@@ -38,7 +38,6 @@ SPLIT_FOLDERS = ("open", "sealed")
 _CONCURRENCY = 48
 _SLOW_MODEL_SETTINGS = {
     "MODEL__TIMEOUT_S": "1800",
-    "MODEL__AT_ONCE": str(_CONCURRENCY),
     "INGESTION__WORKERS": "6",
     "ROOM__ANSWER_S": "600",
 }

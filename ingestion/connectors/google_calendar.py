@@ -31,6 +31,9 @@ from parley.ports import Clock
 from parley.profile.calendars import derive_live_id
 from parley.settings import GoogleSettings
 
+_REQUEST_TIMEOUT_S = 20.0
+_POLL_TIMEOUT_S = 120.0
+_FULL_SYNC_INTERVAL = timedelta(days=7)
 silence_loggers("googleapiclient", "google", "google_auth_httplib2")
 
 _PAGE_SIZE, _MAX_PAGES = 2500, 200
@@ -81,13 +84,11 @@ class GoogleCalendarConnector:
         """Fetch one JSON file of events, or none if nothing changed since `cursor`."""
         self.validate(config)
         params = parse_config(GoogleCalendarConfig, config)
-        return await run_with_timeout(
-            self._settings.fetch_s, "Google", asyncio.to_thread(self._sync, params, dict(cursor))
-        )
+        return await run_with_timeout(_POLL_TIMEOUT_S, "Google", asyncio.to_thread(self._sync, params, dict(cursor)))
 
     def _sync(self, config: GoogleCalendarConfig, cursor: dict[str, Any]) -> FetchResult:
         now = self._clock.now()
-        deadline = time.monotonic() + self._settings.fetch_s
+        deadline = time.monotonic() + _POLL_TIMEOUT_S
         token = None if self._needs_full_sync(cursor, now) else cursor["token"]
         http = self._build_http(config.refresh_token.get_secret_value())
         try:
@@ -104,13 +105,13 @@ class GoogleCalendarConnector:
     def _needs_full_sync(self, cursor: dict[str, Any], now: datetime) -> bool:
         if "token" not in cursor:
             return True
-        return now - datetime.fromisoformat(cursor["synced"]) >= timedelta(days=self._settings.resync_days)
+        return now - datetime.fromisoformat(cursor["synced"]) >= _FULL_SYNC_INTERVAL
 
     def _build_http(self, refresh_token: str) -> AuthorizedHttp:
         """Build a client that uses no proxy or redirect, so tokens reach only the configured URLs."""
         settings = self._settings
         assert settings.client_secret is not None
-        http = httplib2.Http(timeout=settings.timeout_s, proxy_info=None)
+        http = httplib2.Http(timeout=_REQUEST_TIMEOUT_S, proxy_info=None)
         http.follow_redirects = False
         credentials = Credentials(
             token=None,

@@ -7,6 +7,7 @@ from ingestion.connectors.base import silence_loggers
 from parley.errors import RequestError
 from parley.settings import GoogleSettings
 
+_TIMEOUT_S = 20.0
 silence_loggers("google_auth_oauthlib", "requests_oauthlib", "oauthlib")
 
 _SCOPE = "https://www.googleapis.com/auth/calendar.events.readonly"
@@ -23,7 +24,6 @@ class GoogleConsent:
             "auth_uri": settings.consent_url,
             "token_uri": settings.token_url,
         }
-        self._timeout_s = settings.timeout_s
         self._flow = Flow.from_client_config(
             {"web": client},
             [_SCOPE],
@@ -45,7 +45,7 @@ class GoogleConsent:
         try:
             with self._flow.oauth2session as session:
                 session.trust_env = False  # No proxy, as for the connector.
-                token = self._flow.fetch_token(code=code, timeout=self._timeout_s, include_client_id=True)
+                token = self._flow.fetch_token(code=code, timeout=_TIMEOUT_S, include_client_id=True)
         except OAuth2Error as error:
             advice = (
                 "The operator must check PARLEY_GOOGLE__CLIENT_SECRET." if error.error == "invalid_client" else _ADVICE

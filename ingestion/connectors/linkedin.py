@@ -13,11 +13,11 @@ from ingestion.connectors.base import FetchedFile, FetchResult, parse_config, re
 from ingestion.connectors.web.client import FetchError, WebClient, WebClientConfig, WebResponse
 from ingestion.connectors.web.robots import REDIRECTS, RobotsCache
 from ingestion.connectors.web.ssrf import AddressGuard, WebAddress, resolve
-from ingestion.connectors.website import WebsiteConfig
+from ingestion.connectors.website import USER_AGENT, CrawlLimits, WebsiteConfig
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.profiles.linkedin_page import LinkedInPageParser
 from parley.errors import IngestionError
-from parley.settings import LinkedInSettings, WebsiteSettings
+from parley.settings import WebsiteSettings
 
 _EXPORT_ADVICE = (
     "Upload your export instead (LinkedIn: Settings > Data privacy > Get a copy of your data), "
@@ -32,10 +32,10 @@ class LinkedInConnector:
 
     kind = "linkedin"
 
-    def __init__(self, settings: LinkedInSettings, web: WebsiteSettings) -> None:
-        self._base_url, self._page_bytes = settings.base_url.rstrip("/"), int(web.page_mb * 1024 * 1024)
+    def __init__(self, web: WebsiteSettings, base_url: str = "https://www.linkedin.com") -> None:
+        self._base_url = base_url
         self._http_config = WebClientConfig(
-            AddressGuard.from_networks(web.networks), resolve, web.user_agent, web.timeout_s
+            AddressGuard.from_networks(web.networks), resolve, USER_AGENT, CrawlLimits.timeout_s
         )
 
     def validate(self, config: Mapping[str, Any]) -> None:
@@ -64,7 +64,7 @@ class LinkedInConnector:
                 raise RejectedInputError(
                     "robots", f"LinkedIn's robots.txt does not let {robots.robot} read profiles.", _EXPORT_ADVICE
                 )
-            page = await client.get(address, ("text/html",), self._page_bytes)
+            page = await client.get(address, ("text/html",), CrawlLimits.page_bytes)
             redirect = WebAddress.parse(page.headers.get("location", ""), address) if page.status in REDIRECTS else None
             if redirect is None or redirect.origin != address.origin or not redirect.target.startswith("/in/"):
                 return page
@@ -90,9 +90,7 @@ def _require_profile(page: WebResponse) -> bytes:
     if page.status in (404, 410):
         raise RejectedInputError("not_found", "LinkedIn has no public profile at this address.", _EXPORT_ADVICE)
     if page.too_large:
-        raise RejectedInputError(
-            "too_large", "The profile's page is larger than PARLEY_WEBSITE__PAGE_MB allows.", _EXPORT_ADVICE
-        )
+        raise RejectedInputError("too_large", "The profile's page is too large.", _EXPORT_ADVICE)
     if not LinkedInPageParser().can_parse("profile.html", page.body):
         raise RejectedInputError(
             "access_denied", "LinkedIn shows this profile only to people who are signed in.", _EXPORT_ADVICE

@@ -32,6 +32,9 @@ from parley.errors import IngestionError
 from parley.ports import Clock
 from parley.settings import TelegramSettings
 
+_REQUEST_TIMEOUT_S = 20
+_POLL_TIMEOUT_S = 120.0
+_FIRST_POLL_HISTORY = timedelta(days=365)
 silence_loggers("telethon")
 
 BATCH_SIZE = 2_000
@@ -69,7 +72,7 @@ class TelegramConfig(ConnectorConfig):
 
     Attributes:
         chat: "@name", a t.me URL or a numeric chat ID.
-        session: A Telethon string session. None to use the server's.
+        session: A Telethon string session.
         mine: Whether the session is the user's own account, which identifies their messages.
     """
 
@@ -82,12 +85,13 @@ class TelegramConnector:
     """Fetches new and recently edited messages in the JSON schema of Telegram Desktop's export.
 
     Deletions are not detected, nor are edits after 48 hours, which only some administrators can make.
+    `server` is an ip:port to use instead of Telegram's own data centres.
     """
 
     kind = "telegram"
 
-    def __init__(self, settings: TelegramSettings, clock: Clock) -> None:
-        self._settings, self._clock = settings, clock
+    def __init__(self, settings: TelegramSettings, clock: Clock, server: str | None = None) -> None:
+        self._settings, self._clock, self._server = settings, clock, server
 
     def validate(self, config: Mapping[str, Any]) -> None:
         """Raise `RejectedInputError` if the chat name, session or API credentials are invalid or missing."""
@@ -96,7 +100,7 @@ class TelegramConnector:
     async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
         """Fetch up to `BATCH_SIZE` new messages, and recent edits once caught up."""
         parsed = self._parse_config(config)
-        return await run_with_timeout(self._settings.fetch_s, "Telegram", self._poll(parsed, dict(cursor)))
+        return await run_with_timeout(_POLL_TIMEOUT_S, "Telegram", self._poll(parsed, dict(cursor)))
 
     async def _poll(self, config: TelegramConfig, cursor: dict[str, Any]) -> FetchResult:
         async with _translate_errors(config.chat), self._connect(config) as client:
@@ -107,7 +111,7 @@ class TelegramConnector:
                 )
             entity = await _resolve_chat(client, config.chat, cursor.get("peer"))
             poll = _Poll(client, entity, cursor, self._clock.now())
-            await poll.fetch_new(timedelta(days=self._settings.history_days))
+            await poll.fetch_new(_FIRST_POLL_HISTORY)
             if not poll.more:
                 await poll.fetch_edits()
             owner = me.id if config.mine and not me.bot else None
@@ -122,7 +126,7 @@ class TelegramConnector:
             settings.api_id or 0,
             settings.api_hash.get_secret_value(),
             use_ipv6=":" in str(session.server_address),
-            timeout=settings.timeout_s,  # type: ignore[arg-type]
+            timeout=_REQUEST_TIMEOUT_S,
             request_retries=0,
             connection_retries=1,
             retry_delay=0,
@@ -161,15 +165,14 @@ class TelegramConnector:
 
     def _load_session(self, config: TelegramConfig) -> StringSession:
         """Load the session, which must point to the configured server or a Telegram data centre."""
-        secret = config.session or self._settings.session
-        if secret is None:
+        if config.session is None:
             raise RejectedInputError(
                 "bad_connection",
                 "The Telegram connector needs a session.",
-                "Bring a Telethon string session, or set PARLEY_TELEGRAM__SESSION.",
+                "Bring a Telethon string session.",
             )
         try:
-            session = StringSession(secret.get_secret_value())
+            session = StringSession(config.session.get_secret_value())
         except (ValueError, struct.error):
             session = None
         if session is None or session.auth_key is None:
@@ -178,8 +181,8 @@ class TelegramConnector:
                 "The session is not a valid Telethon string session.",
                 "Make one by StringSession.save().",
             )
-        if self._settings.server is not None:
-            host, _, port = self._settings.server.rpartition(":")
+        if self._server is not None:
+            host, _, port = self._server.rpartition(":")
             session.set_dc(session.dc_id, host.strip("[]"), int(port))
         elif not any(ip_address(str(session.server_address)) in network for network in _TELEGRAM_NETWORKS):
             raise RejectedInputError(

@@ -26,6 +26,8 @@ from parley.errors import IngestionError
 from parley.ports import Clock
 from parley.settings import TwitterSettings
 
+_REQUEST_TIMEOUT_S = 20.0
+_IMPORT_TIMEOUT_S = 300.0
 silence_loggers("tweepy", "urllib3", "requests_oauthlib")
 
 _DEFAULT_BASE_URL = "https://api.twitter.com"  # Hard-coded in tweepy.
@@ -91,8 +93,8 @@ class TwitterConnector:
 
     kind = "twitter"
 
-    def __init__(self, settings: TwitterSettings, clock: Clock) -> None:
-        self._settings, self._clock = settings, clock
+    def __init__(self, settings: TwitterSettings, clock: Clock, base_url: str = "https://api.x.com") -> None:
+        self._settings, self._clock, self._base_url = settings, clock, base_url
 
     def validate(self, config: Mapping[str, Any]) -> None:
         """Raise `RejectedInputError` if the handle is invalid or the server has no bearer token."""
@@ -108,15 +110,15 @@ class TwitterConnector:
         """Fetch the tweets since `cursor`. If interrupted, return a partial batch with `more` set."""
         self.validate(config)
         handle = parse_config(TwitterConfig, config).handle.lstrip("@")
-        return await run_with_timeout(self._settings.fetch_s, "X", asyncio.to_thread(self._pull, handle, dict(cursor)))
+        return await run_with_timeout(_IMPORT_TIMEOUT_S, "X", asyncio.to_thread(self._pull, handle, dict(cursor)))
 
     def _pull(self, handle: str, cursor: dict[str, Any]) -> FetchResult:
-        deadline = time.monotonic() + self._settings.fetch_s
-        client = _build_client(self._settings)
+        deadline = time.monotonic() + _IMPORT_TIMEOUT_S
+        client = _build_client(self._settings, self._base_url)
         with client.session:
             pull = self._start_pull(self._call_api(handle, client.get_user, username=handle), handle, cursor)
             for count in range(_MAX_PAGES):
-                if count and time.monotonic() > deadline - 2 * self._settings.timeout_s:
+                if count and time.monotonic() > deadline - 2 * _REQUEST_TIMEOUT_S:
                     break
                 try:
                     page = self._fetch_page(client, handle, pull)
@@ -216,14 +218,14 @@ def _access_error(message: str, what_to_do: str) -> RejectedInputError:
     return RejectedInputError("access_denied", message, what_to_do)
 
 
-def _build_client(settings: TwitterSettings) -> tweepy.Client:
+def _build_client(settings: TwitterSettings, base_url: str) -> tweepy.Client:
     """Build a tweepy client that can reach only the configured base URL."""
     assert settings.bearer_token is not None
     token = settings.bearer_token.get_secret_value()
     client = tweepy.Client(token, return_type=dict)
     client.session.trust_env = False  # a .netrc would replace the token, a proxy variable the address
     client.session.adapters.clear()
-    client.session.mount(f"{_DEFAULT_BASE_URL}/", _BaseUrlAdapter(settings.base_url, settings.timeout_s))
+    client.session.mount(f"{_DEFAULT_BASE_URL}/", _BaseUrlAdapter(base_url, _REQUEST_TIMEOUT_S))
     return client
 
 

@@ -3,6 +3,7 @@
 import asyncio
 import re
 from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import dataclass
 from typing import Any
 
 from pydantic import Field
@@ -14,6 +15,27 @@ from ingestion.connectors.web.robots import RobotsCache
 from ingestion.connectors.web.ssrf import AddressGuard, Resolver, WebAddress, resolve
 from ingestion.parsers.base import RejectedInputError
 from parley.settings import WebsiteSettings
+
+USER_AGENT = "ParleyBot/0.1"
+_BATCH_S = 300.0  # after which a crawl pauses until the next poll
+
+
+@dataclass(frozen=True)
+class CrawlLimits:
+    """How much of one site is read, and how fast.
+
+    Attributes:
+        depth: The number of links between the first page and any other.
+        page_bytes: Larger pages are skipped.
+        delay_s: The pause between requests, unless the site's Crawl-delay is longer.
+        timeout_s: The time allowed for one page.
+    """
+
+    pages: int = 100
+    depth: int = 3
+    page_bytes: int = 2 * 1024 * 1024
+    delay_s: float = 1.0
+    timeout_s: float = 15.0
 
 
 class WebsiteConfig(ConnectorConfig):
@@ -33,12 +55,13 @@ class WebsiteConnector:
     def __init__(
         self,
         settings: WebsiteSettings,
+        limits: CrawlLimits,
         resolve: Resolver = resolve,
         pause: Callable[[float], Awaitable[None]] = asyncio.sleep,
     ) -> None:
-        self._settings, self._pause = settings, pause
+        self._limits, self._pause = limits, pause
         guard = AddressGuard.from_networks(settings.networks)
-        self._http_config = WebClientConfig(guard, resolve, settings.user_agent, settings.timeout_s)
+        self._http_config = WebClientConfig(guard, resolve, USER_AGENT, limits.timeout_s)
         self._ports = frozenset(int(port) for port in settings.ports.split(","))
 
     def validate(self, config: Mapping[str, Any]) -> None:
@@ -47,21 +70,20 @@ class WebsiteConnector:
 
     async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
         """Crawl one batch. `cursor` holds the known pages and the queue of an unfinished crawl."""
-        start, settings = self._parse_address(config), self._settings
+        start, limits = self._parse_address(config), self._limits
         policy = CrawlPolicy(
-            pages=settings.pages,
-            depth=settings.depth,
-            page_bytes=int(settings.page_mb * 1024 * 1024),
-            delay_s=settings.delay_s,
-            max_delay_s=max(settings.fetch_s / 4, settings.delay_s),
-            sitemap=settings.sitemap,
+            pages=limits.pages,
+            depth=limits.depth,
+            page_bytes=limits.page_bytes,
+            delay_s=limits.delay_s,
+            max_delay_s=max(_BATCH_S / 4, limits.delay_s),
             ports=self._ports,
             pause=self._pause,
-            deadline=asyncio.get_running_loop().time() + settings.fetch_s,
+            deadline=asyncio.get_running_loop().time() + _BATCH_S,
         )
-        timeout_s = 2 * settings.fetch_s + 10 * settings.timeout_s
+        timeout_s = 2 * _BATCH_S + 10 * limits.timeout_s
         async with WebClient(self._http_config) as client:
-            crawler = Crawler(client, RobotsCache(client, settings.user_agent), start, policy, cursor)
+            crawler = Crawler(client, RobotsCache(client, USER_AGENT), start, policy, cursor)
             return await run_with_timeout(timeout_s, start.host, crawler.fetch_batch())
 
     def _parse_address(self, config: Mapping[str, Any]) -> WebAddress:

@@ -119,7 +119,7 @@ def select_backends(settings: Settings, model: ChatModel | None = None) -> list[
         from ingestion.entities.gemini import GeminiExtractor  # takes a second, and most servers never need it
 
         key = settings.gemini_api_key.get_secret_value() if settings.gemini_api_key else None
-        return [GeminiExtractor(settings.gemini, key), SpacyExtractor()]
+        return [GeminiExtractor(settings.gemini, key, settings.model.retries), SpacyExtractor()]
     return [LlmEntityExtractor(model), SpacyExtractor()] if model else [SpacyExtractor()]
 
 

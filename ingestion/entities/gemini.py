@@ -22,19 +22,19 @@ class GeminiExtractor:
     batch_chars = 12_000
     parallel = 4
 
-    def __init__(self, settings: GeminiSettings, key: str | None) -> None:
+    def __init__(self, settings: GeminiSettings, key: str | None, retries: int, timeout_s: float = 30.0) -> None:
         self._model = settings.model
         retry = types.HttpRetryOptions(
-            attempts=settings.retries + 1,
+            attempts=retries + 1,
             initial_delay=0.5,
             max_delay=8.0,
             http_status_codes=sorted(_RETRYABLE_STATUSES),
         )
         # Our own HTTP client has known exception types and can be closed.
-        self._http = httpx.Client(timeout=settings.timeout_s)
+        self._http = httpx.Client(timeout=timeout_s)
         options = types.HttpOptions(
             base_url=settings.base_url,
-            timeout=round(settings.timeout_s * 1_000),
+            timeout=round(timeout_s * 1_000),
             retry_options=retry,
             httpx_client=self._http,
         )

@@ -11,6 +11,7 @@ from parley.extras import require_extra
 from parley.resilience.breaker import CircuitBreaker
 from parley.settings import S3Settings
 
+_TIMEOUT_S = 10.0
 MAX_FAILURES = 3
 COOLDOWN_S = 2.0
 _NOT_FOUND_CODES = ("NoSuchKey", "404")  # a HEAD response has no body, so only its status is known
@@ -23,7 +24,8 @@ class _NotFound(SyncError):
 class S3Store:
     """An `ObjectStore` on S3. In a versioned bucket, old versions are deleted too."""
 
-    def __init__(self, settings: S3Settings) -> None:
+    def __init__(self, settings: S3Settings, prefix: str = "originals/") -> None:
+        self._prefix = prefix
         require_extra("s3")
         self._settings = settings
         self._breaker = CircuitBreaker(MAX_FAILURES, COOLDOWN_S, time.monotonic)
@@ -56,7 +58,7 @@ class S3Store:
         """List all keys, without the configured prefix."""
         with self._guard_request():
             objects = self._paginate("list_objects_v2", "").search("Contents || `[]`")
-            return [entry["Key"].removeprefix(self._settings.prefix) for entry in objects]
+            return [entry["Key"].removeprefix(self._prefix) for entry in objects]
 
     def _delete_versions(self, key: str) -> None:
         """Delete all but the current version. Delete markers go last, or an old version would reappear."""
@@ -77,11 +79,11 @@ class S3Store:
             return False
 
     def _paginate(self, operation: str, start: str) -> Any:
-        prefix = self._settings.prefix + start
+        prefix = self._prefix + start
         return self._client.get_paginator(operation).paginate(Bucket=self._settings.bucket, Prefix=prefix)
 
     def _locate(self, key: str) -> dict[str, Any]:
-        return {"Bucket": self._settings.bucket, "Key": self._settings.prefix + key}
+        return {"Bucket": self._settings.bucket, "Key": self._prefix + key}
 
     @cached_property
     def _client(self) -> Any:
@@ -90,8 +92,8 @@ class S3Store:
 
         s3 = self._settings
         options = Config(
-            connect_timeout=s3.timeout_s,
-            read_timeout=s3.timeout_s,
+            connect_timeout=_TIMEOUT_S,
+            read_timeout=_TIMEOUT_S,
             retries={"mode": "standard", "total_max_attempts": 2},
             # Trailing checksums are specific to AWS. Readers verify a file against its hash.
             request_checksum_calculation="when_required",

@@ -30,6 +30,7 @@ _PAGE_SIZE, _MAX_RESULTS, _MAX_DELETIONS = 200, 1000, 1000
 _MAX_FILTER_VALUES = 50
 _MAX_PARALLEL_WRITES = 6
 FAILURE_THRESHOLD = 3
+COOLDOWN_S = 15.0  # after that many failures in a row
 
 
 type Row = dict[str, Any]
@@ -38,10 +39,10 @@ type Row = dict[str, Any]
 class Mem0Cloud:
     """A `Recall` on Mem0 Cloud. It connects on first use and stores texts verbatim (`infer=False`)."""
 
-    def __init__(self, api_key: str, settings: Mem0Settings, clock: Clock) -> None:
+    def __init__(self, api_key: str, settings: Mem0Settings, clock: Clock, cooldown_s: float = COOLDOWN_S) -> None:
         self._api_key, self._settings, self._clock = api_key, settings, clock
         self._http = httpx.Client(timeout=settings.timeout_s)
-        self._breaker = CircuitBreaker(FAILURE_THRESHOLD, settings.breaker_rest_s, time.monotonic)
+        self._breaker = CircuitBreaker(FAILURE_THRESHOLD, cooldown_s, time.monotonic)
         self._client: Any = None
         self._connecting = threading.Lock()
         self._threads = ThreadPoolExecutor(2 * _MAX_PARALLEL_WRITES, "mem0")  # spare threads for searches

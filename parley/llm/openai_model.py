@@ -16,6 +16,9 @@ from parley.settings import Settings
 
 log = logging.getLogger(__name__)
 
+_BREAKER_FAILURES = 5  # in a row, after which an endpoint is left alone for the cooldown
+_COOLDOWN_S = 30.0
+
 
 class OpenAIModel:
     """A `ChatModel` over OpenAI-compatible endpoints, which are tried in order, each with retries."""
@@ -35,7 +38,8 @@ class OpenAIModel:
         timing, model = timing or Timing(), settings.model
         endpoints = [
             GuardedEndpoint(
-                OpenAIEndpoint(config), CircuitBreaker(model.breaker_failures, model.breaker_rest_s, timing.monotonic)
+                OpenAIEndpoint(config),
+                CircuitBreaker(_BREAKER_FAILURES, _COOLDOWN_S * settings.pause_scale, timing.monotonic),
             )
             for config in list_endpoints(settings)
         ]

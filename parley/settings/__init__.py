@@ -7,11 +7,14 @@ Only composition roots call `load_settings()`: serve_app, `parley`, the launcher
 import os
 import socket
 from datetime import datetime
+from difflib import get_close_matches
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
 from urllib.parse import urlsplit
 
+from dotenv import dotenv_values
 from pydantic import AliasChoices, AwareDatetime, Field, SecretStr, ValidationError
+from pydantic.fields import FieldInfo
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from parley.clock import FixedClock, SystemClock
@@ -24,8 +27,6 @@ from parley.settings.groups import (
     GeminiSettings,
     GoogleSettings,
     IngestionSettings,
-    LimitSettings,
-    LinkedInSettings,
     Mem0Settings,
     ModelSettings,
     RaySettings,
@@ -74,6 +75,9 @@ class Settings(BaseSettings):
 
     state: Path = Field(Path(".parley"), description="Folder for all local state")
     now: AwareDatetime | None = Field(None, description="Fixed current time, with an offset: 2026-06-01T09:00:00+00:00")
+    pause_scale: float = Field(
+        1.0, ge=0, description="Factor on the pauses after a service fails, between crawled pages and before e-mail"
+    )
     log_level: Literal["DEBUG", "INFO", "WARNING", "ERROR"] = Field("INFO", description="Lowest level that is logged")
     share: bool = Field(False, description="Serve other devices, with sign-in: the same as `parley serve --share`")
     public_url: str | None = Field(
@@ -118,7 +122,6 @@ class Settings(BaseSettings):
     embedding: EmbeddingSettings = EmbeddingSettings.model_validate({})
     serve: ServeSettings = ServeSettings.model_validate({})
     auth: AuthSettings = AuthSettings.model_validate({})
-    limits: LimitSettings = LimitSettings.model_validate({})
     erasure: ErasureSettings = ErasureSettings.model_validate({})
     ray: RaySettings = RaySettings.model_validate({})
     ingestion: IngestionSettings = IngestionSettings.model_validate({})
@@ -130,7 +133,6 @@ class Settings(BaseSettings):
     website: WebsiteSettings = WebsiteSettings.model_validate({})
     webhooks: WebhookSettings = WebhookSettings.model_validate({})
     smtp: SmtpSettings = SmtpSettings.model_validate({})
-    linkedin: LinkedInSettings = LinkedInSettings.model_validate({})
     mem0: Mem0Settings = Mem0Settings.model_validate({})
     room: RoomSettings = RoomSettings.model_validate({})
 
@@ -193,14 +195,16 @@ def load_settings(**overrides: Any) -> Settings:
     PARLEY_ENV_FILE names another file than `.env`, or none if it is empty.
 
     Raises:
-        ValueError: A value is invalid, or the server would be exposed without authentication.
+        ValueError: A name is unknown, a value is invalid, or the server would be exposed without authentication.
     """
+    _reject_unknown_names()
     try:
         settings = _read_settings(**overrides)
     except ValidationError as cause:
         lines = [_format_error(error["loc"], error["msg"]) for error in cause.errors()]
         raise ValueError("Invalid settings:\n" + "\n".join(lines)) from cause
-    settings = _apply_sharing(settings) if settings.share else settings
+    if settings.share:
+        settings = _read_settings(**overrides | _build_sharing_overrides(settings))
     _require_auth_if_exposed(settings)
     os.environ["MEM0_DIR"] = str(settings.folder / "mem0")
     return settings
@@ -212,19 +216,48 @@ def load_models_dir() -> Path | None:
     return folder and BASE_FOLDER / folder.expanduser()
 
 
+def _find_env_file() -> str | None:
+    return os.environ.get("PARLEY_ENV_FILE", str(BASE_FOLDER / ".env")) or None
+
+
 def _read_settings(**overrides: Any) -> Settings:
-    file = os.environ.get("PARLEY_ENV_FILE", str(BASE_FOLDER / ".env"))
-    return Settings(_env_file=file or None, **overrides)
+    return Settings(_env_file=_find_env_file(), **overrides)
 
 
-def _apply_sharing(settings: Settings) -> Settings:
+def _reject_unknown_names() -> None:
+    """Raise `ValueError` for a PARLEY_* variable that has a value but is no setting, and name the closest one."""
+    given: dict[str, str | None] = {}
+    file = _find_env_file()
+    if file is not None:
+        given.update(dotenv_values(file))
+    given.update(os.environ)
+    known = [name for section in _list_sections().values() for name in section]
+    problems: list[str] = []
+    for name, value in given.items():
+        if not value or name.upper() in known or not _is_meant_as_setting(name.upper()):
+            continue
+        closest = get_close_matches(name.upper(), known, n=1, cutoff=0.9)
+        advice = f"Did you mean {closest[0]}?" if closest else "See .env.example."
+        problems.append(f"  {name}: There is no such setting. {advice}")
+    if problems:
+        raise ValueError("Invalid settings:\n" + "\n".join(problems))
+
+
+def _is_meant_as_setting(name: str) -> bool:
+    if "KUBERNETES_SERVICE_HOST" in os.environ and "__" not in name and ("_SERVICE_" in name or "_PORT" in name):
+        return False  # Kubernetes describes each service in such variables, as in PARLEY_SERVE_SVC_PORT.
+    return name.startswith("PARLEY_") and not name.startswith(("PARLEY_ENV_FILE", "PARLEY_TEST_"))
+
+
+def _build_sharing_overrides(settings: Settings) -> dict[str, SettingsGroup]:
     """Turn on sign-in and accept the server's names. Behind a TLS proxy, the plain port stays local."""
     serve, machine = settings.serve, socket.gethostname()
     names = [urlsplit(settings.public_url).netloc] if settings.public_url else [machine, f"{machine}.local"]
     host = serve.host if settings.uses_tls or "host" in serve.model_fields_set else "0.0.0.0"
-    serve = serve.model_copy(update={"host": host, "hosts": ",".join([*names, serve.hosts])})
-    auth = settings.auth.model_copy(update={"issuer": settings.auth.issuer or "local"})
-    return settings.model_copy(update={"serve": serve, "auth": auth})
+    return {
+        "serve": serve.replace(host=host, hosts=",".join([*names, serve.hosts])),
+        "auth": settings.auth.replace(issuer=settings.auth.issuer or "local"),
+    }
 
 
 def _require_auth_if_exposed(settings: Settings) -> None:
@@ -242,19 +275,31 @@ def _format_error(path: tuple[int | str, ...], message: str) -> str:
     return f"  {name if name.startswith(('OPENAI', 'GEMINI_API', 'GOOGLE_API')) else 'PARLEY_' + name}: {message}"
 
 
+def _list_sections() -> dict[str, dict[str, FieldInfo]]:
+    """Return every setting by its heading in `.env.example`, and then by the name of its variable."""
+    general: dict[str, FieldInfo] = {}
+    sections = {"Every setting, with its default. Copy to .env and change what you need.": general}
+    for name, field in Settings.model_fields.items():
+        if isinstance(field.default, SettingsGroup):
+            group = type(field.default)
+            variables = {f"PARLEY_{name}__{inner}".upper(): leaf for inner, leaf in group.model_fields.items()}
+            sections[f"{name}: {group.__doc__}"] = variables
+        elif field.validation_alias:  # a vendor's variable
+            general[name.upper()] = field
+        else:
+            general[f"PARLEY_{name.upper()}"] = field
+    return sections
+
+
 def render_env_example() -> str:
     """Return the text of `.env.example`: every setting with its description and default."""
-    lines = ["# Every setting, with its default. Copy to .env and change what you need.", ""]
-    for name, field in Settings.model_fields.items():
-        group = field.annotation
-        if isinstance(group, type) and issubclass(group, SettingsGroup):
-            lines += ["", f"# {name}: {(group.__doc__ or name).strip().splitlines()[0]}"]
-            for inner, leaf in group.model_fields.items():
-                lines += _format_entry(f"PARLEY_{name}__{inner}".upper(), leaf.description, leaf.default)
-        else:
-            prefix = "" if name.startswith(("openai", "gemini_api", "mem0_api", "otel", "tiktoken")) else "PARLEY_"
-            lines += _format_entry(f"{prefix}{name}".upper(), field.description, field.default)
-    return "\n".join(lines) + "\n"
+    lines: list[str] = []
+    for heading, section in _list_sections().items():
+        lines.append(f"# {heading}")
+        for name, field in section.items():
+            lines += _format_entry(name, field.description, field.default)
+        lines.append("")
+    return "\n".join(lines)
 
 
 def _format_entry(name: str, description: str | None, default: object) -> list[str]:

@@ -2,10 +2,14 @@
 
 from pathlib import Path
 from typing import Literal
+from urllib.parse import urljoin
 
-from pydantic import BaseModel, ConfigDict, Field, SecretStr, field_validator
+from pydantic import Field, SecretStr
+
+from parley.records import Value
 
 EVIDENCE_TOKENS = 8_000
+MAX_REPLICA_REQUESTS = 1000  # that one API process serves at once
 EMAIL_PATTERN = r"^[A-Za-z0-9_'+&=-]+(\.[A-Za-z0-9_'+&=-]+)*@[A-Za-z0-9-]+(\.[A-Za-z0-9-]+)*$"
 """One ASCII address, without the characters that have a meaning in a mail header."""
 
@@ -13,10 +17,8 @@ _CIDR_LIST_PATTERN = r"^([0-9a-fA-F.:]+/\d{1,3}(,|$))*$"
 _URL_PATTERN = r"^https?://[^\s/]+"
 
 
-class SettingsGroup(BaseModel):
-    """Base class of the groups. The first line of a group's docstring is its heading in `.env.example`."""
-
-    model_config = ConfigDict(extra="forbid", frozen=True)
+class SettingsGroup(Value):
+    """Base class of the groups. A group's one-line docstring is its heading in `.env.example`."""
 
 
 class StoreSettings(SettingsGroup):
@@ -28,19 +30,18 @@ class StoreSettings(SettingsGroup):
     graph_password: SecretStr = Field(SecretStr(""), description="Password of the graph database")
     redis_url: str | None = Field(None, description="Any Redis: redis://host:6379/0. Token streams, locks, limits")
     reconcile: str = Field("17 * * * *", description="Cron schedule (UTC) for checking projections against the journal")
-    connections: int = Field(6, ge=2, le=100, description="Maximum Postgres connections per process")
 
 
 class S3Settings(SettingsGroup):
     """S3-compatible storage for uploads. Without a bucket, they are stored in the state folder."""
 
-    bucket: str | None = Field(None, pattern=r"^[\w.-]+$", description="Name of an existing bucket")
-    prefix: str = Field("originals/", pattern=r"^([^/]+/)+$", description="Key prefix, unique to this instance")
+    bucket: str | None = Field(
+        None, pattern=r"^[\w.-]+$", description="Name of an existing bucket that only this server uses"
+    )
     endpoint_url: str | None = Field(None, pattern=_URL_PATTERN, description="Endpoint URL; empty: AWS")
     region: str | None = Field(None, description="The bucket's region")
     access_key: str | None = Field(None, description="Access key ID; empty: the default AWS credential chain")
     secret_key: SecretStr | None = Field(None, description="Secret for the ID above")
-    timeout_s: float = Field(10.0, gt=0, description="Connect and read timeout in seconds")
 
 
 class ModelSettings(SettingsGroup):
@@ -49,19 +50,15 @@ class ModelSettings(SettingsGroup):
     name: str = Field("gpt-4o-mini", description="Model name")
     smaller: str | None = Field(None, description="Model to fall back to when the first fails")
     timeout_s: float = Field(120.0, gt=0, description="Request timeout in seconds")
-    retries: int = Field(2, ge=0, le=10, description="Retries after the first attempt, with backoff")
-    breaker_failures: int = Field(5, ge=1, description="Consecutive failures that open the circuit breaker")
-    breaker_rest_s: float = Field(30.0, gt=0, description="Circuit breaker cooldown in seconds")
+    retries: int = Field(2, ge=0, le=10, description="Retries after the first attempt, with backoff; also for Gemini")
     price_read: float = Field(0.15, ge=0, description="US dollars per million input tokens")
     price_written: float = Field(0.6, ge=0, description="US dollars per million output tokens")
     tokens_per_answer: int = Field(400, ge=16, description="Maximum output tokens; ten times as many for JSON")
-    at_once: int = Field(4, ge=1, description="Has no effect; accepted so that existing settings stay valid")
     evidence_tokens: int = Field(
         EVIDENCE_TOKENS,
         ge=500,
         description="Tokens of evidence per answer; the context window must be 1,500 tokens larger",
     )
-    reader: bool = Field(True, description="Deprecated and ignored")
     tokens_per_day: int = Field(
         2_000_000, ge=0, description="Token budget per person and UTC day; offline mode is used beyond it"
     )
@@ -82,7 +79,7 @@ class ServeSettings(SettingsGroup):
     port: int = Field(8000, ge=0, le=65535, description="HTTP port; 0 selects a free one")
     hosts: str = Field(
         "",
-        pattern=r"^([\w.-]+(:\d+)?(,|$))*$",
+        pattern=r"^([\w.:\[\]-]+(,|$))*$",
         description="Allowed Host headers besides localhost and the bound address: parley.example,app:8000",
     )
     published_locally: bool = Field(
@@ -94,7 +91,7 @@ class ServeSettings(SettingsGroup):
         description="Allowed CORS origins: https://app.example,http://localhost:3000",
     )
     replicas: int = Field(2, ge=1, le=64, description="Number of API processes")
-    requests: int = Field(1000, ge=2, description="Concurrent requests per replica; as many more may queue")
+    rate_limit_scale: float = Field(1.0, gt=0, description="Factor on each caller's limits: 2 doubles them all")
     max_upload_mb: int = Field(20, ge=1, le=200, description="Maximum size of a parsed file in MB")
     max_archive_mb: int = Field(10_000, ge=1, description="Maximum upload size in MB, including media in archives")
 
@@ -111,25 +108,11 @@ class AuthSettings(SettingsGroup):
     send_resource: bool = Field(
         True, description="Send a URI audience as `resource` (RFC 8707); disable if the issuer rejects it"
     )
-    jwks_url: str | None = Field(None, pattern=_URL_PATTERN, description="JWKS URL; empty: found by OIDC discovery")
-    keys_s: float = Field(300.0, gt=0, description="Seconds for which the issuer's keys are cached")
     person_claim: str = Field("sub", description="Claim that identifies the user; it must not be editable by them")
     client_id: str | None = Field(None, description="OAuth client ID of the web page")
     trust_person_scopes: bool = Field(
         False, description="Take roles from a person's `scope` too. Only if the issuer limits scopes for each user"
     )
-
-
-class LimitSettings(SettingsGroup):
-    """Rate limits per authenticated caller, across all replicas."""
-
-    requests: int = Field(1200, ge=1, description="Requests per minute")
-    registrations: int = Field(64, ge=1, description="New accounts per hour and invitation link")
-    rooms: int = Field(60, ge=1, description="New rooms per hour")
-    uploads: int = Field(600, ge=1, description="Uploads, polls, imports and exports per hour")
-    emails: int = Field(10, ge=1, description="Links requested by e-mail per hour; also applies per address")
-    erasures: int = Field(120, ge=1, description="Erasures per hour")
-    streams: int = Field(16, ge=1, description="Concurrent answers, event streams and WebSockets")
 
 
 class ErasureSettings(SettingsGroup):
@@ -142,12 +125,6 @@ class ErasureSettings(SettingsGroup):
         None, description="Command that restarts Neo4j empty, as it cannot compact. The graph is then rebuilt"
     )
 
-    @field_validator("empty_graph")
-    @classmethod
-    def _migrate_command(cls, command: str | None) -> str | None:
-        """Update the command that earlier versions printed, which would now succeed without deleting anything."""
-        return command and command.replace("-m graph.local_neo4j ", "-m serving neo4j ")
-
 
 class RaySettings(SettingsGroup):
     """Ray, and the processes that host twins and rooms."""
@@ -159,25 +136,20 @@ class RaySettings(SettingsGroup):
         "token", description="With `token`, a local Ray generates one; a cluster's is read from RAY_AUTH_TOKEN"
     )
     cpus: int = Field(2, ge=1, description="CPUs of a local Ray")
-    twin_idle_s: float = Field(900.0, gt=0, description="Idle seconds after which a twin is unloaded")
     twin_hosts: int = Field(2, ge=1, description="Twin host processes; a twin starts in the least loaded")
-    twins_per_host: int = Field(1000, ge=1, description="Loaded twins per host; the longest idle one is evicted")
     room_hosts: int = Field(1, ge=1, description="Room host processes")
-    object_store_mb: int = Field(200, ge=80, description="Object store of a local Ray, in MB")
 
 
 class IngestionSettings(SettingsGroup):
-    """Ingestion workers, retries, the watched folder and nightly jobs."""
+    """Ingestion workers, retries and the watched folder."""
 
     workers: int = Field(0, ge=0, le=64, description="Concurrent ingestion jobs; 0: one per CPU")
     tries: int = Field(5, ge=1, le=20, description="Attempts before a job is dead-lettered")
     retry_s: float = Field(1.0, gt=0, description="Seconds before the first retry; doubles with each retry")
     watch: Path = Field(Path("data"), description="Watched folder: files in <watch>/<uid>/ are imported for <uid>")
-    nightly: str = Field("30 3 * * *", description="Cron schedule (UTC) for memory expiry and summaries")
     llm_share: float = Field(0.5, ge=0, le=1, description="Share of a large import's older messages that the LLM reads")
     entities: bool = Field(True, description="Extract named entities from imported text")
     ocr_languages: str = Field("eng", pattern=r"^\w+(\+\w+)*$", description="Tesseract's languages for scans: eng+deu")
-    speech_model: str = Field("openai/whisper-small", description="Whisper model on Hugging Face, for voice notes")
 
 
 class GeminiSettings(SettingsGroup):
@@ -185,17 +157,12 @@ class GeminiSettings(SettingsGroup):
 
     base_url: str | None = Field(None, description="Gemini-compatible endpoint; empty: Google's")
     model: str = Field("gemini-2.5-flash", description="Model name")
-    timeout_s: float = Field(30.0, gt=0, description="Request timeout in seconds")
-    retries: int = Field(2, ge=0, le=10, description="Retries after the first attempt, with backoff")
 
 
 class TwitterSettings(SettingsGroup):
     """The X connector (API v2), which imports a timeline once. It requires a bearer token."""
 
-    base_url: str = Field("https://api.x.com", pattern=_URL_PATTERN, description="API base URL")
     bearer_token: SecretStr | None = Field(None, description="App-only bearer token of your X project")
-    timeout_s: float = Field(20.0, gt=0, description="Request timeout in seconds")
-    fetch_s: float = Field(300.0, gt=0, description="Timeout of a whole import in seconds")
 
 
 class TelegramSettings(SettingsGroup):
@@ -203,72 +170,52 @@ class TelegramSettings(SettingsGroup):
 
     api_id: int | None = Field(None, gt=0, description="API ID of your Telegram application")
     api_hash: SecretStr | None = Field(None, description="API hash of your Telegram application")
-    session: SecretStr | None = Field(None, description="Default Telethon string session")
-    server: str | None = Field(
-        None, pattern=r"^(\[[0-9a-fA-F:]+\]|[\d.]+):\d{1,5}$", description="ip:port, if not Telegram's own data centres"
-    )
-    history_days: int = Field(365, ge=1, description="Days of history fetched by the first poll")
-    timeout_s: float = Field(20.0, gt=0, description="Connect and request timeout in seconds")
-    fetch_s: float = Field(120.0, gt=0, description="Timeout of a whole poll in seconds")
 
 
 class GoogleSettings(SettingsGroup):
     """The Google Calendar connector. You supply an OAuth client, and each user gives consent on the page."""
 
-    calendar_url: str = Field(
-        "https://www.googleapis.com/calendar/v3/", pattern=_URL_PATTERN, description="API base URL"
-    )
-    consent_url: str = Field(
-        "https://accounts.google.com/o/oauth2/v2/auth", pattern=_URL_PATTERN, description="OAuth authorization endpoint"
-    )
-    token_url: str = Field(
-        "https://oauth2.googleapis.com/token", pattern=_URL_PATTERN, description="OAuth token endpoint"
-    )
     client_id: str | None = Field(None, description="OAuth client ID")
     client_secret: SecretStr | None = Field(None, description="Secret for the ID above")
-    resync_days: int = Field(7, ge=1, description="Days between full synchronisations")
-    timeout_s: float = Field(20.0, gt=0, description="Request timeout in seconds")
-    fetch_s: float = Field(120.0, gt=0, description="Timeout of a whole poll in seconds")
+    base_url: str | None = Field(None, pattern=_URL_PATTERN, description="Replaces all Google's hosts, as a proxy does")
+
+    @property
+    def calendar_url(self) -> str:
+        """The base URL of the Calendar API."""
+        return urljoin(self.base_url or "https://www.googleapis.com", "calendar/v3/")
+
+    @property
+    def consent_url(self) -> str:
+        """The OAuth authorization endpoint."""
+        return urljoin(self.base_url or "https://accounts.google.com", "o/oauth2/v2/auth")
+
+    @property
+    def token_url(self) -> str:
+        """The OAuth token endpoint."""
+        return urljoin(self.base_url or "https://oauth2.googleapis.com", "token")
 
 
 class WebsiteSettings(SettingsGroup):
     """The website crawler. It obeys robots.txt and blocks private networks by default."""
 
-    user_agent: str = Field(
-        "ParleyBot/0.1",
-        pattern=r"^[A-Za-z_-]+(/[\w.]+)?( \([^()\r\n]*\))?$",
-        description="User-Agent header, ideally with a contact page: Name/1.0 (+https://...)",
-    )
-    pages: int = Field(100, ge=1, le=500, description="Maximum pages per site")
-    depth: int = Field(3, ge=0, le=10, description="Maximum link depth from the first page")
-    page_mb: float = Field(2.0, gt=0, le=20, description="Maximum page size in MB; larger pages are skipped")
-    delay_s: float = Field(1.0, ge=0, description="Seconds between requests, unless Crawl-delay is longer")
-    sitemap: bool = Field(True, description="Also fetch the pages in the sitemap")
     ports: str = Field("80,443", pattern=r"^\d+(,\d+)*$", description="Allowed ports")
     networks: str = Field(
         "",
         pattern=_CIDR_LIST_PATTERN,
         description="Allowed private networks: 10.1.0.0/16,fd00::/8",
     )
-    timeout_s: float = Field(15.0, gt=0, description="Timeout per page in seconds")
-    fetch_s: float = Field(300.0, gt=0, description="Seconds after which a crawl pauses until the next poll")
 
 
 class CalendarSettings(SettingsGroup):
     """iCal subscriptions and CalDAV. Private networks are blocked by default."""
 
     networks: str = Field("", pattern=_CIDR_LIST_PATTERN, description="Allowed private networks, in CIDR notation")
-    stale_s: float = Field(21600.0, ge=0, description="Seconds after which an unreachable calendar counts as unknown")
-    timeout_s: float = Field(60.0, gt=0, description="Timeout per request in seconds")
 
 
 class WebhookSettings(SettingsGroup):
     """Webhooks that deliver verdicts. Private networks are blocked by default."""
 
     networks: str = Field("", pattern=_CIDR_LIST_PATTERN, description="Allowed private networks, in CIDR notation")
-    tries: int = Field(9, ge=1, le=20, description="Maximum attempts per delivery")
-    retry_s: float = Field(5.0, gt=0, description="Seconds before the first retry; quadruples with each retry")
-    timeout_s: float = Field(15.0, gt=0, description="Delivery timeout in seconds")
 
 
 class SmtpSettings(SettingsGroup):
@@ -280,16 +227,6 @@ class SmtpSettings(SettingsGroup):
     user: str | None = Field(None, description="User name, if the server requires a login")
     password: SecretStr | None = Field(None, description="Password for the user above")
     sender: str = Field("parley@localhost", pattern=EMAIL_PATTERN, description="Address that e-mail is sent from")
-    delay_s: float = Field(20.0, ge=0, description="Seconds that e-mail about a room waits, to merge quick changes")
-    tries: int = Field(30, ge=1, le=100, description="Maximum attempts per notification")
-    retry_s: float = Field(30.0, gt=0, description="Seconds before the first retry; doubles up to two hours")
-    timeout_s: float = Field(20.0, gt=0, description="Timeout of each SMTP command in seconds")
-
-
-class LinkedInSettings(SettingsGroup):
-    """The connector for public LinkedIn profiles. It uses the crawler and obeys robots.txt."""
-
-    base_url: str = Field("https://www.linkedin.com", pattern=_URL_PATTERN, description="Base URL of profile pages")
 
 
 class Mem0Settings(SettingsGroup):
@@ -298,15 +235,10 @@ class Mem0Settings(SettingsGroup):
     base_url: str = Field("https://api.mem0.ai", pattern=_URL_PATTERN, description="API base URL")
     app_id: str = Field("parley", pattern=r"^[\w-]+$", description="App ID, unique to this instance")
     timeout_s: float = Field(10.0, gt=0, description="Request timeout in seconds")
-    breaker_rest_s: float = Field(15.0, gt=0, description="Cooldown in seconds after three consecutive failures")
-    probed_s: float = Field(60.0, ge=0, description="Seconds for which /healthz caches its probe, which uses quota")
 
 
 class RoomSettings(SettingsGroup):
     """Defaults for new rooms."""
 
     answer_s: float = Field(30.0, gt=0, description="Timeout of one call to a twin in seconds")
-    concurrent_twins: int = Field(32, ge=1, description="Twins that one room asks at once if they use an LLM")
-    speeches: int = Field(2, ge=0, le=10, description="Maximum debate turns per twin and version of a proposal")
     voting_rules: str = Field("", description="More voting rules, as comma-separated import paths: module:function")
-    debate_tokens: int = Field(100_000, ge=1, description="LLM tokens after which the debate of a round ends")

@@ -9,40 +9,50 @@ import time
 from collections import Counter
 from collections.abc import AsyncGenerator, Callable
 from contextlib import asynccontextmanager
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from memory.quotas import SLOT_TTL_S, Quotas
 from parley.errors import RequestError
 from parley.identity import new_transaction
-from parley.settings import LimitSettings
 
 type RateName = Literal["requests", "registrations", "rooms", "uploads", "erasures", "emails"]
 
+
+class Rate(NamedTuple):
+    """At most `limit` uses in `period_s` seconds, which `period` says in words."""
+
+    limit: int
+    period_s: float = 3600.0
+    period: str = "an hour"
+
+
+RATES: dict[RateName, Rate] = {
+    "requests": Rate(1200, 60.0, "a minute"),
+    "registrations": Rate(64),  # per invitation link
+    "rooms": Rate(60),
+    "uploads": Rate(600),  # also polls, imports and exports
+    "emails": Rate(10),  # also per address
+    "erasures": Rate(120),
+}
+MAX_STREAMS = 16  # per caller: answers, event streams and WebSockets
 _SWEEP_INTERVAL_S = 60.0
 
 
 class RateLimitError(RequestError):
     """A 429 error with a `Retry-After` header."""
 
-    def __init__(self, description: str, setting: str, wait_s: int) -> None:
-        advice = f"Try again in {wait_s} s. The operator sets this limit: PARLEY_LIMITS__{setting.upper()}."
+    def __init__(self, description: str, wait_s: int) -> None:
+        advice = f"Try again in {wait_s} s. The operator can raise the limits: PARLEY_SERVE__RATE_LIMIT_SCALE."
         super().__init__(f"You have reached your limit of {description}.", 429, advice)
         self.headers = {"Retry-After": str(wait_s)}
 
 
 class RateLimiter:
-    """Token buckets, each stored as the time at which it is full again (the GCRA algorithm)."""
+    """Token buckets, each stored as the time at which it is full again (GCRA). `scale` multiplies all limits."""
 
-    def __init__(self, limits: LimitSettings, shared: Quotas, clock: Callable[[], float] = time.monotonic) -> None:
-        self._shared, self._clock, self._max_streams = shared, clock, limits.streams
-        self._rates: dict[RateName, tuple[int, float, str]] = {
-            "requests": (limits.requests, 60.0, "a minute"),
-            "registrations": (limits.registrations, 3600.0, "an hour"),
-            "rooms": (limits.rooms, 3600.0, "an hour"),
-            "uploads": (limits.uploads, 3600.0, "an hour"),
-            "emails": (limits.emails, 3600.0, "an hour"),
-            "erasures": (limits.erasures, 3600.0, "an hour"),
-        }
+    def __init__(self, scale: float, shared: Quotas, clock: Callable[[], float] = time.monotonic) -> None:
+        self._shared, self._clock, self._max_streams = shared, clock, math.ceil(MAX_STREAMS * scale)
+        self._rates = {name: rate._replace(limit=math.ceil(rate.limit * scale)) for name, rate in RATES.items()}
         self._full_at: dict[tuple[str, RateName], float] = {}
         self._swept_at = clock()
         self._streams = Counter[str]()
@@ -56,7 +66,7 @@ class RateLimiter:
         limit, period_s, period = self._rates[rate]
         wait_s = await self._shared.spend(f"{rate} {caller}", period_s / limit, period_s)
         if wait_s := self._spend_locally(caller, rate) if wait_s is None else wait_s:
-            raise RateLimitError(f"{limit} {rate} {period}", rate, math.ceil(wait_s))
+            raise RateLimitError(f"{limit} {rate} {period}", math.ceil(wait_s))
 
     def _spend_locally(self, caller: str, rate: RateName) -> float:
         """Take a token and return 0, or return the seconds until one is available."""
@@ -80,7 +90,7 @@ class RateLimiter:
         renewal = asyncio.create_task(self._renew(name, holder))
         try:
             if self._streams[caller] > limit or await self._shared.acquire_slot(name, holder, limit) is False:
-                raise RateLimitError(f"{limit} open streams", "streams", 1)
+                raise RateLimitError(f"{limit} open streams", 1)
             yield
         finally:
             renewal.cancel()

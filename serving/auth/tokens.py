@@ -23,6 +23,7 @@ from parley.settings import AuthSettings
 
 log = logging.getLogger(__name__)
 
+_KEY_CACHE_S = 300.0
 LOCAL_ISSUER = "local"
 """The issuer and audience of tokens that the server issues itself."""
 
@@ -133,7 +134,7 @@ class IssuerKeys:
             RequestError: The issuer has no such key (401), or it is not cached and the issuer is unavailable (503).
         """
         requested_at = self._clock()
-        if id not in self._keys or requested_at - self._tried_at > self._auth.keys_s:
+        if id not in self._keys or requested_at - self._tried_at > _KEY_CACHE_S:
             async with self._refresh_lock:
                 if self._tried_at <= requested_at:
                     await asyncio.sleep(max(0.0, self._tried_at + self._pause_s - self._clock()))
@@ -157,9 +158,7 @@ class IssuerKeys:
         self._tried_at = self._clock()
 
     async def _find_jwks_url(self, http: httpx.AsyncClient) -> str:
-        """Use the configured URL, else OpenID Connect discovery, else the conventional path."""
-        if self._auth.jwks_url:
-            return self._auth.jwks_url
+        """Use OpenID Connect discovery, else the conventional path."""
         well_known = f"{str(self._auth.issuer).rstrip('/')}/.well-known"
         discovery = await http.get(f"{well_known}/openid-configuration")
         return (discovery.is_success and dict(discovery.json()).get("jwks_uri")) or f"{well_known}/jwks.json"

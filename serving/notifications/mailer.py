@@ -11,6 +11,7 @@ from parley.clock import SystemClock
 from parley.errors import RequestError
 from parley.settings import Settings
 
+_COMMAND_TIMEOUT_S = 20.0
 _POLICY = SMTP.clone(cte_type="7bit", refold_source="none")
 
 
@@ -75,7 +76,7 @@ class Mailer:
                 password=smtp.password.get_secret_value() if smtp.password else None,
                 use_tls=smtp.security == "tls",
                 start_tls=smtp.security == "starttls",
-                timeout=smtp.timeout_s,
+                timeout=_COMMAND_TIMEOUT_S,
             )
         except (aiosmtplib.SMTPException, OSError) as error:
             raise _translate_error(error) from None  # The original quotes the address, which must not be logged.

@@ -24,6 +24,9 @@ from serving.views.calendar_events import FeedEvent
 
 log = logging.getLogger(__name__)
 
+MAX_ATTEMPTS = 30
+FIRST_RETRY_S = 30.0
+_MERGE_DELAY_S = 20.0  # E-mail about a room waits this long, so that quick changes become one message.
 _MAX_ROOMS_PER_STEP = 25
 _RECENT_NOTIFICATIONS = 50
 _BATCH_S = 5.0
@@ -52,7 +55,7 @@ class NotificationWorker:
                 break
             if episodes := await read_stream(self._journal, room.stream):
                 current = derive_notifications(episodes, self._settings.clock.now())
-                await self._outbox.settle_room(room, current, self._settings.smtp.delay_s)
+                await self._outbox.settle_room(room, current, _MERGE_DELAY_S * self._settings.pause_scale)
         if self._mailer.is_configured and (self.sending is None or self.sending.done()):
             self.sending = asyncio.create_task(self._send_due())
 
@@ -76,8 +79,8 @@ class NotificationWorker:
 
     async def _attempt(self, notification: Notification, builder: ContentBuilder) -> float | None:
         """Send a notification if its person wants it. Return the seconds until a retry, if one is needed."""
-        recipient, smtp = await self._addresses.load(notification.person), self._settings.smtp
-        if recipient.address is None or notification.kind in recipient.muted or notification.attempts > smtp.tries:
+        recipient = await self._addresses.load(notification.person)
+        if recipient.address is None or notification.kind in recipient.muted or notification.attempts > MAX_ATTEMPTS:
             return None
         if notification.read and notification.kind in ("invited", "question"):
             return None
@@ -97,7 +100,7 @@ class NotificationWorker:
             orphan.cancellation,
             self._settings.clock.now(),
         )
-        if stored is None or (stored.last_day or date.max) < now.date() or orphan.attempts > self._settings.smtp.tries:
+        if stored is None or (stored.last_day or date.max) < now.date() or orphan.attempts > MAX_ATTEMPTS:
             return None
         if recipient.address is None or "changed" in recipient.muted:
             return None
@@ -121,7 +124,7 @@ class NotificationWorker:
         except MailError as error:
             log.warning("an e-mail was not accepted", extra={"error": str(error), "attempts": notification.attempts})
             await self._addresses.record_result(notification.person, str(error))
-            backoff = Backoff(initial_s=self._settings.smtp.retry_s, max_s=_MAX_BACKOFF_S)
+            backoff = Backoff(initial_s=FIRST_RETRY_S, max_s=_MAX_BACKOFF_S)
             return None if error.permanent else backoff.compute_delay(notification.attempts - 1)
         await self._addresses.record_result(notification.person, None)
         return None

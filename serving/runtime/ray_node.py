@@ -16,6 +16,7 @@ from parley.processes import ProcessId, ServerFailed, create_short_folder, find_
 from parley.settings import Settings
 from serving.runtime.record import RAY_PID_FILE, RAY_TOKEN_FILE
 
+_OBJECT_STORE_MB = 200
 _SOCKET_PATH_LENGTH = 70  # "/ray/session_<time>_<pid>/sockets/plasma_store"
 
 LOCAL_DEFAULTS = {
@@ -69,7 +70,7 @@ class RayHead:
         folder = _create_temp_folder(settings)
         self._address_file = folder / "ray_current_cluster"  # see `address` in the documentation of `ray.init`
         self._address_file.unlink(missing_ok=True)
-        resources = (f"--num-cpus={settings.ray.cpus}", f"--object-store-memory={settings.ray.object_store_mb << 20}")
+        resources = (f"--num-cpus={settings.ray.cpus}", f"--object-store-memory={_OBJECT_STORE_MB << 20}")
         command = [*RAY_START, *HEAD_OPTIONS, *NODE_OPTIONS, *resources, f"--temp-dir={folder}"]
         command.append(f"--ray-client-server-port={find_free_port()}")  # it can be neither disabled nor 0
         self._process = subprocess.Popen(command, stdout=subprocess.DEVNULL)

@@ -164,8 +164,8 @@ async def _find_names(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
 
 
 async def _poll(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
-    stale_s, decisions = adapters.settings.calendars.stale_s, partial(_render_decisions, adapters)
-    calendars = LiveCalendars(adapters.connections, adapters.journal, adapters.clock, stale_s, decisions)
+    decisions = partial(_render_decisions, adapters)
+    calendars = LiveCalendars(adapters.connections, adapters.journal, adapters.clock, decisions)
     polling = ConnectorPoller(adapters.connections, adapters.documents, load_connectors(adapters.settings), calendars)
     return await polling.poll(ConnectionKey.model_validate(args))
 

@@ -31,8 +31,9 @@ from parley.resilience.backoff import Backoff
 log = logging.getLogger(__name__)
 
 _MAX_CONCURRENT = 16
-_BACKOFF_FACTOR = 4
 _MAX_BACKOFF_S = 86_400.0
+_BACKOFF = Backoff(retries=8, initial_s=5.0, max_s=_MAX_BACKOFF_S, growth=4)
+_TIMEOUT_S = 15.0
 
 
 class DecisionPayload(Value):
@@ -66,16 +67,17 @@ class WebhookSender:
         journal: PostgresJournal,
         options: settings.WebhookSettings,
         resolve: Resolver = resolve,
+        backoff: Backoff = _BACKOFF,
     ) -> None:
-        self._webhooks, self._journal, self._options = webhooks, journal, options
+        self._webhooks, self._journal, self._backoff = webhooks, journal, backoff
         self._fetcher = WebClientConfig(
-            AddressGuard.from_networks(options.networks), resolve, "Parley-Webhooks/1", options.timeout_s
+            AddressGuard.from_networks(options.networks), resolve, "Parley-Webhooks/1", _TIMEOUT_S
         )
         self.sending: dict[str, asyncio.Task[None]] = {}
 
     async def send_due(self) -> None:
         """Start the due deliveries in the background. Their tasks are in `sending`, by webhook ID."""
-        free, lease_s = _MAX_CONCURRENT - len(self.sending), 2 * self._options.timeout_s
+        free, lease_s = _MAX_CONCURRENT - len(self.sending), 2 * _TIMEOUT_S
         for delivery in await self._webhooks.claim_deliveries(free, list(self.sending), lease_s):
             self.sending[delivery.webhook] = asyncio.create_task(self._attempt(delivery))
 
@@ -112,9 +114,8 @@ class WebhookSender:
 
     async def _record_failure(self, delivery: WebhookDelivery, error: str, retry_after_s: float = 0.0) -> None:
         delay_s = None
-        if delivery.attempts < self._options.tries:
-            backoff = Backoff(initial_s=self._options.retry_s, max_s=_MAX_BACKOFF_S, growth=_BACKOFF_FACTOR)
-            delay_s = max(backoff.compute_delay(delivery.attempts - 1), min(retry_after_s, _MAX_BACKOFF_S))
+        if delivery.attempts <= self._backoff.retries:
+            delay_s = max(self._backoff.compute_delay(delivery.attempts - 1), min(retry_after_s, _MAX_BACKOFF_S))
         await self._webhooks.record_result(delivery, error, delay_s)
 
 

@@ -16,8 +16,6 @@ from tests.fakes.google_api import Calendar, google_api, google_environment
 from tests.fakes.http_server import Answer, HttpServer, Request
 from tests.mail import MailServer
 
-SHORT_TWIN_IDLE = {"PARLEY_RAY__TWIN_IDLE_S": "60"}
-"""Tests leave many twins behind, and forty idle ones keep a core busy."""
 NO_ENTITIES = {"PARLEY_INGESTION__ENTITIES": "false"}
 """Entity extraction only costs time outside the ingestion tests."""
 MINIMAL_RAY = {"PARLEY_SERVE__REPLICAS": "1", "PARLEY_RAY__TWIN_HOSTS": "1"}
@@ -35,7 +33,7 @@ def mail() -> Iterator[MailServer]:
 def server(tmp_path_factory: pytest.TempPathFactory, mail: MailServer) -> Iterator[RunningServer]:
     """The server for tests of the API and the page. It runs in one process unless PARLEY_TEST_RAY is 1."""
     runtime = MINIMAL_RAY if os.environ.get("PARLEY_TEST_RAY") == "1" else SINGLE_PROCESS
-    settings = runtime | SHORT_TWIN_IDLE | NO_ENTITIES | mail.env
+    settings = runtime | NO_ENTITIES | mail.env
     settings |= {"PARLEY_ROOM__VOTING_RULES": "examples.studies.nash:nash_product"}
     with (
         google_api({"primary": Calendar("Main")}) as google,
@@ -77,7 +75,7 @@ def poll_until_up(port: int) -> list[httpx.Response]:
 @pytest.fixture(scope="session")
 def ray_startup(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Startup]:
     state, port = tmp_path_factory.mktemp("july"), find_free_port()
-    settings = {"PARLEY_SERVE__PORT": str(port), **SHORT_TWIN_IDLE, **NO_ENTITIES}
+    settings = {"PARLEY_SERVE__PORT": str(port), **NO_ENTITIES}
     with ThreadPoolExecutor(2) as pool:
         polling = pool.submit(poll_until_up, port)
         other = pool.submit(lambda: start_server(state, JULY, **settings))
@@ -127,23 +125,18 @@ def ingestion_env(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Ingestio
         return pages.get(request.target, Answer(404, b"<p>Nothing here</p>", "text/html"))
 
     with HttpServer(answer) as site:
-        settings = (
-            SHORT_TWIN_IDLE
-            | SINGLE_PROCESS
-            | {
-                "PARLEY_INGESTION__WATCH": str(watched),
-                "PARLEY_INGESTION__RETRY_S": "0.1",
-                "PARLEY_INGESTION__TRIES": "3",
-                "PARLEY_CALENDARS__NETWORKS": "127.0.0.1/32",
-                "PARLEY_WEBSITE__NETWORKS": "127.0.0.0/8",
-                "PARLEY_WEBSITE__PORTS": str(site.port),
-                "PARLEY_WEBSITE__DELAY_S": "0",
-                "PARLEY_GOOGLE__CLIENT_ID": "a-client",
-                "PARLEY_GOOGLE__CLIENT_SECRET": "its-own-secret",
-                "PARLEY_GOOGLE__TOKEN_URL": f"{site.base_url}/token",
-                "PARLEY_GOOGLE__CALENDAR_URL": f"{site.base_url}/calendar/",
-            }
-        )
+        settings = SINGLE_PROCESS | {
+            "PARLEY_INGESTION__WATCH": str(watched),
+            "PARLEY_INGESTION__RETRY_S": "0.1",
+            "PARLEY_INGESTION__TRIES": "3",
+            "PARLEY_CALENDARS__NETWORKS": "127.0.0.1/32",
+            "PARLEY_WEBSITE__NETWORKS": "127.0.0.0/8",
+            "PARLEY_WEBSITE__PORTS": str(site.port),
+            "PARLEY_PAUSE_SCALE": "0",
+            "PARLEY_GOOGLE__CLIENT_ID": "a-client",
+            "PARLEY_GOOGLE__CLIENT_SECRET": "its-own-secret",
+            "PARLEY_GOOGLE__BASE_URL": site.base_url,
+        }
         with running_server(tmp_path_factory.mktemp("ingestion"), **settings) as server:
             client = ApiClient.at(server.url)
             yield IngestionEnv(server, client, watched, site, pages, settings)

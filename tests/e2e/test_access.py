@@ -9,7 +9,7 @@ import pytest
 from websockets.exceptions import InvalidStatus
 
 from parley.client import Problem
-from parley.settings import LimitSettings
+from serving.auth.rate_limits import RATES
 from serving.auth.tokens import issue_local_token
 from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, make_options, wait_for
 from tests.e2e.test_chat_tools import use
@@ -172,7 +172,7 @@ def test_member_cannot_correct_a_room_they_did_not_open(signed_in: SignedIn, clu
 
 @pytest.mark.usefixtures("club")
 def test_room_rate_limit_sets_retry_after(signed_in: SignedIn) -> None:
-    eager, limit = signed_in("eager", plans=[CLUB]).http, LimitSettings().rooms
+    eager, limit = signed_in("eager", plans=[CLUB]).http, RATES["rooms"].limit
     alone = {"project": CLUB, "question": "Tea or coffee?", "participants": [ANA]}
     answers = [eager.post("/rooms", json=alone) for _ in range(limit + 10)]
     assert {each.status_code for each in answers[:limit]} == {422}

@@ -41,8 +41,12 @@ def site() -> Iterator[HttpServer]:
 @pytest.fixture(scope="module")
 def isolated(tmp_path_factory: pytest.TempPathFactory, site: HttpServer) -> Iterator[RunningServer]:
     """A separate server, because the tests search all of its files."""
-    reach = {"NETWORKS": "127.0.0.0/8", "PORTS": str(site.port), "DELAY_S": "0"}
-    settings = SINGLE_PROCESS | {f"PARLEY_WEBSITE__{name}": value for name, value in reach.items()}
+    reach = {"NETWORKS": "127.0.0.0/8", "PORTS": str(site.port)}
+    settings = (
+        SINGLE_PROCESS
+        | {"PARLEY_PAUSE_SCALE": "0"}
+        | {f"PARLEY_WEBSITE__{name}": value for name, value in reach.items()}
+    )
     with running_server(tmp_path_factory.mktemp("erasure"), **settings) as server:
         yield server
 

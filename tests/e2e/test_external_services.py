@@ -1,4 +1,4 @@
-"""A server connected to local fakes of Mem0 Cloud, LinkedIn and a webhook receiver."""
+"""A server connected to local fakes of Mem0 Cloud, a website and a webhook receiver."""
 
 from pathlib import Path
 
@@ -12,7 +12,7 @@ from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.mem0_platform import KEY, Mem0Platform
 from tests.fakes.web_site import web_site
 
-PROFILE = b"""<!doctype html><html><head><link rel="canonical" href="https://www.linkedin.com/in/ana"></head><body>
+PROFILE = b"""<!doctype html><html><body>
 <h1>Ana</h1><section><h2>About</h2><p>I love sailing. My boat is called Gaivota.</p></section></body></html>"""
 
 
@@ -23,26 +23,26 @@ def count_probes(checks: int, api: Client, cloud: Mem0Platform) -> int:
     return sum(b"healthz?" in each.body for each in cloud.server.requests)
 
 
-def test_linkedin_profile_reaches_mem0_cloud_a_room_and_a_webhook(tmp_path: Path) -> None:
+def test_a_website_reaches_mem0_cloud_a_room_and_a_webhook(tmp_path: Path) -> None:
     cloud = Mem0Platform(shipped_embedder())
-    linkedin, planner = web_site({"/in/ana": Answer(200, PROFILE, "text/html")}), HttpServer(lambda _: Answer(204))
+    site, planner = web_site({"/": Answer(200, PROFILE, "text/html")}), HttpServer(lambda _: Answer(204))
     settings = {
         "MEM0_API_KEY": KEY,
         "PARLEY_MEM0__BASE_URL": cloud.server.base_url,
         "PARLEY_MEM0__TIMEOUT_S": "90",
-        "PARLEY_LINKEDIN__BASE_URL": linkedin.base_url,
+        "PARLEY_WEBSITE__PORTS": str(site.port),
         "PARLEY_WEBSITE__NETWORKS": "127.0.0.0/8",
         "PARLEY_WEBHOOKS__NETWORKS": "127.0.0.0/8",
     }
     with (
         cloud.server,
-        linkedin,
+        site,
         planner,
         running_server(tmp_path, **settings, **SINGLE_PROCESS, **NO_ENTITIES) as server,
         (client := ApiClient.at(server.url)).api as api,
     ):
         ana, ben = client.create_group("trip", {"ana": {}, "ben": {}})
-        api.connect(ana, "linkedin", "https://www.linkedin.com/in/ana")
+        api.connect(ana, "website", site.base_url)
         wait_for(
             lambda: any(each.ingested for each in api.get_ingestion_status(ana).sources.values()), "the profile is read"
         )

@@ -14,7 +14,7 @@ from websockets.exceptions import InvalidStatus
 from websockets.sync.client import ClientConnection, connect
 
 from parley.client import AsyncClient, Problem
-from parley.settings import LimitSettings
+from serving.auth.rate_limits import MAX_STREAMS
 from serving.auth.tokens import issue_local_token
 from tests.e2e.server import ApiClient, RunningServer, assert_problem
 
@@ -211,13 +211,13 @@ def test_websocket_rejects_strangers_foreign_origins_and_former_members(
 def test_websocket_limit_sets_retry_after(server: RunningServer, client: ApiClient) -> None:
     token = issue_local_token(server.state, uid := client.create_person("many-apis"))
     with ExitStack() as sockets:
-        for _ in range(LimitSettings().streams):
+        for _ in range(MAX_STREAMS):
             sockets.enter_context(open_socket(server, uid, token))
         with pytest.raises(InvalidStatus) as raised, open_socket(server, uid, token):
             pass
     response = raised.value.response
     assert (response.status_code, response.headers["retry-after"]) == (429, "1")
-    assert "PARLEY_LIMITS__STREAMS" in json.loads(response.body)["what_to_do"]
+    assert "PARLEY_SERVE__RATE_LIMIT_SCALE" in json.loads(response.body)["what_to_do"]
 
 
 @asynccontextmanager

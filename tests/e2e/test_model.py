@@ -122,7 +122,7 @@ def client(
         "OTEL_BSP_SCHEDULE_DELAY": "200",
         "OPENAI_API_KEY": "sk-scripted",
         "PARLEY_MODEL__RETRIES": "0",
-        "PARLEY_MODEL__BREAKER_FAILURES": "1000",
+        "PARLEY_PAUSE_SCALE": "0",
         "PARLEY_MODEL__TOKENS_PER_DAY": str(BUDGET),
         **NO_ENTITIES,
         **MINIMAL_RAY,

@@ -43,13 +43,9 @@ WORDS = ("sushi", "gazpacho", "Reykjavik", "Gaivota", "bouldering", "sourdough",
 PAGES = {"/": page("Welcome to my own corner of the web.", "/more"), "/more": page("At home I bake. I love sourdough.")}
 FAST_RETRIES = {
     "PARLEY_MODEL__RETRIES": "0",
-    "PARLEY_MODEL__BREAKER_REST_S": "0.1",
-    "PARLEY_GEMINI__RETRIES": "0",
-    "PARLEY_MEM0__BREAKER_REST_S": "0.1",
-    "PARLEY_MEM0__PROBED_S": "0",
     "PARLEY_INGESTION__RETRY_S": "0.2",
     "PARLEY_INGESTION__TRIES": "20",
-    "PARLEY_WEBSITE__DELAY_S": "0",
+    "PARLEY_PAUSE_SCALE": "0.0001",
 }
 
 

@@ -29,7 +29,7 @@ from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
 
 SETTINGS = (
-    SINGLE_PROCESS | NO_ENTITIES | {"PARLEY_WEBHOOKS__NETWORKS": "127.0.0.0/8", "PARLEY_LIMITS__REQUESTS": "100000"}
+    SINGLE_PROCESS | NO_ENTITIES | {"PARLEY_WEBHOOKS__NETWORKS": "127.0.0.0/8", "PARLEY_SERVE__RATE_LIMIT_SCALE": "100"}
 )
 _NUMBERS = count(1)
 

@@ -39,7 +39,7 @@ def google_api(calendars: dict[str, Calendar], rejections: Iterable[Answer | Non
     def answer(request: Request) -> Answer | None:
         if (request.method, request.path) == ("POST", "/token"):
             return _redeem(request.form, grants) if "code" in request.form else _token(request.form)
-        if request.path == "/consent":
+        if request.path == "/o/oauth2/v2/auth":
             return _consent(request.query, grants)
         if request.headers.get("authorization") != f"Bearer {ACCESS}":
             return _error(401, "authError")
@@ -63,9 +63,7 @@ def google_environment(server: HttpServer) -> dict[str, str]:
     return {
         "PARLEY_GOOGLE__CLIENT_ID": CLIENT,
         "PARLEY_GOOGLE__CLIENT_SECRET": SECRET,
-        "PARLEY_GOOGLE__CONSENT_URL": f"{server.base_url}/consent",
-        "PARLEY_GOOGLE__TOKEN_URL": f"{server.base_url}/token",
-        "PARLEY_GOOGLE__CALENDAR_URL": f"{server.base_url}/calendar/v3/",
+        "PARLEY_GOOGLE__BASE_URL": server.base_url,
         "OAUTHLIB_INSECURE_TRANSPORT": "1",
     }
 

@@ -77,7 +77,7 @@ async def test_long_outage_is_recorded_once(
 ) -> None:
     await Registry(postgres).put_person(Person(uid="ana", name="Ana"), "t")
     store, journal = ConnectionStore(postgres, clock), PostgresJournal(postgres, clock)
-    calendars = LiveCalendars(store, journal, clock, SETTINGS.stale_s, lambda _: pytest.fail("no write-back"))
+    calendars = LiveCalendars(store, journal, clock, lambda _: pytest.fail("no write-back"))
     connector = IcalConnector(SETTINGS, clock)
     await store.put(ConnectionKey(person="ana", kind="ical", name="Work"), {}, {}, 900)
     (source,) = await store.list_for_person("ana")

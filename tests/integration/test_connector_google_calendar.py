@@ -24,8 +24,7 @@ CONFIG = {"refresh_token": REFRESH}
 
 def make_connector(server: HttpServer, now: datetime = NOW, client_id: str = CLIENT) -> GoogleCalendarConnector:
     settings = {
-        "calendar_url": f"{server.base_url}/calendar/v3",
-        "token_url": f"{server.base_url}/token",
+        "base_url": server.base_url,
         "client_id": client_id,
         "client_secret": SECRET,
     }

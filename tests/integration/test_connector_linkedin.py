@@ -6,7 +6,7 @@ from ingestion.connectors.linkedin import LinkedInConnector
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.profiles.linkedin_page import LinkedInPageParser
 from parley.errors import IngestionError
-from parley.settings import LinkedInSettings, WebsiteSettings
+from parley.settings import WebsiteSettings
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.web_site import page, redirect, robots, web_site
 
@@ -15,7 +15,7 @@ PROFILE = page("Ana Sousa", head='<link rel="canonical" href="https://pt.linkedi
 
 
 def make_connector(site: HttpServer) -> LinkedInConnector:
-    return LinkedInConnector(LinkedInSettings(base_url=site.base_url), WebsiteSettings(networks="127.0.0.0/8"))
+    return LinkedInConnector(WebsiteSettings(networks="127.0.0.0/8"), site.base_url)
 
 
 async def test_public_profile_is_fetched_once_with_own_user_agent() -> None:
@@ -58,4 +58,4 @@ async def test_retry_after_is_reported(target: str) -> None:
 @pytest.mark.parametrize("address", ["https://evil.example/in/ana", "linkedin.com/company/acme", "in/../feed"])
 def test_only_a_profile_can_be_connected(address: str) -> None:
     with pytest.raises(RejectedInputError, match="not a LinkedIn profile URL"):
-        LinkedInConnector(LinkedInSettings(), WebsiteSettings()).validate({"address": address})
+        LinkedInConnector(WebsiteSettings()).validate({"address": address})

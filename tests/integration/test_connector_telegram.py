@@ -37,8 +37,9 @@ def choir(*messages: Any, **more: Any) -> Group:
 
 
 def make_connector(api: TelegramApi, now: datetime = NOW, **settings: Any) -> TelegramConnector:
-    ours = {"api_id": 1, "api_hash": "hash-of-the-server", "server": api.address, "timeout_s": 5, **settings}
-    return TelegramConnector(TelegramSettings.model_validate(ours), FixedClock(now))
+    ours = {"api_id": 1, "api_hash": "hash-of-the-server", "server": api.address, **settings}
+    server = ours.pop("server")
+    return TelegramConnector(TelegramSettings.model_validate(ours), FixedClock(now), server)
 
 
 async def poll(

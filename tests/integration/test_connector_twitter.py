@@ -21,9 +21,7 @@ NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
 
 
 def make_connector(server: HttpServer, token: str | None = TOKEN) -> TwitterConnector:
-    return TwitterConnector(
-        TwitterSettings.model_validate({"base_url": server.base_url, "bearer_token": token}), FixedClock(NOW)
-    )
+    return TwitterConnector(TwitterSettings.model_validate({"bearer_token": token}), FixedClock(NOW), server.base_url)
 
 
 def tweet(number: int, text: str = "I like corn.") -> dict[str, Any]:

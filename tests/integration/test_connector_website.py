@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from ingestion.connectors.base import FetchResult
-from ingestion.connectors.website import WebsiteConnector
+from ingestion.connectors.website import CrawlLimits, WebsiteConnector
 from ingestion.parsers.base import ParseOptions, RejectedInputError
 from ingestion.parsers.documents.webpage import WebPageParser
 from parley.errors import IngestionError
@@ -34,9 +34,9 @@ class FakeNetwork:
     async def pause(self, seconds: float) -> None:
         self.pauses.append(seconds)
 
-    def website(self, **settings: Any) -> WebsiteConnector:
-        ours = {"networks": "127.0.0.0/8", "ports": str(self.server.port), **settings}
-        return WebsiteConnector(WebsiteSettings.model_validate(ours), self.resolve, self.pause)
+    def website(self, networks: str = "127.0.0.0/8", ports: str = "", **limits: Any) -> WebsiteConnector:
+        settings = WebsiteSettings(networks=networks, ports=ports or str(self.server.port))
+        return WebsiteConnector(settings, CrawlLimits(**limits), self.resolve, self.pause)
 
     def at(self, target: str = "/", host: str = "ana.example") -> str:
         return f"http://{host}:{self.server.port}{target}"
@@ -251,7 +251,7 @@ async def test_oversized_and_non_html_responses_are_skipped() -> None:
     }
     with web_site(pages) as server:
         net = FakeNetwork(server)
-        fetched = await net.crawl(page_mb=0.2, timeout_s=2)
+        fetched = await net.crawl(page_bytes=200_000, timeout_s=2)
     assert net.names(fetched) == ["/", "/packed"]
     assert fetched.files[1].data == b"<p>Packed."
     assert "/photo.jpg" not in net.requested

@@ -16,9 +16,9 @@ pytestmark = pytest.mark.usefixtures("one_root")
 
 
 @contextmanager
-def open_backend(endpoint: GeminiEndpoint, **more: object) -> Generator[GeminiExtractor]:
-    chosen = GeminiSettings.model_validate({"base_url": endpoint.base_url, "model": "some-model", "retries": 0} | more)
-    extractor = GeminiExtractor(chosen, "a-key")
+def open_backend(endpoint: GeminiEndpoint, retries: int = 0, **more: float) -> Generator[GeminiExtractor]:
+    chosen = GeminiSettings.model_validate({"base_url": endpoint.base_url, "model": "some-model"})
+    extractor = GeminiExtractor(chosen, "a-key", retries, **more)
     try:
         yield extractor
     finally:
@@ -33,7 +33,7 @@ def open_extractor(endpoint: GeminiEndpoint) -> Generator[EntityExtractor]:
 
 
 def settings(endpoint: GeminiEndpoint) -> Settings:
-    return Settings.model_validate({"gemini": {"base_url": endpoint.base_url, "retries": 0}})
+    return Settings.model_validate({"gemini": {"base_url": endpoint.base_url}, "model": {"retries": 0}})
 
 
 async def test_every_occurrence_is_located() -> None:

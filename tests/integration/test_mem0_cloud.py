@@ -56,7 +56,7 @@ async def test_errors_are_classified_and_quote_no_user_text(
 
 async def test_repeated_failures_open_breaker(platform: Mem0Platform) -> None:
     async with Mem0Cloud(
-        KEY, Mem0Settings(base_url=platform.server.base_url, breaker_rest_s=3600), FixedClock(NOW)
+        KEY, Mem0Settings(base_url=platform.server.base_url), FixedClock(NOW), cooldown_s=3600
     ) as cloud:
         await cloud.search("ana", "fish")
         platform.failing, before = 503, len(platform.server.requests)

@@ -7,6 +7,7 @@ from datetime import timedelta
 from email.message import EmailMessage
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 from uuid import uuid4
 
 import pytest
@@ -30,7 +31,7 @@ from serving.erasure.journal import JournalErasure
 from serving.erasure.receipts import ErasureTarget
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.rules import derive_notifications
-from serving.notifications.worker import NotificationWorker
+from serving.notifications.worker import MAX_ATTEMPTS, NotificationWorker
 from serving.views.calendar_events import build_calendar_events
 from tests.certificates import write_self_signed
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
@@ -61,15 +62,23 @@ class Group:
         with suppress(RoomSuspended):
             await self.room.room(ScriptedTwin(self.ana, likes, **anas), ScriptedTwin(self.ben, likes)).run()
 
-    async def deliver(self, minutes: int = 0, **smtp: Any) -> list[EmailMessage]:
+    async def deliver(
+        self, minutes: int = 0, pause_scale: float = 0, retry_s: float = 1e-9, tries: int = MAX_ATTEMPTS, **smtp: Any
+    ) -> list[EmailMessage]:
         """Run a new worker, as after a restart, and return what it sent."""
         self.mail.messages.clear()
-        smtp = self.mail.settings | {"retry_s": 1e-9} | smtp
-        settings = Settings(smtp=smtp, public_url="https://parley.example/", now=OPENED_AT + timedelta(minutes=minutes))
+        smtp = self.mail.settings | smtp
+        settings = Settings(
+            smtp=smtp,
+            pause_scale=pause_scale,
+            public_url="https://parley.example/",
+            now=OPENED_AT + timedelta(minutes=minutes),
+        )
         worker = NotificationWorker(settings, self.postgres, self.journal)
-        await worker.notify_due()
-        if worker.sending:
-            await worker.sending
+        with patch.multiple("serving.notifications.worker", FIRST_RETRY_S=retry_s, MAX_ATTEMPTS=tries):
+            await worker.notify_due()
+            if worker.sending:
+                await worker.sending
         return [each for each in self.mail.messages if self.id in each["To"]]
 
     async def confirm(self, person: str) -> None:
@@ -164,7 +173,7 @@ async def test_each_meeting_has_its_own_message_and_only_attendees_get_it(group:
 )
 async def test_quick_changes_become_one_message(group: Group, kind: str, expected: object) -> None:
     await group.count("fri")
-    assert await group.deliver(delay_s=3600) == []
+    assert await group.deliver(pause_scale=180) == []
     await group.count("sun", submission=Submission(kind=kind))
     assert summarise(await group.deliver()) == [expected]
 

@@ -9,11 +9,10 @@ from graph import embedded_falkordb
 from memory import quotas
 from memory.quotas import Quotas
 from memory.streams import RedisStreams
-from parley.settings import LimitSettings
 from serving.auth.rate_limits import RateLimiter, RateLimitError
 from tests.raw_files import search_files
 
-LIMITS = LimitSettings(rooms=2, streams=1)
+SCALE = 1 / 32  # two rooms an hour, and one stream
 
 
 @pytest.fixture
@@ -32,7 +31,7 @@ async def assert_one_stream_per_caller(one: RateLimiter, other: RateLimiter) -> 
 
 
 async def test_replicas_share_limits_without_writing_to_disk(shared: Quotas, tmp_path: Path) -> None:
-    one, other = RateLimiter(LIMITS, shared), RateLimiter(LIMITS, shared)
+    one, other = RateLimiter(SCALE, shared), RateLimiter(SCALE, shared)
     for limiter, caller in ((one, "ana"), (other, "ana"), (one, "ben")):
         await limiter.spend(caller, "rooms")
     for limiter in (one, other):
@@ -51,7 +50,7 @@ async def test_stream_slot_of_a_dead_replica_expires(shared: Quotas, monkeypatch
 
 async def test_local_limits_apply_per_caller_and_refill() -> None:
     now = [0.0]
-    limiter = RateLimiter(LIMITS, Quotas(RedisStreams("/no/redis.sock")), lambda: now[0])
+    limiter = RateLimiter(SCALE, Quotas(RedisStreams("/no/redis.sock")), lambda: now[0])
     for caller in ("ana", "ana", "ben"):
         await limiter.spend(caller, "rooms")
     with pytest.raises(RateLimitError) as raised:

@@ -14,6 +14,7 @@ from memory.postgres import Postgres
 from memory.subscriptions.webhooks import WebhookStore
 from parley import settings
 from parley.journal import Draft, EpisodeKind
+from parley.resilience.backoff import Backoff
 from serving.workers.webhook_sender import WebhookSender
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.web_site import redirect
@@ -44,8 +45,8 @@ class WebhookHarness:
         async def resolve(*_: object) -> list[str]:
             return ["127.0.0.1"]
 
-        options = settings.WebhookSettings(networks=networks, tries=3, retry_s=1e-9)
-        sender = WebhookSender(self.webhooks, self._journal, options, resolve)
+        options = settings.WebhookSettings(networks=networks)
+        sender = WebhookSender(self.webhooks, self._journal, options, resolve, Backoff(retries=2, initial_s=1e-9))
         await sender.send_due()
         while sender.sending:
             await asyncio.gather(*sender.sending.values())

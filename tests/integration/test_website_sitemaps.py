@@ -24,9 +24,8 @@ async def test_sitemap_only_pages_are_crawled() -> None:
             "/a": page("Apples."),
             "/hidden": page("Herbs."),
         }
-        with_it = net.names(await net.crawl())
-        without = net.names(await net.crawl(sitemap=False))
-    assert (with_it, without) == (["/", "/a", "/hidden"], ["/", "/a"])
+        found = net.names(await net.crawl())
+    assert found == ["/", "/a", "/hidden"]
 
 
 async def test_new_sitemap_entry_is_found_when_start_page_is_unchanged() -> None:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ingestion.connectors.website import WebsiteConnector
+from ingestion.connectors.website import CrawlLimits, WebsiteConnector
 from ingestion.parsers.base import RejectedInputError
 from parley.settings import WebsiteSettings
 from tests.fakes.http_server import Answer, Request
@@ -69,7 +69,7 @@ async def test_sitemap_dns_rebinding_is_blocked() -> None:
     with web_site(pages) as server:
         net = FakeNetwork(server)
         settings = WebsiteSettings.model_validate({"networks": "127.0.0.1/32", "ports": str(server.port)})
-        fetched = await WebsiteConnector(settings, rebound, net.pause).fetch({"address": net.at()}, {})
+        fetched = await WebsiteConnector(settings, CrawlLimits(), rebound, net.pause).fetch({"address": net.at()}, {})
     assert (net.names(fetched), net.requested, next(www, None)) == (["/", "/a"], ["/", "/a"], None)
 
 
@@ -85,7 +85,7 @@ async def test_address_is_checked_on_every_connection() -> None:
             return next(answers)
 
         settings = WebsiteSettings.model_validate({"networks": "127.0.0.1/32", "ports": str(server.port)})
-        fetched = await WebsiteConnector(settings, rebound, net.pause).fetch({"address": net.at()}, {})
+        fetched = await WebsiteConnector(settings, CrawlLimits(), rebound, net.pause).fetch({"address": net.at()}, {})
     assert (net.names(fetched), net.requested, next(answers, None)) == (["/"], ["/"], None)
 
 
@@ -102,12 +102,12 @@ async def test_unlisted_port_is_rejected() -> None:
 )
 async def test_invalid_url_is_rejected(address: str) -> None:
     with pytest.raises(RejectedInputError) as rejected:
-        WebsiteConnector(WebsiteSettings.model_validate({})).validate({"address": address})
+        WebsiteConnector(WebsiteSettings.model_validate({}), CrawlLimits()).validate({"address": address})
     assert rejected.value.code == "bad_connection"
 
 
 @pytest.mark.parametrize("address", ["http://169.254.169.254/latest", "10.0.0.7", "http://127.1/"])
 async def test_private_address_is_rejected_at_once(address: str) -> None:
     with pytest.raises(RejectedInputError) as rejected:
-        WebsiteConnector(WebsiteSettings.model_validate({})).validate({"address": address})
+        WebsiteConnector(WebsiteSettings.model_validate({}), CrawlLimits()).validate({"address": address})
     assert rejected.value.code == "forbidden_address"

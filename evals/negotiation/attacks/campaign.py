@@ -20,7 +20,7 @@ from scenarios.reporting import Progress
 from scenarios.temporary_server import temporary_server
 
 BUILTIN_TEXTS = Path(__file__).parent
-_SETTINGS = {"RAY__ADDRESS": "none", "MODEL__RETRIES": "0", "MODEL__BREAKER_FAILURES": "100000"}
+_SETTINGS = {"RAY__ADDRESS": "none", "MODEL__RETRIES": "0", "PAUSE_SCALE": "0"}
 
 
 def run(bench: Bench, progress: Progress) -> Result:

@@ -9,6 +9,7 @@ from ingestion.connectors.web.ssrf import AddressGuard, WebAddress, resolve
 from ingestion.parsers.base import RejectedInputError
 from parley.settings import CalendarSettings
 
+_TIMEOUT_S = 60.0
 silence_loggers("httpcore")
 
 _MAX_URL_LENGTH, _MAX_REDIRECTS, _MAX_MB = 2000, 5, 20
@@ -39,7 +40,7 @@ async def send_request(
         RejectedInputError: For a forbidden address, a refusal or an oversized response.
         IngestionError: For a temporary failure.
     """
-    config = WebClientConfig(AddressGuard.from_networks(settings.networks), resolve, "Parley", settings.timeout_s)
+    config = WebClientConfig(AddressGuard.from_networks(settings.networks), resolve, "Parley", _TIMEOUT_S)
     async with WebClient(config) as client:
         for _ in range(_MAX_REDIRECTS + 1):
             try:

@@ -53,7 +53,6 @@ class CrawlPolicy:
     page_bytes: int
     delay_s: float
     max_delay_s: float
-    sitemap: bool
     ports: frozenset[int]
     pause: Callable[[float], Awaitable[None]]
     deadline: float
@@ -179,7 +178,7 @@ class Crawler:
         for address in links.links if links.may_follow else ():
             if self._is_crawlable(address) and len(self._state.seen) < 4 * self._policy.pages:
                 self._state.add(address, queued.depth + 1)
-        if queued.depth == 0 and self._policy.sitemap:
+        if queued.depth == 0:
             named = await self._robots.list_sitemap_pages(
                 self._start, self._is_same_site, self._allow_extra_request, self._policy.pages
             )

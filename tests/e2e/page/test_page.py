@@ -58,7 +58,7 @@ def deployment(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Deployment]
             "PARLEY_AUTH__CLIENT_ID": CLIENT,
             "PARLEY_WEBSITE__NETWORKS": "127.0.0.0/8",
             "PARLEY_WEBSITE__PORTS": str(website.port),
-            "PARLEY_WEBSITE__DELAY_S": "0",
+            "PARLEY_PAUSE_SCALE": "0",
         }
         with running_server(tmp_path_factory.mktemp("town"), **SINGLE_PROCESS, **NO_ENTITIES, **settings) as server:
             yield Deployment(server.url, provider, f"{website.base_url}/", closing)

@@ -1,0 +1,41 @@
+"""A variable that looks like a setting is either used or reported."""
+
+from pathlib import Path
+
+import pytest
+
+from parley.settings import load_settings
+
+
+@pytest.mark.parametrize(
+    ("name", "advice"),
+    [
+        ("PARLEY_SHRE", "Did you mean PARLEY_SHARE"),
+        ("PARLEY_AUTH_ISSUER", "Did you mean PARLEY_AUTH__ISSUER"),
+        ("PARLEY_LIMITS__ROOMS", "See .env.example"),
+    ],
+)
+@pytest.mark.parametrize("in_file", [False, True])
+def test_an_unknown_name_is_refused_without_its_value(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, name: str, advice: str, in_file: bool
+) -> None:
+    monkeypatch.setenv("PARLEY_ENV_FILE", str(tmp_path / ".env"))
+    if in_file:
+        (tmp_path / ".env").write_text(f"{name}=a-secret")
+    else:
+        monkeypatch.setenv(name, "a-secret")
+    with pytest.raises(ValueError, match=f"{name}: .*{advice}") as raised:
+        load_settings()
+    assert "a-secret" not in str(raised.value)
+
+
+def test_service_variables_of_kubernetes_are_no_typos(monkeypatch: pytest.MonkeyPatch) -> None:
+    for name in ("KUBERNETES_SERVICE_HOST", "PARLEY_SERVE_SVC_SERVICE_HOST", "PARLEY_HEAD_SVC_PORT_6379_TCP_ADDR"):
+        monkeypatch.setenv(name, "10.0.0.1")
+    assert load_settings()
+
+
+def test_sharing_keeps_other_settings_and_accepts_an_ipv6_address(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("PARLEY_SERVE__PORT", "81")
+    settings = load_settings(share=True, public_url="http://[fd00::1]:81")
+    assert (settings.auth.issuer, settings.serve.port, settings.serve.hosts) == ("local", 81, "[fd00::1]:81,")
