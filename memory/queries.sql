@@ -410,15 +410,15 @@ SELECT uid, name, aliases, timezone FROM person
 WHERE %(uids)s::text[] IS NULL OR uid = ANY(%(uids)s)
 ORDER BY uid;
 
--- name: remove_confidence
-DELETE FROM confidence WHERE person = %(person)s AND project = %(project)s;
+-- name: remove_trusted_project
+DELETE FROM trusted_project WHERE person = %(person)s AND project = %(project)s;
 
--- name: add_confidence
-INSERT INTO confidence (person, project, transaction_id) VALUES (%(person)s, %(project)s, %(transaction_id)s)
+-- name: add_trusted_project
+INSERT INTO trusted_project (person, project, transaction_id) VALUES (%(person)s, %(project)s, %(transaction_id)s)
 ON CONFLICT DO NOTHING;
 
--- name: confidences
-SELECT n, project FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (person, n) JOIN confidence USING (person);
+-- name: trusted_projects
+SELECT n, project FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (person, n) JOIN trusted_project USING (person);
 
 -- name: memberships
 SELECT n, project FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (person, n) JOIN project_member USING (person);
@@ -461,7 +461,7 @@ SELECT %(id)s, %(person)s, coalesce(max(place), 0) + 1, %(transaction_id)s FROM 
 ON CONFLICT DO NOTHING;
 
 -- name: leave_project
-WITH withdrawn AS (DELETE FROM confidence WHERE project = %(id)s AND person = %(person)s)
+WITH withdrawn AS (DELETE FROM trusted_project WHERE project = %(id)s AND person = %(person)s)
 DELETE FROM project_member WHERE project = %(id)s AND person = %(person)s;
 
 -- name: planners
@@ -574,14 +574,14 @@ RETURNING u.person;
 SELECT n FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (person, n)
 WHERE person IN (SELECT u.person FROM upload_file f JOIN upload u ON u.id = f.upload WHERE f.state IN ('queued', 'reading'));
 
--- name: file_set_aside
-UPDATE upload_file SET state = 'set_aside', code = %(code)s, reason = %(reason)s
+-- name: fail_file
+UPDATE upload_file SET state = 'failed', code = %(code)s, reason = %(reason)s
 WHERE upload = %(upload)s AND place = %(place)s AND state IN ('queued', 'reading') AND version IS NULL
 RETURNING name, source, attempts;
 
 -- name: file_redriven
 UPDATE upload_file SET state = 'queued', code = NULL, reason = NULL, attempts = 0
-WHERE upload = %(upload)s AND place = %(place)s AND state = 'set_aside';
+WHERE upload = %(upload)s AND place = %(place)s AND state = 'failed';
 
 -- name: files_read
 SELECT f.upload, f.place, u.person, f.version

@@ -276,7 +276,7 @@ class PublishedRound:
             }
         )
         outlasted_failure = verdict.alternative is not None and self._record.tally is None
-        if outlasted_failure or verdict.outcome in ("set_aside", "cancelled"):  # its events may be why it failed
+        if outlasted_failure or verdict.outcome in ("failed", "cancelled"):  # its events may be why it failed
             inputs = TallyInput(self._config, self._config.proposal, {}, (), ())
         else:
             inputs = self._build_tally_input(published)

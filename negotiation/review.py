@@ -158,7 +158,7 @@ def _publish(objections: Sequence[Objection], plan: Plan) -> tuple[PublishedObje
 
 def _find_status(verdict: Verdict, responses: Sequence[TwinResponse]) -> PlanStatus:
     """Use only what the reader sees anyway, so that the status reveals no secret ballot."""
-    if verdict.outcome in ("cancelled", "set_aside", "no_quorum"):
+    if verdict.outcome in ("cancelled", "failed", "no_quorum"):
         return "cancelled" if verdict.outcome == "cancelled" else "failed"
     may_overrule = verdict.certificate.veto_rule and verdict.certificate.veto_rule.limit
     kinds = {each.response for each in responses if not may_overrule}

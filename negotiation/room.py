@@ -80,7 +80,7 @@ class Room:
     async def run(self) -> Verdict:
         """Resume the room from its journal and run it to a verdict.
 
-        An unexpected exception is journalled and raised. Its third occurrence ends the round as `set_aside`.
+        An unexpected exception is journalled and raised. Its third occurrence ends the round as `failed`.
 
         Raises:
             RoomSuspended: The room has to wait for people.
@@ -128,7 +128,7 @@ class Room:
             await self._abort(failure)
 
     async def _abort(self, failure: RoundFailed) -> None:
-        """Record a `set_aside` verdict, without the twins' memories if building those is what fails."""
+        """Record a `failed` verdict, without the twins' memories if building those is what fails."""
         voted = len(self._journal.history.current.sealed_ballots)
         try:
             absences = list(self._journal.history.current.absences.values())
@@ -223,7 +223,7 @@ def _build_aborted_verdict(
         "and was stopped. See the server log, or ask again with fewer issues or options."
     )
     certificate = build_blank_certificate(config, absences, present)
-    return Verdict(outcome="set_aside", winner=None, explanation=explanation, certificate=certificate)
+    return Verdict(outcome="failed", winner=None, explanation=explanation, certificate=certificate)
 
 
 def _build_cancellation(config: RoomConfig) -> Verdict:

@@ -7,13 +7,13 @@ from parley.identity import PersonId
 from parley.records import Value
 
 Outcome = Literal[
-    "decided", "decided_by_few", "tied", "split", "no_opinion", "no_candidates", "all_vetoed", "no_quorum", "set_aside",
+    "decided", "decided_by_few", "tied", "split", "no_opinion", "no_candidates", "all_vetoed", "no_quorum", "failed",
     "cancelled",
 ]  # fmt: skip
 """How a round ended. The first three outcomes have a winner.
 
 `decided_by_few`: fewer than half had an opinion. `tied`: a random tie-break chose the winner. `split`: subgroups take
-different options. `all_vetoed`: no option is feasible. `set_aside`: the room stopped after server errors.
+different options. `all_vetoed`: no option is feasible. `failed`: the room stopped after server errors.
 """
 
 

@@ -136,7 +136,7 @@ class Conversation:
         return GoldenFactResult(
             fact=fact,
             recalled=any(map(fact.matches, passages)),
-            told=is_answer and any(map(fact.matches, [reply.text, *(each.quote for each in reply.evidence)])),
+            answered=is_answer and any(map(fact.matches, [reply.text, *(each.quote for each in reply.evidence)])),
             answer=reply.text,
             abstained=not (is_answer and any(each.whose == "own" for each in reply.evidence)),
         )
@@ -242,7 +242,7 @@ def _find_newly_confidential(
     return [
         entry
         for entry in fold.profile.current
-        if entry.confided and entry.stated_at in previous and entry.id not in known
+        if entry.confidential and entry.stated_at in previous and entry.id not in known
     ]
 
 

@@ -145,7 +145,7 @@ class _View:
             source_file=entry.source_file,
             span=entry.span,
             private=entry.private,
-            confided=entry.confided,
+            confidential=entry.confidential,
             private_about=entry.private_about,
             about_person=entry.about_person,
         )

@@ -98,7 +98,7 @@ def _change_statement(statement: Statement, change: Change, at: datetime) -> Sta
             quote = value.describe() if statement.origin == "form" else statement.quote
             return statement.model_copy(update={"value": value, "quote": quote})
         case _:
-            return statement.model_copy(update=dict.fromkeys(("private", "confided"), change == "private"))
+            return statement.model_copy(update=dict.fromkeys(("private", "confidential"), change == "private"))
 
 
 def _change_decision(decision: Decision, change: Change, at: datetime) -> Decision:

@@ -93,7 +93,7 @@ class DisclosurePolicy:
         after it: "My knee has healed" still ends "No stairs".
         """
         unused = {entry.id for entry in self.unused}
-        confidential = {entry.id for entry in self.unused if entry.private and entry.confided}
+        confidential = {entry.id for entry in self.unused if entry.private and entry.confidential}
         profile = (
             drop_credential_entries(self._fold.build_profile_without(confidential)) if confidential else self._whole
         )
@@ -265,7 +265,7 @@ def build_consent_drafts(fold: ProfileFold, change: DisclosureChange, key: str, 
 
 def _counts_although_private(entry: ProfileEntry) -> bool:
     """Absences always count, as appointments do. Other constraints count unless the person asked for secrecy."""
-    return entry.value.is_hard and (isinstance(entry.value, Availability) or not entry.confided)
+    return entry.value.is_hard and (isinstance(entry.value, Availability) or not entry.confidential)
 
 
 def _shows_in_scores(entry: ProfileEntry) -> bool:

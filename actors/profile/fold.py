@@ -393,11 +393,11 @@ class ProfileFold:
 
     def _is_confidential(self, entry_id: str) -> bool:
         statement = self.statements.get(entry_id)
-        return statement is not None and statement.private and statement.confided
+        return statement is not None and statement.private and statement.confidential
 
     def _make_confidential(self, entry_id: str) -> None:
         if statement := self.statements.get(entry_id):
-            self.state.statements[entry_id] = statement.model_copy(update={"private": True, "confided": True})
+            self.state.statements[entry_id] = statement.model_copy(update={"private": True, "confidential": True})
             self._revoke_consent(entry_id)
 
     def _revoke_consent(self, entry_id: str) -> None:

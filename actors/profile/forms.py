@@ -47,7 +47,7 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
     target = find_entry(fold.profile, form.replaces) if form.replaces else None
     statements = list(form.statements)
     if target and target.private and not form.makes_public:
-        privacy = target.model_dump(include={"private", "confided", "private_about"})
+        privacy = target.model_dump(include={"private", "confidential", "private_about"})
         statements = [statement.model_copy(update=privacy) for statement in statements]
     saved = {entry.id: fold.statements[entry.id] for entry in fold.profile.current if entry.origin == "form"}
     ids = {_identify(statement): entry_id for entry_id, statement in saved.items()}

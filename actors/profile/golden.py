@@ -24,19 +24,23 @@ class GoldenFactResult(Value):
 
     Attributes:
         recalled: Retrieval found it in files or messages, without the profile.
-        told: The answer states or cites it.
+        answered: The answer states or cites it.
     """
 
     fact: GoldenFact
     recalled: bool
-    told: bool
+    answered: bool
     answer: str
     abstained: bool = Field(description="The answer cites none of the person's own words.")
 
     @property
     def graded(self) -> "GoldenFactResult":
         """The result with both flags meaning "correct". An ended fact is correct if it was not stated."""
-        return self.model_copy(update={"recalled": not self.told, "told": not self.told}) if self.fact.ended else self
+        return (
+            self.model_copy(update={"recalled": not self.answered, "answered": not self.answered})
+            if self.fact.ended
+            else self
+        )
 
 
 _QUESTIONS = {

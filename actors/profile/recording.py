@@ -131,9 +131,9 @@ def _inherit_privacy(statement: Statement, known: Sequence[ProfileEntry]) -> Sta
     replaced = [entry for entry in known if entry.private and entry.value.key in statement.supersedes]
     if not replaced:
         return statement
-    confided = statement.confided or any(entry.confided for entry in replaced)
+    confidential = statement.confidential or any(entry.confidential for entry in replaced)
     topic = statement.private_about or replaced[0].private_about
-    return statement.model_copy(update={"private": True, "confided": confided, "private_about": topic})
+    return statement.model_copy(update={"private": True, "confidential": confidential, "private_about": topic})
 
 
 def _was_ended_by(old: ProfileEntry, new: ProfileEntry) -> bool:

@@ -107,8 +107,8 @@ def derive_tuning(ratings: Iterable[Rating]) -> Manner:
     """
     tuning = Manner()
     for rating in ratings:
-        if rating.wish is not None:
-            tuning = _shift_manner(tuning, _REQUESTED_CHANGES[rating.wish], 1)
+        if rating.style_change is not None:
+            tuning = _shift_manner(tuning, _REQUESTED_CHANGES[rating.style_change], 1)
         elif rating.rewrite is not None:
             tuning = _shift_manner(
                 tuning, _shift_manner(measure_manner(rating.rewrite), rating.manner, -1), _TRAIT_THRESHOLD

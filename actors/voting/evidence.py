@@ -244,7 +244,7 @@ class _VisibleText:
         data = memory.metadata
         if data.get("deferred") and not self._for_owner and (self._is_importing or self._has_private_entry(memory)):
             return False
-        is_text = data["source"] in ("document", "context") or (self._for_owner and data["domain"] == "talk")
+        is_text = data["source"] in ("document", "context") or (self._for_owner and data["domain"] == "chat")
         return is_text and not data.get("calendar") and data["journal_id"] not in self._forgotten
 
     def _has_private_entry(self, memory: Memory) -> bool:

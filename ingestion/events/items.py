@@ -281,7 +281,9 @@ def build_item_id(item: Item) -> str:
 
 def _apply_secrecy_request(statement: Statement) -> Statement:
     """Hide a statement from others. Whether it still counts in decisions is left to the LLM, if one read it."""
-    return statement.model_copy(update={"private": True, "confided": statement.confided or statement.origin != "llm"})
+    return statement.model_copy(
+        update={"private": True, "confidential": statement.confidential or statement.origin != "llm"}
+    )
 
 
 def _get_document_time(document: ParsedDocument, upload: UploadContext) -> datetime:

@@ -165,7 +165,7 @@ class GroundedBatch:
         if since and last_day and last_day < since:
             self.rejected["invalid_date"] += 1
             since = last_day = None
-        confided = claim.private is True or has_credentials(evidence.text) or has_credentials(value.key)
+        confidential = claim.private is True or has_credentials(evidence.text) or has_credentials(value.key)
         privacy = False if claim.private == "people" else claim.private
         statement = Statement(
             value=value,
@@ -175,8 +175,8 @@ class GroundedBatch:
             dated_by="header" if written else source.dated_by,
             valid_from=since or min(stated_at, last_day or stated_at),
             valid_until=last_day + timedelta(days=1) if last_day else None,
-            private=confided or bool(privacy),
-            confided=confided,
+            private=confidential or bool(privacy),
+            confidential=confidential,
             private_about=privacy if isinstance(privacy, str) else None,
             about_person=claim.private == "people",
         )

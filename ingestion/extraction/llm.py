@@ -232,7 +232,7 @@ def _render_request(segments: Sequence[Segment], author: Author, known: Sequence
 def _render_entry(number: int, entry: Statement, zone: ZoneInfo) -> str:
     day = "undated" if entry.dated_by == "upload" else f"{entry.stated_at.astimezone(zone):%Y-%m-%d}"
     ends = f", ends {entry.valid_until.astimezone(zone):%Y-%m-%d}" if entry.valid_until else ""
-    secret = ", secret" if entry.private and entry.confided else ""
+    secret = ", secret" if entry.private and entry.confidential else ""
     return f"\n{number}. ({day}{ends}{secret}) {' '.join(entry.value.describe(zone.key).split())}"
 
 

@@ -32,8 +32,8 @@ WHERE u.id = %(upload)s AND EXISTS (SELECT FROM import_backlog b WHERE b.person 
 SELECT f.upload, f.place, f.name, f.sha256, f.source, u.project, u.uploaded_at, f.transaction_id, 0, b.tier
 FROM (SELECT DISTINCT upload, place, tier FROM import_backlog WHERE person = %(person)s AND outcome IS NULL) b
 JOIN upload_file f USING (upload, place) JOIN upload u ON u.id = f.upload
-WHERE b.tier = 'recent' OR f.version IS NOT NULL OR f.state = 'set_aside'
-ORDER BY f.state = 'set_aside', array_position(ARRAY['recent', 'ranking', 'likely', 'rest'], b.tier), f.until DESC, f.number
+WHERE b.tier = 'recent' OR f.version IS NOT NULL OR f.state = 'failed'
+ORDER BY f.state = 'failed', array_position(ARRAY['recent', 'ranking', 'likely', 'rest'], b.tier), f.until DESC, f.number
 LIMIT 1;
 
 -- name: backlog_batch

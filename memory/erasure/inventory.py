@@ -40,7 +40,7 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "dead_letter": PersonalRows(),
     "source_connection": PersonalRows(secrets=("secret", "cursor")),
     "names_found": PersonalRows(exported=False),
-    "confidence": PersonalRows(),
+    "trusted_project": PersonalRows(),
     "invitation": PersonalRows(),
     "invitation_link": PersonalRows(secrets=("secret",)),
     "browser_session": PersonalRows(secrets=("id",)),

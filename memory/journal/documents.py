@@ -77,7 +77,7 @@ class DocumentStore:
         rows: list[dict[str, Any]] = [
             shared
             | {"place": place, "name": file.name, "sha256": sha256, "media_type": file.media_type}
-            | {"size": size, "state": "set_aside" if file.code else "queued"}
+            | {"size": size, "state": "failed" if file.code else "queued"}
             | {"code": file.code, "reason": file.reason, "own": file.own}
             for place, (file, (sha256, size)) in enumerate((file, file.stored) for file in files if file.stored)
         ]
@@ -197,7 +197,7 @@ class DocumentStore:
 
         async def work(connection: Connection) -> bool:
             values = {**where, "code": code, "reason": _sanitise_reason(reason)}
-            row = await (await connection.execute(SQL["file_set_aside"], values)).fetchone()
+            row = await (await connection.execute(SQL["fail_file"], values)).fetchone()
             if row is None:
                 return False
             name, source, attempts = row

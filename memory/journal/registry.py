@@ -83,12 +83,14 @@ class Registry:
         Raises:
             RequestError: 404 for an unknown person or project.
         """
-        statement = "add_confidence" if trusted else "remove_confidence"
+        statement = "add_trusted_project" if trusted else "remove_trusted_project"
         await self._postgres.execute(statement, person=person, project=project, transaction_id=transaction_id)
 
     async def get_trusted_projects(self, person: str) -> frozenset[str]:
         """Return the projects whose rooms may use the person's confidential entries."""
-        return frozenset(project for (project,) in await self._postgres.fetch_batched("confidences", person=person))
+        return frozenset(
+            project for (project,) in await self._postgres.fetch_batched("trusted_projects", person=person)
+        )
 
     async def put_project(self, project: Project, transaction_id: str) -> None:
         """Create or replace a project and its members, without invitations.

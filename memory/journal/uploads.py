@@ -12,7 +12,7 @@ from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId
 from parley.records import Value
 
-FileState = Literal["queued", "reading", "ingested", "set_aside"]
+FileState = Literal["queued", "reading", "ingested", "failed"]
 
 READ_FILE_TASK = "read_file"
 """The task that reads one file. Its arguments are `upload` and `place`."""

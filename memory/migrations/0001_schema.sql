@@ -127,7 +127,7 @@ CREATE TABLE upload_file (
     sha256         text NOT NULL,
     media_type     text NOT NULL,
     size           bigint NOT NULL,
-    state          text NOT NULL CHECK (state IN ('queued', 'reading', 'ingested', 'set_aside')),
+    state          text NOT NULL CHECK (state IN ('queued', 'reading', 'ingested', 'failed')),
     code           text,
     reason         text,
     attempts       int NOT NULL DEFAULT 0,
@@ -221,7 +221,7 @@ CREATE TABLE names_found (
 );
 
 -- The projects whose rooms may use a person's confidential entries.
-CREATE TABLE confidence (
+CREATE TABLE trusted_project (
     person         text NOT NULL REFERENCES person (uid),
     project        text NOT NULL REFERENCES project (id),
     transaction_id text NOT NULL,

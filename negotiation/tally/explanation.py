@@ -28,7 +28,7 @@ HEADLINES: dict[Outcome, str] = {
     "no_candidates": "Nothing was decided: there was nothing to decide between",
     "all_vetoed": "Nothing was decided: there is no option that everybody can accept",
     "no_quorum": "Nothing was decided: too few people voted",
-    "set_aside": "Nothing was decided: the room stopped after repeated errors",
+    "failed": "Nothing was decided: the room stopped after repeated errors",
     "cancelled": "The room was cancelled",
 }
 _CONTEXT_PENDING = "The project's context may rule it out; whoever asked can confirm it."

@@ -33,7 +33,7 @@ _NEXT_STEPS: dict[Outcome, str] = {
     "no_candidates": "Add options to the question, or answer the room's questions.",
     "all_vetoed": "Ask again with other options, or once a limit has changed.",
     "no_quorum": "The room will recount when more people vote.",
-    "set_aside": "See the server log, or ask again with fewer issues or options.",
+    "failed": "See the server log, or ask again with fewer issues or options.",
 }
 
 

@@ -545,8 +545,8 @@ class FileStatus(Model):
     """The ingestion status of one file."""
 
     name: str
-    state: Literal["queued", "reading", "ingested", "set_aside", "seen"]
-    """`set_aside`: ingestion failed. `seen`: parsed by a dry run."""
+    state: Literal["queued", "reading", "ingested", "failed", "seen"]
+    """`failed`: ingestion failed. `seen`: parsed by a dry run."""
     code: str | None = None
     """Machine-readable cause of the failure."""
     reason: str | None = None
@@ -1553,7 +1553,7 @@ class RoomSummary(Model):
             "no_candidates",
             "all_vetoed",
             "no_quorum",
-            "set_aside",
+            "failed",
             "cancelled",
         ]
         | None
@@ -1577,7 +1577,7 @@ class RoundSummary(Model):
         "no_candidates",
         "all_vetoed",
         "no_quorum",
-        "set_aside",
+        "failed",
         "cancelled",
     ]
     winner: str | None
@@ -1625,7 +1625,7 @@ class SourceCounts(Model):
     queued: int = 0
     reading: int = 0
     ingested: int = 0
-    set_aside: int = 0
+    failed: int = 0
     items: int
     done: int
 

@@ -34,7 +34,7 @@ class Statement(Value):
         source_file: The name of the file that the quote is in.
         span: The position of the quote in that file.
         private: It is never named to anybody else.
-        confided: If `private`: the person asked for confidentiality, as opposed to the topic being sensitive.
+        confidential: If `private`: the person asked for confidentiality, as opposed to the topic being sensitive.
         private_about: The sensitive topic.
         about_person: It says what they think of somebody. None unless an LLM judged that.
     """
@@ -51,7 +51,7 @@ class Statement(Value):
     source_file: str | None = None
     span: Span | None = None
     private: bool = False
-    confided: bool = False
+    confidential: bool = False
     private_about: PrivateMatter | None = None
     about_person: bool | None = None
 

@@ -23,7 +23,7 @@ class Rating(Value):
         manner: The measured style of the answer.
         content: The rating of its content, from 1 to 5.
         voice: The rating of its style, from 1 to 5.
-        wish: The requested change of style.
+        style_change: The requested change of style.
         rewrite: How the person would have put it.
     """
 
@@ -31,5 +31,5 @@ class Rating(Value):
     manner: Manner
     content: int | None = None
     voice: int | None = None
-    wish: VoiceRequest | None = None
+    style_change: VoiceRequest | None = None
     rewrite: str | None = None

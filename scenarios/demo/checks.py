@@ -27,7 +27,7 @@ def _check_uploads(expect: Expectation, record: RunRecord) -> DemoCheck:
     failures = [
         f"{upload.file.name} of {record.get_name(upload.person)}: {upload.file.reason or upload.file.state}"
         for upload in record.uploads
-        if (upload.file.state == "ingested") == (upload.file.name in expect.set_aside)
+        if (upload.file.state == "ingested") == (upload.file.name in expect.failed)
     ]
     return DemoCheck(
         promise="every file is ingested",

@@ -23,7 +23,7 @@ class ResponseSubset(Value):
 
 
 class FileState(ResponseSubset):
-    """An uploaded file. `state` is queued, reading, ingested or set_aside (failed, with a reason)."""
+    """An uploaded file. `state` is queued, reading, ingested or failed (failed, with a reason)."""
 
     name: str
     state: str
@@ -33,7 +33,7 @@ class FileState(ResponseSubset):
     @property
     def is_finished(self) -> bool:
         """Whether the file has been ingested or has failed."""
-        return self.state in ("ingested", "set_aside")
+        return self.state in ("ingested", "failed")
 
 
 class CitedEvidence(ResponseSubset):

@@ -75,7 +75,7 @@ class Expectation(Value):
     assigned: dict[str, PersonId] = Field(default_factory=dict)
     never_chosen: tuple[str, ...] = ()
     differs_from_poll: bool = False
-    set_aside: tuple[str, ...] = ()  # names of files that are expected to fail
+    failed: tuple[str, ...] = ()  # names of files that are expected to fail
 
 
 class Story(Value):

@@ -86,13 +86,13 @@ def selftest(
         (
             result.fact.question,
             f"no longer: {result.fact.said}" if result.fact.ended else result.fact.said,
-            *("yes" if passed else "NO" for passed in (result.recalled, result.told)),
+            *("yes" if passed else "NO" for passed in (result.recalled, result.answered)),
             result.answer,
         )
         for result in results
     ]
     recall = sum(result.recalled for result in results) / len(results)
-    answered = sum(result.told for result in results) / len(results)
+    answered = sum(result.answered for result in results) / len(results)
     report(
         as_json,
         {"recall": recall, "answered": answered, "results": results},

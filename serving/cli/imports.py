@@ -68,7 +68,7 @@ def status(person: Person, url: Url = None, as_json: Json = False) -> None:
     with open_client(url) as client:
         progress = client.get_ingestion_status(person)
     rows = [
-        (source, n.files, n.queued, n.reading, n.ingested, n.set_aside, f"{n.done:,} of {n.items:,}")
+        (source, n.files, n.queued, n.reading, n.ingested, n.failed, f"{n.done:,} of {n.items:,}")
         for source, n in progress.sources.items()
     ]
     lines: list[str] = []

@@ -63,7 +63,7 @@ class FileImport:
             task = progress.add_task("Processing", total=len(uploads) if len(files) > 1 else None)  # it counts files
             for index, upload in enumerate(uploads):
                 while not (status := self.client.get_upload(upload)).done:
-                    finished = sum(file.state in ("ingested", "set_aside") for file in status.files)
+                    finished = sum(file.state in ("ingested", "failed") for file in status.files)
                     description = _describe_progress(status.files)
                     progress.update(
                         task, completed=index + finished / (len(status.files) or 1), description=description
@@ -74,15 +74,15 @@ class FileImport:
     @property
     def succeeded(self) -> bool:
         """False if a file failed, or came with a warning and contains nothing that the person wrote."""
-        return not any(file.state == "set_aside" or (file.warning and not file.owned) for file in self.files)
+        return not any(file.state == "failed" or (file.warning and not file.owned) for file in self.files)
 
     def describe(self) -> Iterator[str | Table]:
         """Yield a table of the parsed files, then failures, warnings and a summary line."""
-        parsed = [file for file in self.files if file.state != "set_aside"]
+        parsed = [file for file in self.files if file.state != "failed"]
         if parsed:
             yield build_table(["File", "Source", "Items", "Own items", "From", "To"], map(_format_row, parsed))
         for file in self.files:
-            if file.state == "set_aside":
+            if file.state == "failed":
                 yield f"failed: {file.name} ({file.code}): {file.reason}"
             if file.warning:
                 yield f"warning: {file.name}: {file.warning}"
@@ -138,7 +138,7 @@ class FileImport:
             code, reason = "refused", f"{error.detail} {error.what_to_do}".strip()
         else:
             code, reason = "unreadable", f"{error.strerror or type(error).__name__}."
-        self.files.append(models.FileStatus(name=name, state="set_aside", code=code, reason=reason))
+        self.files.append(models.FileStatus(name=name, state="failed", code=code, reason=reason))
 
 
 def _describe_progress(files: Sequence[models.FileStatus]) -> str:

@@ -107,7 +107,7 @@ class ExportImporter:
         documents, stored = self._adapters.documents, list[NewFile]()
         for file in upload.files:
             data = await asyncio.to_thread(self._read_member, file.path)
-            code, reason = (file.code, file.reason) if file.state == "set_aside" else (None, None)
+            code, reason = (file.code, file.reason) if file.state == "failed" else (None, None)
             stored.append(await documents.store_file(NewFile(file.name, file.media_type, data, code, reason, file.own)))
             if file.text and not await documents.references.filter_referenced(
                 [file.sha256]

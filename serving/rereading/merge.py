@@ -51,7 +51,7 @@ class StatementMerger:
         return statement.model_copy(
             update={
                 "private": bool(private),
-                "confided": any(each.confided for each in private),
+                "confidential": any(each.confidential for each in private),
                 "private_about": next((each.private_about for each in private if each.private_about), None),
                 "supersedes": tuple(key for key in statement.supersedes if key not in self._keys),
             }
@@ -59,7 +59,7 @@ class StatementMerger:
 
 
 def _is_same(one: Statement, other: Statement) -> bool:
-    fields = {"value", "valid_from", "valid_until", "supersedes", "private", "confided", "about_person"}
+    fields = {"value", "valid_from", "valid_until", "supersedes", "private", "confidential", "about_person"}
     return spans_overlap(one.span, other.span) and one.model_dump(include=fields) == other.model_dump(include=fields)
 
 

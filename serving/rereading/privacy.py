@@ -13,8 +13,8 @@ from parley.profile.entries import Statement
 def apply_private_marks(statement: Statement, fold: ProfileFold) -> Statement:
     """Make a statement private if it repeats an entry that the person has made private."""
     corrected = (fold.statements[id] for id in fold.state.corrected if id in fold.statements)
-    if any(each.private and each.confided and is_repetition(each, statement) for each in corrected):
-        return statement.model_copy(update={"private": True, "confided": True})
+    if any(each.private and each.confidential and is_repetition(each, statement) for each in corrected):
+        return statement.model_copy(update={"private": True, "confidential": True})
     return statement
 
 
@@ -29,7 +29,7 @@ def hide_successors(found: Sequence[Statement], fold: ProfileFold, now: datetime
 
 def _reveals(later: Statement, secret: Statement) -> bool:
     """An LLM links a statement to its successor only by ending it then, which is too vague to hide a constraint."""
-    if later.stated_at < secret.stated_at or not (secret.confided or later.is_ending):
+    if later.stated_at < secret.stated_at or not (secret.confidential or later.is_ending):
         return False
     if secret.value.key in (later.value.key, *later.supersedes):
         return later.is_ending or contradicts(later, secret)

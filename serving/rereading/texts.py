@@ -60,7 +60,7 @@ class StoredText:
         return statement.replace(
             span=Span(document=stored.sha256, start=start, end=end),
             private=statement.private or stored.private,
-            confided=statement.confided or stored.confidential,
+            confidential=statement.confidential or stored.confidential,
         )
 
 

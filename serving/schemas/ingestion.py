@@ -34,8 +34,8 @@ class FileStatus(Schema):
     """The ingestion status of one file."""
 
     name: str
-    state: Literal["queued", "reading", "ingested", "set_aside", "seen"] = Field(
-        description="`set_aside`: ingestion failed. `seen`: parsed by a dry run."
+    state: Literal["queued", "reading", "ingested", "failed", "seen"] = Field(
+        description="`failed`: ingestion failed. `seen`: parsed by a dry run."
     )
     code: str | None = Field(None, description="Machine-readable cause of the failure.")
     reason: str | None = Field(None, description="Why ingestion failed, and what to do.")
@@ -65,7 +65,7 @@ class SourceCounts(Schema):
     queued: int = 0
     reading: int = 0
     ingested: int = 0
-    set_aside: int = 0
+    failed: int = 0
     items: int
     done: int
 

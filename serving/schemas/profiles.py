@@ -124,25 +124,25 @@ class CorrectionOut(Schema):
 class RatingIn(Schema):
     """Ratings of an answer from 1 to 5: `content` for accuracy, `voice` for sounding like the person.
 
-    `wish` requests a change of style. A later rating of the same answer replaces the earlier one.
+    `style_change` requests a change of style. A later rating of the same answer replaces the earlier one.
     """
 
     model_config = ConfigDict(
         json_schema_extra={
-            "examples": [{"session_id": "s1", "message_id": "m1", "content": 5, "voice": 2, "wish": "shorter"}]
+            "examples": [{"session_id": "s1", "message_id": "m1", "content": 5, "voice": 2, "style_change": "shorter"}]
         }
     )
     session_id: SessionId
     message_id: SessionId
     content: Stars | None = None
     voice: Stars | None = None
-    wish: VoiceRequest | None = None
+    style_change: VoiceRequest | None = None
     rewrite: ShortText | None = Field(None, description="How the person would have worded it.")
 
     @model_validator(mode="after")
     def _require_any(self) -> Self:
-        if not (self.content or self.voice or self.wish or self.rewrite):
-            raise ValueError("give content, voice, wish or rewrite")
+        if not (self.content or self.voice or self.style_change or self.rewrite):
+            raise ValueError("give content, voice, style_change or rewrite")
         return self
 
 

@@ -80,7 +80,7 @@ async def _preview_part(replica: Replica, person: Person, part: UnpackedFile) ->
             raise part.error
         source, contents = await preview_upload(replica.settings, person, part.name, part.data)
     except RejectedInputError as error:
-        result = {"state": "set_aside", "code": error.code, "reason": describe_rejection(error)}
+        result = {"state": "failed", "code": error.code, "reason": describe_rejection(error)}
     else:
         result = {"state": "seen", "source": source, **contents.model_dump()}
     return FileStatus.model_validate({"name": part.name, **result})
@@ -90,7 +90,7 @@ async def _preview_part(replica: Replica, person: Person, part: UnpackedFile) ->
 async def get_upload(replica: Replica, access: Access, id: str) -> UploadStatus:
     """Get the status of each file. Once a file is `ingested`, answers take it into account."""
     status = await replica.adapters.documents.get_upload(id)
-    done = all(file.state in ("ingested", "set_aside") for file in status.files)
+    done = all(file.state in ("ingested", "failed") for file in status.files)
     counts = {} if done else await BacklogStore(replica.adapters.postgres).count(id)
     files = [
         FileStatus(

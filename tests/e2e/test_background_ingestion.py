@@ -37,7 +37,7 @@ def test_watched_files_are_ingested_for_the_folders_owner(ingestion_env: Ingesti
     )
     wait_for(lambda: client.list_preferences(uid) == ["like figs", "like plums"], "the changed file is read")
     result = client.http.get(f"/people/{uid}/ingestion").json()
-    assert sum(each["set_aside"] for each in result["sources"].values()) == 1
+    assert sum(each["failed"] for each in result["sources"].values()) == 1
 
 
 def get_connection(client: ApiClient, uid: str) -> dict[str, Any]:

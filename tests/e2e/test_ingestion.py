@@ -115,7 +115,7 @@ def test_progress_is_reported_by_source(client: ApiClient) -> None:
     done = {name: (each["ingested"], each["items"], each["done"]) for name, each in output["sources"].items()}
     assert done["whatsapp"] == (1, 12, 12)
     assert done["telegram"] == (1, 5, 5)
-    assert sum(each["set_aside"] for each in output["sources"].values()) == 1
+    assert sum(each["failed"] for each in output["sources"].values()) == 1
     assert sum(each["files"] for each in output["sources"].values()) == 4
     assert_problem(client.http.get("/people/nobody-here/ingestion"), 404)
     queue = client.http.get("/ingestion").json()
@@ -135,7 +135,7 @@ def test_chat_with_unknown_speaker_is_redriven_after_adding_an_alias(
         chat=len(by),
     )
     [file] = client.wait_for_upload(assert_accepted(client.post_upload(uid, {"result.json": chat}))["upload_id"])
-    assert (file["state"], file["code"]) == ("set_aside", "unknown_speaker")
+    assert (file["state"], file["code"]) == ("failed", "unknown_speaker")
     assert "Ben, Stormchaser" in file["reason"] and f"PUT /people/{uid}" in file["reason"]
     [letter] = client.http.get("/dead-letters", params={"person": uid}).json()
     assert (letter["person"], letter["name"], letter["code"]) == (uid, "result.json", "unknown_speaker")

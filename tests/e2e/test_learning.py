@@ -98,7 +98,7 @@ def test_stronger_raises_a_score_and_a_rating_tunes_the_voice(client: ApiClient)
     assert correct(client, ana, "pizza", "stronger")["entry"]["confidence"] == 1
     assert scores(recommend(client, ana))["Pizza"] > before
     ids = {"session_id": "rated", "message_id": "m"}
-    rating = ids | {"content": 5, "voice": 2, "wish": "more_formal"}
+    rating = ids | {"content": 5, "voice": 2, "style_change": "more_formal"}
     assert_problem(client.http.post(f"/twin/{ana}/ratings", json=rating), 404)
     assert "I don't like olives" in client.ask(ana, "What do you dislike?", **ids)["answer"]
     for _ in range(2):
@@ -202,6 +202,6 @@ def test_feedback_through_the_python_client(client: ApiClient) -> None:
         choice = api.choose(api.recommend(person=ana, context="Dinner", options=[*DINNERS]).id, option="Sushi")
         assert api.correct_entry(ana, choice.id, change="private").entry.private
         api.correct_entry(ana, choice.id, change="not_me")
-        assert api.rate_answer(ana, session_id="s", message_id="m", voice=1, wish="shorter").manner.length == -1
+        assert api.rate_answer(ana, session_id="s", message_id="m", voice=1, style_change="shorter").manner.length == -1
         api.answer_twin(ana, api.list_twin_questions(ana).questions[0].id, words="I am allergic to sesame.")
         assert {each.description for each in api.get_profile(ana).entries} == {"Likes pizza", "Allergic to sesame"}

@@ -314,7 +314,7 @@ def test_choices_ratings_and_corrections_reach_the_prompt(client: ApiClient, end
     asked = {"person": ana, "context": "Dinner", "options": ["Ramen", "Tacos"]}
     data = client.http.post("/recommendations/generate", json=asked).json()
     client.http.post(f"/recommendations/{data['id']}/choice", json={"option": "Ramen"}).raise_for_status()
-    rating = {"session_id": "before", "message_id": "m", "voice": 1, "wish": "shorter"}
+    rating = {"session_id": "before", "message_id": "m", "voice": 1, "style_change": "shorter"}
     client.http.post(f"/twin/{ana}/ratings", json=rating).raise_for_status()
     (entry,) = (each["id"] for each in client.profile(ana)["entries"] if summarise_entry(each).endswith("sushi"))
     client.http.patch(f"/twin/{ana}/profile/{entry}", json={"change": "not_me"}).raise_for_status()

@@ -71,10 +71,10 @@ def test_bad_files_do_not_stop_a_batch(client: ApiClient) -> None:
         for each in client.wait_for_upload(assert_accepted(client.post_upload(uid, files))["upload_id"])
     }
     assert {name: each["state"] for name, each in found.items()} == {
-        "photo.psd": "set_aside",
-        "locked.pdf": "set_aside",
-        "torn.ics": "set_aside",
-        "torn.pdf": "set_aside",
+        "photo.psd": "failed",
+        "locked.pdf": "failed",
+        "torn.ics": "failed",
+        "torn.pdf": "failed",
         "good.txt": "ingested",
     }
     assert found["locked.pdf"]["code"] == "encrypted"
@@ -170,7 +170,7 @@ def test_dry_run_reports_without_storing(client: ApiClient) -> None:
     hers, theirs = response.json()["files"]
     assert (hers["state"], hers["source"], hers["found"], hers["owned"]) == ("seen", "whatsapp", 2, 1)
     assert (hers["since"][:10], hers["until"][:10]) == ("2026-05-12", "2026-05-14")
-    assert (theirs["state"], theirs["code"]) == ("set_aside", "unknown_speaker")
+    assert (theirs["state"], theirs["code"]) == ("failed", "unknown_speaker")
     assert client.http.get(f"/people/{uid}/ingestion").json()["sources"] == {}
     assert client.profile(uid)["stats"]["documents"] == 0
 

@@ -178,13 +178,13 @@ async def test_dead_lettered_file_does_not_block_others(documents: DocumentStore
     await documents.dead_letter_file(await start_file(documents, id), "INGESTION_ERROR", "not a PDF: \x00 at byte 3")
     assert (await start_file(documents, id, 1)).name == "good.md"
     bad = (await documents.get_upload(id)).files[0]
-    assert (bad.state, bad.code, bad.reason) == ("set_aside", "INGESTION_ERROR", "not a PDF:  at byte 3")
+    assert (bad.state, bad.code, bad.reason) == ("failed", "INGESTION_ERROR", "not a PDF:  at byte 3")
 
 
 async def test_rejected_file_has_no_job_or_document(documents: DocumentStore, postgres: Postgres) -> None:
     rejected = NewFile("x.exe", "application/octet-stream", b"MZ", "INGESTION_ERROR", "only PDF, Markdown, text, iCal")
     id = await documents.create_upload(upload([rejected], person="otis"))
-    assert (await documents.get_upload(id)).files[0].state == "set_aside"
+    assert (await documents.get_upload(id)).files[0].state == "failed"
     assert await list_queued_jobs(postgres, id) == []
     assert "x.exe" not in [document.name for document in await documents.list_documents("otis")]
 

@@ -45,5 +45,5 @@ async def test_failing_setup_is_retried_then_aborted(
     assert address not in await adapters.leases.list_abandoned("room/", 0)
     episodes = await adapters.journal.read(address)
     state = RoomView(episodes).build_state()
-    assert state.verdict is not None and state.verdict.outcome == "set_aside" and cause in state.verdict.explanation
+    assert state.verdict is not None and state.verdict.outcome == "failed" and cause in state.verdict.explanation
     assert (state.question, state.config_hash) == ("Which one?", opening.payload["hash"])

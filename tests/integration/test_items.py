@@ -122,7 +122,7 @@ async def test_edit_supersedes_profile_memories_and_graph(harness: TwinHarness) 
 async def test_chat_without_the_user_is_dead_lettered(harness: TwinHarness) -> None:
     uid = await harness.person("rosa")
     status = await harness.upload(uid, "r.json", telegram(message(1, "Ben", "I love sushi."), message(2, "Carl", "No")))
-    assert (status.state, status.code) == ("set_aside", "unknown_speaker")
+    assert (status.state, status.code) == ("failed", "unknown_speaker")
     assert status.reason is not None and "Ben, Carl" in status.reason and "PUT /people/rosa" in status.reason
     assert await harness.adapters.journal.head(twin_address(uid)) == 0
     (letter,) = await harness.adapters.documents.list_dead_letters(uid)
@@ -216,7 +216,7 @@ async def test_alias_resolves_ambiguous_first_name(harness: TwinHarness) -> None
     await harness.adapters.registry.put_person(xenia, new_transaction())
     chat = telegram(message(1, "Xenia", "I love sushi."), message(2, "~Xenia 😊", "I hate ramen."), name="Two")
     status = await harness.upload("xenia", "two.json", chat)
-    assert (status.state, status.code) == ("set_aside", "unknown_speaker")
+    assert (status.state, status.code) == ("failed", "unknown_speaker")
     assert status.reason is not None and "Xenia, ~Xenia 😊" in status.reason and "PUT /people/xenia" in status.reason
     await harness.adapters.registry.put_person(xenia.model_copy(update={"aliases": ("Xenia",)}), new_transaction())
     await harness.upload("xenia", "two again.json", chat)

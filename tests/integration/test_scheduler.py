@@ -130,7 +130,7 @@ async def test_unreadable_file_is_rejected_once(
     watcher = make_watcher(adapters)
     assert (await watcher.scan(), await watcher.scan()) == (4, 0)
     assert (await list_documents(adapters, ana), await list_documents(adapters, zoe)) == (["a.md", "z.md"], ["b.md"])
-    assert await count_files(adapters, ana) == {"queued": 2, "set_aside": 1}
+    assert await count_files(adapters, ana) == {"queued": 2, "failed": 1}
     assert [record.message for record in caplog.records if record.name == "serving.workers.watched_folder"] == [
         "rejected a watched file"
     ]
@@ -311,4 +311,4 @@ async def test_read_error_rejects_only_that_file(adapters: Adapters, ana: str, m
 
     monkeypatch.setattr(Unpacker, "_read_up_to_limit", broken)
     assert await make_watcher(adapters).scan() == 3
-    assert await count_files(adapters, ana) == {"queued": 2, "set_aside": 1}
+    assert await count_files(adapters, ana) == {"queued": 2, "failed": 1}

@@ -19,7 +19,7 @@ OPEN_STATES = (TaskState.TASK_STATE_WORKING, TaskState.TASK_STATE_INPUT_REQUIRED
 
 _LISTED_ROOMS = 200  # per project
 _DEFAULT_PAGE_SIZE = 50
-_ENDINGS = {"cancelled": TaskState.TASK_STATE_CANCELED, "set_aside": TaskState.TASK_STATE_FAILED}
+_ENDINGS = {"cancelled": TaskState.TASK_STATE_CANCELED, "failed": TaskState.TASK_STATE_FAILED}
 
 
 async def load_task(room: str, call: OperationCall) -> Task:

@@ -13,7 +13,7 @@ _SEARCHED_TURNS = 200
 
 def digest_user_messages(messages: Sequence[CompletionMessage]) -> str:
     """Identify what the user has written so far. A message's ID starts with this."""
-    return derive_id("talk", *(message.text for message in messages if message.role == "user")).hex
+    return derive_id("chat", *(message.text for message in messages if message.role == "user")).hex
 
 
 def digest_history(messages: Sequence[CompletionMessage]) -> str:

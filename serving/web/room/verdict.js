@@ -27,7 +27,7 @@ const OUTCOMES = {
   no_candidates: ["Nobody proposed anything", "fair"],
   all_vetoed: ["Every option is ruled out", "bad"],
   no_quorum: ["Too few answered", "bad"],
-  set_aside: ["The room failed", "bad"],
+  failed: ["The room failed", "bad"],
   cancelled: ["Cancelled", "bad"],
 };
 /** @param {Pick<Api.RoomSummary, "outcome" | "turnout"> & { provisional?: boolean }} summary @returns {TagStyle} */

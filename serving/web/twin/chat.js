@@ -207,7 +207,7 @@ function openRatingDialog(rate) {
       "How it sounds",
       scale("voice", ["Just like me", "Much like me", "A little like me", "Hardly like me", "Not like me"]),
     ),
-    field("Next time", select("wish", styles)),
+    field("Next time", select("style_change", styles)),
     field("I would have said", h("textarea", { name: "rewrite", rows: 2 })),
     submitButton("Rate"),
   );

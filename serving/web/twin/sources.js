@@ -24,7 +24,7 @@ const STATES = {
   queued: ["waiting"],
   reading: ["reading", "fair"],
   ingested: ["read", "good"],
-  set_aside: ["not read", "bad"],
+  failed: ["not read", "bad"],
 };
 const TIERS = {
   journal: "Storing",

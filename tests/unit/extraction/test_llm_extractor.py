@@ -246,7 +246,7 @@ async def test_data_cannot_close_its_tag() -> None:
 )
 async def test_llm_decides_privacy_except_for_credentials(text: str, mark: object, expected: object) -> None:
     (found,) = (await extract(text, claim("like", "Karting", "karting", private=mark))).statements
-    assert (found.statement.private, found.statement.confided, found.statement.private_about) == expected
+    assert (found.statement.private, found.statement.confidential, found.statement.private_about) == expected
 
 
 async def test_diary_entry_has_its_own_date_and_validity() -> None:
@@ -341,7 +341,7 @@ async def test_tables_add_only_an_allergy_that_the_llm_missed(claims: list[Scrip
 
 async def test_allergy_added_by_the_tables_is_as_secret_as_the_llm_found_its_sentence() -> None:
     extraction = await extract("I am allergic to peanuts.", claim("dislike", "to peanuts", "peanuts", private=True))
-    assert [statement.statement.confided for statement in extraction.statements] == [True, True]
+    assert [statement.statement.confidential for statement in extraction.statements] == [True, True]
 
 
 class BuggyExtractor:

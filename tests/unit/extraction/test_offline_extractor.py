@@ -210,7 +210,7 @@ def test_busy_evenings_in_a_week_of_january(question: str, text: str, busy_days:
 )
 def test_ending_repeats_the_value_and_its_privacy(earlier: str, later: str) -> None:
     stated, ended = extract(f"Between us, {earlier}", later)
-    assert (ended.value, ended.is_ending, ended.confided) == (stated.value, True, True)
+    assert (ended.value, ended.is_ending, ended.confidential) == (stated.value, True, True)
 
 
 @pytest.mark.parametrize(

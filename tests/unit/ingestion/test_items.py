@@ -235,4 +235,4 @@ def test_only_secrecy_request_disables_allergy_veto(texts: tuple[str, ...], veto
         for draft in version.drafts
         if isinstance(draft.event, PreferenceStated) and draft.event.statement.value.type == "allergy"
     ]
-    assert (not nuts.private or not nuts.confided) is vetoes
+    assert (not nuts.private or not nuts.confidential) is vetoes

@@ -69,7 +69,7 @@ async def test_third_identical_failure_aborts_room() -> None:
         with pytest.raises(type(error)):
             await BrokenRoom(harness, error).run()
     verdict = await BrokenRoom(harness, TypeError("again")).run()
-    assert verdict.outcome == "set_aside"
+    assert verdict.outcome == "failed"
     assert "failed 3 times in the same way (INTERNAL, TypeError)" in verdict.explanation
     assert "karaoke" not in str([event.payload for event in await harness.events()])
     assert await harness.room(*make_voters()).run() == verdict  # for good: nobody is asked again
@@ -87,7 +87,7 @@ async def test_aborts_when_commit_keeps_failing(
         with pytest.raises(KeyError):
             await harness.room(*make_voters()).run()
     verdict = await harness.room(*make_voters()).run()
-    assert verdict.outcome == "set_aside" and "(INTERNAL, KeyError)" in verdict.explanation
+    assert verdict.outcome == "failed" and "(INTERNAL, KeyError)" in verdict.explanation
 
 
 @pytest.mark.parametrize("refused", [{"issues": [{"name": "film", "kind": "gone"}]}, {"timezone": 0}, {"new": 1}])

@@ -145,8 +145,8 @@ def test_rooms_use_private_absences_and_non_confidential_constraints() -> None:
     events = [
         make_preference(1, "therapy", private=True),
         make_preference(2, "", value={"type": "allergy", "allergen": "egg"}, private=True),
-        make_preference(3, "", value={"type": "allergy", "allergen": "mussel"}, private=True, confided=True),
-        make_preference(4, "", value=absence, private=True, confided=True),
+        make_preference(3, "", value={"type": "allergy", "allergen": "mussel"}, private=True, confidential=True),
+        make_preference(4, "", value=absence, private=True, confidential=True),
     ]
     assert sorted(list_used_in_rooms(*events)) == ["egg", "every Monday"]
 

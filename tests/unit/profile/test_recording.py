@@ -111,7 +111,7 @@ async def test_an_amendment_ends_an_entry_and_inherits_its_privacy(world: TwinWo
     await twin.correct(kiwi.id, "private", "t")
     recorded = await twin.report_recorded(await send(world, "egg not kiwi"))
     assert [entry.id for entry in recorded.ended] == [kiwi.id]
-    assert [(entry.private, entry.confided) for entry in recorded.entries] == [(True, True)]
+    assert [(entry.private, entry.confidential) for entry in recorded.entries] == [(True, True)]
 
 
 async def test_a_confirmed_constraint_is_reported_instead_of_ended(world: TwinWorld) -> None:

@@ -301,9 +301,7 @@ def test_ingestion_timeout_names_the_file(story: Story, api: FakeApi, tmp_path: 
 
 
 def test_failed_file_fails_the_run(story: Story, api: FakeApi, tmp_path: Path) -> None:
-    api.change["GET /uploads/u-cy"] = lambda: make_upload_response(
-        name="cy.md", state="set_aside", reason="it is empty"
-    )
+    api.change["GET /uploads/u-cy"] = lambda: make_upload_response(name="cy.md", state="failed", reason="it is empty")
     code, output = run_and_capture(story, tmp_path / "out")
     assert code == 1
     assert "✗ every file is ingested: cy.md of Cy: it is empty" in output

@@ -42,7 +42,7 @@ from tests.unit.voting.fixtures import (
 )
 
 CONFIDENTIAL = [
-    make_entry(value, private=True, confided=True)
+    make_entry(value, private=True, confidential=True)
     for value in (like("karaoke", -1), like("norway"), PEANUT, like("cooking"))
 ]
 OPEN = make_entry(Allergy(allergen="prawn"))
@@ -119,7 +119,7 @@ async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
     days = [{"label": str(day), "start": NOW.replace(day=day), "end": NOW.replace(day=day) + HOUR} for day in (27, 28)]
     config = make_config(["ana", "ben"], {"issues": [{"name": "day", "options": days}]})
     plain = make_entry(Availability(recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=FR"),)))
-    confidential = plain.model_copy(update={"private": True, "confided": True, "quote": "Dialysis on Fridays."})
+    confidential = plain.model_copy(update={"private": True, "confidential": True, "quote": "Dialysis on Fridays."})
     matcher = LiteralMatcher()
     events_by_run = []
     for known in (plain, confidential):
