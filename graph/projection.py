@@ -152,14 +152,18 @@ def _describe_statement(name: str, statement: Statement, edge: Edge) -> str:
 
 def _build_end_marker(fact: Fact, key: str) -> Fact:
     """Build a fact of zero duration in another slot, which ends the fact before it there."""
-    marker = {
-        "relation": _RELATION_BY_KEY_PREFIX.get(key.partition(":")[0], Relation.DEALBREAKER),
-        "target": topic(fact.target.name),
-        "slot": key,
-        "invalid_at": fact.valid_at,
-        "attributes": fact.attributes | {PRECEDENCE: -1},
-    }
-    return fact.model_copy(update=marker)
+    return Fact(
+        group=fact.group,
+        source=fact.source,
+        relation=Relation.KNOWS,
+        target=topic(fact.target.name),
+        text=fact.text,
+        slot=key,
+        valid_at=fact.valid_at,
+        invalid_at=fact.valid_at,
+        evidence_id=fact.evidence_id,
+        attributes=fact.attributes | {PRECEDENCE: -1},
+    )
 
 
 def _build_preference_facts(owner: Entity, episode: Episode, statement: Statement) -> list[Fact]:

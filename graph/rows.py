@@ -128,7 +128,7 @@ def parse_entity(row: Row, prefix: str = "") -> Entity:
     return Entity(label=label, key=row[f"{prefix}key"], name=row[f"{prefix}name"], attributes=attributes)
 
 
-def parse_fact(group: str, row: Row) -> Fact:
+def parse_fact(group: str, row: Row, score: float = 0.0) -> Fact:
     """Parse a row with the columns of `queries.FACT_COLUMNS`.
 
     Args:
@@ -146,6 +146,7 @@ def parse_fact(group: str, row: Row) -> Fact:
         valid_at=valid_at,
         invalid_at=parse_time(row["invalid_at"]),
         evidence_id=row["episodes"][0],
+        score=score,
         attributes=json.loads(row["attributes"] or "{}"),
     )
 
@@ -159,7 +160,7 @@ def merge_entities(stored: Entity | None, incoming: Entity) -> Entity:
         return incoming
     newer, older = (stored, incoming) if _read_as_of(stored) > _read_as_of(incoming) else (incoming, stored)
     name = older.name if newer.name == newer.key else newer.name
-    return newer.model_copy(update={"name": name, "attributes": {**older.attributes, **newer.attributes}})
+    return Entity(label=newer.label, key=newer.key, name=name, attributes=older.attributes | newer.attributes)
 
 
 def _read_as_of(entity: Entity) -> str:

@@ -57,7 +57,7 @@ async def search_facts(
         query_vector=await graphiti.embedder.create(query),
     )
     return [
-        rows.parse_fact(group, edge.attributes).model_copy(update={"score": score})
+        rows.parse_fact(group, edge.attributes, score)
         for edge, score in zip(results.edges, results.edge_reranker_scores, strict=True)
     ]
 

@@ -275,7 +275,7 @@ class _FileImport:
         if not sources:
             return ()
         if await self.stores.backlog.has_waiting(author.uid):
-            sources = [source.model_copy(update={"ahead_of_history": True}) for source in sources]
+            sources = [source.replace(ahead_of_history=True) for source in sources]
         extraction = await self.stores.extractor.extract(sources, author, await self.stores.load_entries(author))
         if extraction.rejected or extraction.fallback:
             await self.stores.documents.report_extraction(self.job, extraction.rejected, extraction.fallback)

@@ -112,7 +112,7 @@ class Draft(Value, Generic[E]):
 class Episode(Draft[E], Generic[E]):
     """A stored journal event. `version` numbers the events of a stream from 1, without gaps."""
 
-    version: int
+    version: int = Field(ge=1)
     recorded_at: AwareDatetime
     transaction_id: str
 

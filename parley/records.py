@@ -74,6 +74,10 @@ class Memory(Value):
     metadata: dict[str, Any]
     score: float = 0.0  # similarity to the query
 
+    def with_score(self, score: float) -> "Memory":
+        """Return this memory as the result of a search."""
+        return Memory(id=self.id, person=self.person, text=self.text, metadata=self.metadata, score=score)
+
 
 Attribute = str | int | float | bool | tuple[str, ...] | tuple[float, ...]
 """A property of a graph node or edge: a primitive, or a list of primitives of one type."""

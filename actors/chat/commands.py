@@ -102,8 +102,8 @@ class CommandRunner:
         if candidates:
             selection = await self.dependencies.answerer.select_targets(self.request, self.command, candidates)
         answer, drafts = await self._apply(selection, candidates, sources)
-        report = {"rejected": dict(selection.rejected), "fallbacks": tuple(filter(None, [selection.fallback]))}
-        return CommandResult(answer.model_copy(update=report), drafts)
+        fallbacks = [selection.fallback] if selection.fallback else []
+        return CommandResult(answer.replace(rejected=selection.rejected, fallbacks=fallbacks), drafts)
 
     async def _apply(
         self, selection: Selection, candidates: Sequence[CommandTarget], sources: Sequence[_Source]

@@ -252,12 +252,11 @@ def _refresh_recorded(recorded: ProfileUpdate, message: Episode[MessageSent], fo
     ids |= {str(derive_id("episode", message.stream, make_copy_key(message, id))) for id in ids}
     ended = {entry.id for entry in recorded.ended}
     entries = tuple(entry for entry in fold.profile.entries if entry.id in ids)
-    changes = {
-        "entries": entries,
-        "ended": tuple(entry for entry in fold.profile.entries if entry.id in ended and entry.superseded_at),
-        "protected": tuple(entry for entry in recorded.protected if entries and entry.id in fold.statements),
-    }
-    return recorded.model_copy(update=changes)
+    return recorded.replace(
+        entries=entries,
+        ended=[entry for entry in fold.profile.entries if entry.id in ended and entry.superseded_at],
+        protected=[entry for entry in recorded.protected if entries and entry.id in fold.statements],
+    )
 
 
 def _convert_reply(reply: Reply, found: Retrieved) -> Answer:

@@ -56,7 +56,7 @@ class EntitySearch:
         relevance = {memory.id: memory.score for memory in ranked}
         candidates = scores.keys() - {memory.id for memory in ranked[:_DIRECT_RESULTS]}
         best = sorted(candidates, key=lambda id: (-scores[id] - relevance.get(id, 0.0), id))[:_MAX_LINKED]
-        return [self._namespace.known[id].model_copy(update={"score": ranked[_DIRECT_RESULTS].score}) for id in best]
+        return [self._namespace.known[id].with_score(ranked[_DIRECT_RESULTS].score) for id in best]
 
     async def _find_names(self, text: str, *, by_name: bool) -> list[str]:
         try:

@@ -112,7 +112,7 @@ class LlmAnswerGenerator:
             return None
         if not command.quote.strip() or command.quote not in request.command_text:
             raise LlmError("the model misquoted the command")
-        return command if command.question in request.command_text else command.model_copy(update={"question": ""})
+        return command if command.question in request.command_text else command.replace(question="")
 
     async def _stream(self, request: AnswerRequest, sink: TextSink) -> "_CheckedOutput":
         items = select_evidence(request, self._evidence_tokens)

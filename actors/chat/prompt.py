@@ -140,7 +140,7 @@ def build_messages(request: AnswerRequest, items: Sequence[EvidenceItem]) -> lis
 
 def list_turns(request: AnswerRequest) -> list[ChatMessage]:
     """Return the session's last messages, shortened, and then the new one."""
-    history = (turn.model_copy(update={"content": turn.content[:_MAX_TEXT_CHARS]}) for turn in request.history)
+    history = (ChatMessage(role=turn.role, content=turn.content[:_MAX_TEXT_CHARS]) for turn in request.history)
     return [*history, ChatMessage(role="user", content=request.message)]
 
 

@@ -169,7 +169,7 @@ class Retrieval:
         if messages := list(filter(_is_imported_message, found.values())):
             query, *vectors = await self._dependencies.embedder.embed([text, *(each.text for each in messages)])
             for message, vector in zip(messages, vectors, strict=True):
-                found[message.id] = message.model_copy(update={"score": max(0.0, sumprod(query, vector))})
+                found[message.id] = message.with_score(max(0.0, sumprod(query, vector)))
         return sorted(found.values(), key=lambda each: (-each.score, each.id))[:limit]
 
     def is_indexed(self, new: NewMemory) -> bool:

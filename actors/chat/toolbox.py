@@ -117,7 +117,7 @@ class Toolbox:
         if not isinstance(tool, Confirm):
             results = [await workspace.preview(request.asker, tool), ToolResult('Say "yes" to confirm.')]
             proposed = ProposedAction(id=self.event_id, name=tool.get_name(), arguments=tool.model_dump())
-            return join_results("command", results).model_copy(update={"proposed": proposed})
+            return join_results("command", results, proposed)
         if proposed is None or proposed.id != tool.id:
             return Answer(text=NOTHING_TO_CONFIRM, kind="command")
         action = parse_call(ToolCall(name=proposed.name, arguments=proposed.arguments), WRITING_TOOLS)

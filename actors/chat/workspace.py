@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Protocol
 
 from actors.chat.tool_schemas import CastVote, OpenRoom, Recommend
-from parley.answers import Answer, AnswerKind, PageLink
+from parley.answers import Answer, AnswerKind, PageLink, ProposedAction
 from parley.ballots import SealedStance
 from parley.records import Evidence
 
@@ -56,11 +56,12 @@ class Workspace(Protocol):
         ...
 
 
-def join_results(kind: AnswerKind, results: Sequence[ToolResult]) -> Answer:
-    """Build an answer with one line for each tool result."""
+def join_results(kind: AnswerKind, results: Sequence[ToolResult], proposed: ProposedAction | None = None) -> Answer:
+    """Build an answer with one line for each tool result. It asks to confirm the `proposed` action, if any."""
     return Answer(
         text="\n".join(result.text for result in results),
         kind=kind,
+        proposed=proposed,
         evidence=tuple({each.id: each for result in results for each in result.evidence}.values()),
         links=tuple(dict.fromkeys(result.link for result in results if result.link)),
     )

@@ -90,39 +90,39 @@ def _change_statement(statement: Statement, change: Change, at: datetime) -> Sta
     match change:
         case "confirm":
             has_ended = statement.is_ending or (until is not None and until <= at)
-            return statement.model_copy(update={"status": "confirmed", "valid_until": None if has_ended else until})
+            return statement.replace(status="confirmed", valid_until=None if has_ended else until)
         case "not_any_more":
-            return statement.model_copy(update={"valid_until": min(at, until or at)})
+            return statement.replace(valid_until=min(at, until or at))
         case "stronger" | "weaker":
             value = _regrade_value(statement.value, change)
             quote = value.describe() if statement.origin == "form" else statement.quote
-            return statement.model_copy(update={"value": value, "quote": quote})
+            return statement.replace(value=value, quote=quote)
         case _:
-            return statement.model_copy(update=dict.fromkeys(("private", "confidential"), change == "private"))
+            return statement.replace(private=change == "private", confidential=change == "private")
 
 
 def _change_decision(decision: Decision, change: Change, at: datetime) -> Decision:
     match change:
         case "confirm":
-            return decision.model_copy(update={"valid_until": None})
+            return decision.replace(valid_until=None)
         case "not_any_more":
-            return decision.model_copy(update={"valid_until": min(at, decision.valid_until or at)})
+            return decision.replace(valid_until=min(at, decision.valid_until or at))
         case "stronger" | "weaker":
-            return decision.model_copy(update={"strength": _regrade(decision.strength, change)})
+            return decision.replace(strength=_regrade(decision.strength, change))
         case _:
-            return decision.model_copy(update={"private": change == "private"})
+            return decision.replace(private=change == "private")
 
 
 def _regrade_value(value: ProfileValue, change: Change) -> ProfileValue:
     match value:
         case Preference():
-            return value.model_copy(update={"score": _regrade(value.score, change)})
+            return value.replace(score=_regrade(value.score, change))
         case Opinion():
-            return value.model_copy(update={"agreement": _regrade(value.agreement, change)})
+            return value.replace(agreement=_regrade(value.agreement, change))
         case Skill():
             levels = get_args(SkillLevel)
             index = levels.index(value.level) + (1 if change == "stronger" else -1)
-            return value.model_copy(update={"level": levels[index]}) if 0 <= index < len(levels) else value
+            return value.replace(level=levels[index]) if 0 <= index < len(levels) else value
         case _:
             advice = "Edit it with `replaces` in POST /twin/{uid}/profile/entries."
             raise RequestError("Only preferences, opinions, skills and choices have a strength.", 422, advice)

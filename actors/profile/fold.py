@@ -223,7 +223,7 @@ class ProfileFold:
             if (sees_calendar or is_visible(id)) and (
                 self._memberships is None or booking.project in self._memberships
             ):
-                shown = booking if is_visible(id) else booking.model_copy(update={"title": ""})
+                shown = booking if is_visible(id) else booking.replace(title="")
                 found += (KnownBusy(evidence_id=id, busy=each, is_booking=True) for each in shown.list_appointments())
         return tuple(sorted(found, key=lambda each: (each.busy.start, each.evidence_id)))
 
@@ -397,7 +397,7 @@ class ProfileFold:
 
     def _make_confidential(self, entry_id: str) -> None:
         if statement := self.statements.get(entry_id):
-            self.state.statements[entry_id] = statement.model_copy(update={"private": True, "confidential": True})
+            self.state.statements[entry_id] = statement.make_private(confidential=True)
             self._revoke_consent(entry_id)
 
     def _revoke_consent(self, entry_id: str) -> None:
@@ -415,4 +415,4 @@ def drop_credential_entries(profile: Profile) -> Profile:
     No room may use them, whatever the person allows.
     """
     entries = tuple(entry for entry in profile.entries if not (entry.private and has_credentials(entry.quote)))
-    return profile.model_copy(update={"entries": entries})
+    return profile.replace(entries=entries)

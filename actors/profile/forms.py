@@ -46,9 +46,8 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
     """
     target = find_entry(fold.profile, form.replaces) if form.replaces else None
     statements = list(form.statements)
-    if target and target.private and not form.makes_public:
-        privacy = target.model_dump(include={"private", "confidential", "private_about"})
-        statements = [statement.model_copy(update=privacy) for statement in statements]
+    if target and not form.makes_public:
+        statements = [statement.inherit_privacy([target]) for statement in statements]
     saved = {entry.id: fold.statements[entry.id] for entry in fold.profile.current if entry.origin == "form"}
     ids = {_identify(statement): entry_id for entry_id, statement in saved.items()}
     drafts: list[Draft] = []
@@ -76,7 +75,7 @@ def _build_draft(fold: ProfileFold, statement: Statement, key: str) -> Draft:
     """Date the statement after all that could supersede it, even if the clock is frozen or a file is post-dated."""
     rivals = (each for each in fold.statements.values() if statement.value.key in (each.value.key, *each.supersedes))
     at = max([statement.stated_at, *(rival.stated_at + timedelta(milliseconds=1) for rival in rivals)])
-    dated = statement.model_copy(update={"stated_at": at, "valid_from": _get_explicit_start(statement) or at})
+    dated = statement.replace(stated_at=at, valid_from=_get_explicit_start(statement) or at)
     return Draft(stream=twin_address(fold.person), key=key, occurred_at=at, event=PreferenceStated(statement=dated))
 
 

@@ -36,11 +36,7 @@ class GoldenFactResult(Value):
     @property
     def graded(self) -> "GoldenFactResult":
         """The result with both flags meaning "correct". An ended fact is correct if it was not stated."""
-        return (
-            self.model_copy(update={"recalled": not self.answered, "answered": not self.answered})
-            if self.fact.ended
-            else self
-        )
+        return self.replace(recalled=not self.answered, answered=not self.answered) if self.fact.ended else self
 
 
 _QUESTIONS = {

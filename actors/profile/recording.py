@@ -128,12 +128,7 @@ def _build_drafts(source: Episode, extraction: Extraction, known: Sequence[Profi
 
 def _inherit_privacy(statement: Statement, known: Sequence[ProfileEntry]) -> Statement:
     """An amendment such as "Sorry, I meant clams" is as private as the entry that it replaces."""
-    replaced = [entry for entry in known if entry.private and entry.value.key in statement.supersedes]
-    if not replaced:
-        return statement
-    confidential = statement.confidential or any(entry.confidential for entry in replaced)
-    topic = statement.private_about or replaced[0].private_about
-    return statement.model_copy(update={"private": True, "confidential": confidential, "private_about": topic})
+    return statement.inherit_privacy(entry for entry in known if entry.value.key in statement.supersedes)
 
 
 def _was_ended_by(old: ProfileEntry, new: ProfileEntry) -> bool:

@@ -262,7 +262,7 @@ def _take_latest(sentences: Sequence[TurnSentence]) -> list[TurnSentence]:
         budget -= len(each.quote)
         if budget < 0:
             break
-        kept.append(each.model_copy(update={"text": each.quote}))
+        kept.append(TurnSentence(id=each.id, at=each.at, text=each.quote))
     return kept[::-1]
 
 

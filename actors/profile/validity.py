@@ -29,7 +29,7 @@ def resolve_entries(
     for entry_id, statement in reversed(ordered):
         key = statement.value.key
         entries.append(_resolve_entry(entry_id, statement, successors[key], now))
-        as_stated = statement.model_copy(update={"valid_until": None}) if entry_id in withdrawn else statement
+        as_stated = statement.replace(valid_until=None) if entry_id in withdrawn else statement
         for ended_key in {key, *statement.supersedes}:
             successors[ended_key].append(as_stated)
     return _merge_into_confirmed(entries[::-1])
@@ -120,7 +120,7 @@ def _merge_into_confirmed(entries: Sequence[ProfileEntry]) -> tuple[ProfileEntry
         if entry.status == "confirmed" and not (entry.superseded_at or entry.valid_until or entry.begins_later)
     }
     return tuple(
-        entry.model_copy(update={"superseded_at": entry.superseded_at or entry.stated_at})
+        entry.replace(superseded_at=entry.superseded_at or entry.stated_at)
         if entry.status == "suggested" and entry.value in confirmed
         else entry
         for entry in entries

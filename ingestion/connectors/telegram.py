@@ -154,7 +154,7 @@ class TelegramConnector:
                 "Set PARLEY_TELEGRAM__API_ID and PARLEY_TELEGRAM__API_HASH, or upload the chat's export.",
             )
         if linked := _PRIVATE_LINK.fullmatch(parsed.chat):
-            return parsed.model_copy(update={"chat": linked["number"]})
+            return TelegramConfig.model_validate(dict(parsed) | {"chat": linked["number"]})
         if _NAME.fullmatch(parsed.chat) is None and _NUMBER.fullmatch(parsed.chat) is None:
             raise RejectedInputError(
                 "bad_connection",

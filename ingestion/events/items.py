@@ -281,9 +281,7 @@ def build_item_id(item: Item) -> str:
 
 def _apply_secrecy_request(statement: Statement) -> Statement:
     """Hide a statement from others. Whether it still counts in decisions is left to the LLM, if one read it."""
-    return statement.model_copy(
-        update={"private": True, "confidential": statement.confidential or statement.origin != "llm"}
-    )
+    return statement.make_private(confidential=statement.origin != "llm")
 
 
 def _get_document_time(document: ParsedDocument, upload: UploadContext) -> datetime:

@@ -57,7 +57,7 @@ def build_statement_drafts(
         extracted = [
             _place_in_calendar(each, notes[each.source]) for each in extracted if _outlasts_event(each.statement)
         ]
-        upload = upload.model_copy(update={"project": None})
+        upload = upload.replace(project=None)
     drafts: list[Draft[PreferenceStated]] = []
     for each in extracted:
         span = Span(document=upload.sha256, start=each.start, end=each.end, page=find_page(each.start, document.pages))
@@ -71,7 +71,7 @@ def _list_distinct_notes(document: ParsedDocument) -> list[CalendarNote]:
 
 def _place_in_calendar(extracted: ExtractedStatement, note: CalendarNote) -> ExtractedStatement:
     """Notes are shared with nobody, so neither is what they state."""
-    statement = extracted.statement.model_copy(update={"private": True})
+    statement = extracted.statement.make_private()
     return ExtractedStatement(
         statement=statement, source=0, start=note.start + extracted.start, end=note.start + extracted.end
     )

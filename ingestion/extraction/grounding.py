@@ -206,8 +206,11 @@ def _end_before(statement: Statement, successor: Statement) -> Statement:
     """Make a statement history. It is dated before its successor, which it would otherwise replace in turn."""
     stated_at = min(statement.stated_at, successor.stated_at - _INSTANT)
     ended = max(successor.stated_at, successor.valid_from)
-    dates = {"stated_at": stated_at, "valid_from": min(statement.valid_from, stated_at)}
-    return statement.model_copy(update=dates | {"valid_until": min(statement.valid_until or ended, ended)})
+    return statement.replace(
+        stated_at=stated_at,
+        valid_from=min(statement.valid_from, stated_at),
+        valid_until=min(statement.valid_until or ended, ended),
+    )
 
 
 def _supersede(statement: Statement, replaced: Sequence[Statement]) -> Statement:
@@ -215,7 +218,7 @@ def _supersede(statement: Statement, replaced: Sequence[Statement]) -> Statement
     unordered = [each for each in replaced if each.dated_by == "upload" or each.stated_at == statement.stated_at]
     stated_at = max([statement.stated_at, *(each.stated_at + _INSTANT for each in unordered)])
     keys = tuple(sorted({each.value.key for each in replaced}))
-    return statement.model_copy(update={"supersedes": keys, "stated_at": stated_at})
+    return statement.replace(supersedes=keys, stated_at=stated_at)
 
 
 def _find_quote(quote: str, segments: Sequence[Segment]) -> Iterator[Segment]:

@@ -30,9 +30,9 @@ class PrivacyFilter:
         """Mark the statement as private if the characters [start, end) are. An existing mark is never cleared."""
         if not overlaps(self._private, start, end):
             return statement
-        confidential = statement.confidential or overlaps(self._confidential_spans, start, end)
+        confidential = overlaps(self._confidential_spans, start, end)
         topic = statement.private_about or _find_topic(_normalize(self._text[start:end]))
-        return statement.model_copy(update={"private": True, "confidential": confidential, "private_about": topic})
+        return statement.make_private(confidential=confidential, about=topic)
 
     @cached_property
     def _private(self) -> list[CharSpan]:

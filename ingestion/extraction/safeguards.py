@@ -70,8 +70,8 @@ def _inherit_privacy(allergy: ExtractedStatement, found: Sequence[ExtractedState
     private = [each.statement for each in found if each.statement.private and _overlap(allergy, each)]
     if not private:
         return allergy
-    confidential = any(each.confidential for each in (allergy.statement, *private))
-    return allergy.replace(statement=allergy.statement.replace(private=True, confidential=confidential))
+    confidential = any(each.confidential for each in private)
+    return allergy.replace(statement=allergy.statement.make_private(confidential=confidential))
 
 
 def _overlap(one: ExtractedStatement, other: ExtractedStatement | ByteRange) -> bool:

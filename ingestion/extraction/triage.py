@@ -44,7 +44,7 @@ def trim_context(message: SourceText) -> SourceText:
     if not message.question or _has_question_mark(message.context):
         return message
     is_reply = _has_question_mark(message.question) or len(message.text) <= _MAX_FRAGMENT_CHARS
-    return message.model_copy(update={"context": "", "question": message.question if is_reply else ""})
+    return message.replace(context="", question=message.question if is_reply else "")
 
 
 def tokenize(sentences: Sequence[str]) -> list[list[int]]:

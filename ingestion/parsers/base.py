@@ -257,7 +257,7 @@ class ParsedDocument(Value):
 
     def with_skipped(self, counts: Mapping[str, int]) -> Self:
         """Return a copy that also reports skipped content, such as `{"Pictures": 2}`. Zero counts are ignored."""
-        return self.model_copy(update={"skipped": dict(Counter(self.skipped) + Counter(counts))})
+        return self.replace(skipped=dict(Counter(self.skipped) + Counter(counts)))
 
 
 def describe_skipped(counts: Mapping[str, int]) -> list[str]:

@@ -148,7 +148,7 @@ def parse_file(name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
             # Most exports are recognised by their UTF-8 bytes, but Excel and Notepad may have saved them again.
             converted = decode_text(name, data)[0].encode()
             if (specific := find_parser(name, converted)) is not parser:
-                return specific.parse(name, converted, options).model_copy(update={"text_is_upload": False})
+                return specific.parse(name, converted, options).replace(text_is_upload=False)
         return parser.parse(name, data, options)
 
 

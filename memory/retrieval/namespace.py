@@ -158,7 +158,7 @@ class Namespace:
         dense = nearest.get(in_chat.dense, dense)  # missing if a new speaker was indexed during the search
         messages = iter(self._rank_messages(search, in_chat, dense, entities) if any(message_flags) else ())
         return deduplicate(
-            (next(messages, each.memory) if is_message else each.memory).model_copy(update={"score": each.score})
+            (next(messages, each.memory) if is_message else each.memory).with_score(each.score)
             for each, is_message in zip(ranked, message_flags, strict=True)
         )
 

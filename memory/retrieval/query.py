@@ -110,13 +110,12 @@ def rewrite_for_speakers(text: str, owner_names: Sequence[str], speakers: Sequen
         else tuple(name for name in named if offsets[name] == min(offsets.values()))
     )
     together = _SEVERAL_SUBJECTS.search(text) is not None
-    changed = {
-        "dense": strip_names(to_first_person(text, first or owner_names), [*owner_names, *named]) or text,
-        "about_self": question.about_self and (together or not first),
-        "about": named if together else first,
-        "named": named,
-    }
-    return question.model_copy(update=changed)
+    return question.replace(
+        dense=strip_names(to_first_person(text, first or owner_names), [*owner_names, *named]) or text,
+        about_self=question.about_self and (together or not first),
+        about=named if together else first,
+        named=named,
+    )
 
 
 def refers_to(text: str, names: Sequence[str]) -> bool:

@@ -99,7 +99,7 @@ def rank_hits(
             + weights_by_id[id].entity * hit.entity
             + _compute_prior(hit.memory, question, weights_by_id[id])
         )
-        scored.append(hit.model_copy(update={"score": score}))
+        scored.append(hit.replace(score=score))
     return select_top(scored, len(scored))
 
 
@@ -171,7 +171,7 @@ def deduplicate(ranked: Iterable[Memory]) -> list[Memory]:
     for memory in ranked:
         first = merged.setdefault(key := _duplicate_key(memory), memory)
         if _recency_key(memory) > _recency_key(first):
-            merged[key] = memory.model_copy(update={"score": first.score})
+            merged[key] = memory.with_score(first.score)
     return list(merged.values())
 
 

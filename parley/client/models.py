@@ -599,13 +599,13 @@ class GoldenFact(Model):
 class GoldenFactResult(Model):
     """The result of testing one fact.
 
-    Attributes:     recalled: Retrieval found it in files or messages, without the profile.     told: The answer
-    states or cites it.
+    Attributes:     recalled: Retrieval found it in files or messages, without the profile.     answered: The
+    answer states or cites it.
     """
 
     fact: GoldenFact
     recalled: bool
-    told: bool
+    answered: bool
     answer: str
     abstained: bool
     """The answer cites none of the person's own words."""

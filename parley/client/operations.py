@@ -353,7 +353,7 @@ class Operations:
         message_id: str,
         content: int | None = NOT_GIVEN,
         voice: int | None = NOT_GIVEN,
-        wish: Literal["shorter", "longer", "more_formal", "more_casual"] | None = NOT_GIVEN,
+        style_change: Literal["shorter", "longer", "more_formal", "more_casual"] | None = NOT_GIVEN,
         rewrite: str | None = NOT_GIVEN,
     ) -> models.RatingOut:
         """Rate an answer's content and voice. Voice ratings adjust the style of later answers."""

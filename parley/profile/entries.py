@@ -1,7 +1,8 @@
 """A profile: typed values with their evidence, validity and status, beside the person's calendar and decisions."""
 
+from collections.abc import Iterable
 from datetime import datetime
-from typing import Literal
+from typing import Literal, Self
 
 from pydantic import AwareDatetime, Field
 
@@ -64,6 +65,20 @@ class Statement(Value):
     def begins_later(self) -> bool:
         """Whether it was announced in advance, as in "From September I teach on Tuesdays"."""
         return self.stated_at < self.valid_from
+
+    def make_private(self, *, confidential: bool = False, about: PrivateMatter | None = None) -> Self:
+        """Return a private copy. It stays `confidential` if it was, and keeps the topic that it is private `about`."""
+        return self.replace(
+            private=True, confidential=self.confidential or confidential, private_about=self.private_about or about
+        )
+
+    def inherit_privacy(self, sources: Iterable["Statement"]) -> Self:
+        """Return a copy that is at least as private as each of the statements that it could give away."""
+        result = self
+        for source in sources:
+            if source.private:
+                result = result.make_private(confidential=source.confidential, about=source.private_about)
+        return result
 
     def holds_during(self, start: datetime, end: datetime) -> bool:
         """Whether its validity dates include some time in [start, end)."""

@@ -57,7 +57,7 @@ async def extract_recent_offline(adapters: Adapters, uid: str) -> None:
 async def _run_step(adapters: Adapters, uid: str, file: BacklogFile, model: ChatModel | None) -> None:
     author = Author.model_validate(dict(await adapters.registry.get_person(uid)), extra="ignore")
     if file.project not in await adapters.registry.get_memberships(uid):  # They may have left since the upload.
-        file = file.model_copy(update={"project": None})
+        file = file.replace(project=None)
     step = _BacklogStep(adapters, author, file, model)
     with bind_scope(twin=uid, transaction=file.transaction_id):
         if file.tier == "ranking":
@@ -125,7 +125,7 @@ class _BacklogStep:
         self, texts: Sequence[StoredText], known: Sequence[ProfileEntry]
     ) -> tuple[Extraction, ReadingOutcome]:
         """The rest is read with the tables alone. Beside an LLM, they are trusted only with plain allergies."""
-        sources = [text.source.model_copy(update={"ahead_of_history": True}) for text in texts]
+        sources = [text.source.replace(ahead_of_history=True) for text in texts]
         if self._file.tier == "likely" and self._model:
             sources = [trim_context(source) for source in sources]
         if self._file.tier != "rest":
@@ -157,7 +157,7 @@ class _BacklogStep:
     ) -> Iterator[Draft]:
         """Nothing is shared of a message that the LLM has not read, because it might have found it private."""
         is_unread = self._model is not None and outcome != "llm"
-        upload = self._upload.model_copy(update={"project": None}) if is_unread else self._upload
+        upload = self._upload.replace(project=None) if is_unread else self._upload
         withheld: set[int] = set()
         found = [apply_private_marks(texts[each.source].locate(each), fold) for each in extraction.statements]
         yield from hide_successors(found, fold, self._adapters.clock.now())

@@ -69,9 +69,7 @@ class ExportImporter:
         """Store the person, files and events that are missing. Return the number of new files."""
         adapters, files = self._adapters, 0
         if not await adapters.registry.list_people([self._uid]):
-            await adapters.registry.put_person(
-                self.manifest.person.model_copy(update={"uid": self._uid}), self._transaction
-            )
+            await adapters.registry.put_person(self.manifest.person.replace(uid=self._uid), self._transaction)
         existing = set(
             await adapters.postgres.run(
                 lambda connection: JournalRewrite(connection).fetch_ids("files_by", person=self._uid)
@@ -207,6 +205,6 @@ def _validate_events(person: str, episodes: Sequence[Episode]) -> None:
     for episode in episodes:
         if isinstance(episode.event, Recommended) and episode.key != episode.event.recommendation.subject:
             raise ValueError("a recommendation has the key of another")
-        ProfileFold(person, person, "UTC").read([episode.model_copy(update={"version": 1})])
+        ProfileFold(person, person, "UTC").read([episode])
     build_memories(person, episodes)
     build_personal_facts(person, person, episodes)

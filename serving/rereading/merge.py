@@ -47,15 +47,8 @@ class StatementMerger:
 
     def _adapt(self, statement: Statement, old: Iterable[Statement]) -> Statement:
         """A private quote stays private, and a statement cannot end what the person has decided."""
-        private = [each for each in (statement, *old) if each.private and spans_overlap(each.span, statement.span)]
-        return statement.model_copy(
-            update={
-                "private": bool(private),
-                "confidential": any(each.confidential for each in private),
-                "private_about": next((each.private_about for each in private if each.private_about), None),
-                "supersedes": tuple(key for key in statement.supersedes if key not in self._keys),
-            }
-        )
+        adapted = statement.inherit_privacy(each for each in old if spans_overlap(each.span, statement.span))
+        return adapted.replace(supersedes=[key for key in statement.supersedes if key not in self._keys])
 
 
 def _is_same(one: Statement, other: Statement) -> bool:

@@ -14,7 +14,7 @@ def apply_private_marks(statement: Statement, fold: ProfileFold) -> Statement:
     """Make a statement private if it repeats an entry that the person has made private."""
     corrected = (fold.statements[id] for id in fold.state.corrected if id in fold.statements)
     if any(each.private and each.confidential and is_repetition(each, statement) for each in corrected):
-        return statement.model_copy(update={"private": True, "confidential": True})
+        return statement.make_private(confidential=True)
     return statement
 
 

@@ -52,10 +52,10 @@ class OfflineAnswerGenerator:
             text = reply.text
             if reply.kind == "profile":
                 text = apply_style(text, reply.evidence, request.profile, request.style, opening=not request.history)
-            return reply.model_copy(update={"text": text, "is_statement": is_statement and bool(asked)})
+            return reply.replace(text=text, is_statement=is_statement and bool(asked))
         may_be_query = message[-1:].isalnum() and not request.recorded  # keywords, or a question without its mark
         only_states = (is_statement and not asked) or any(asked in entry.quote for entry in request.recorded)
         if may_be_query or not only_states:
             reply = await search_passages(question, request, self._similarity)
         reply = reply or (Reply(kind="recorded") if only_states else Reply(kind="unknown", text=DONT_KNOW))
-        return reply.model_copy(update={"is_statement": is_statement})
+        return reply.replace(is_statement=is_statement)

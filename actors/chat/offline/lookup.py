@@ -157,7 +157,7 @@ class ProfileLookup:
         more = self._build_reply(unplaced, _MAX_TASTES, "I can't tell whether this counts: ")
         if reply and more:
             return Reply(kind="profile", text=f"{reply.text} {more.text}", evidence=reply.evidence + more.evidence)
-        return reply or (more and more.model_copy(update={"kind": "search"}))
+        return reply or (more and more.replace(kind="search"))
 
     def _list_current(self) -> list[ProfileEntry]:
         """List the current entries, except liked foods that an allergy or a diet rules out."""

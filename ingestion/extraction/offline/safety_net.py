@@ -96,7 +96,7 @@ def question_unread_dates(
         if isinstance(value, Availability) and value.is_hard and value.recurrences and not finding.denied:
             dates = (each for clause in unread for each in context.parse_times(clause.text).intervals)
             if days := [each for each in dates if context.written_at < each.end <= each.start + _MAX_EXCEPTION_LENGTH]:
-                value = value.model_copy(update={"exceptions": (*value.exceptions, *days)})
+                value = value.replace(exceptions=(*value.exceptions, *days))
                 doubt = TextConstraint(text=sentence[:MAX_PHRASE_CHARS], topic="time")
                 result.append(Finding(doubt, until=max(each.end for each in days)))
         result.append(finding._replace(value=value))

@@ -310,7 +310,7 @@ def _limit_to_next(recurrence: Recurrence, context: ExtractionContext) -> Recurr
     if repeats or recurrence.first_day or recurrence.last_day:
         return recurrence
     last_day = context.today + timedelta(days=0 if is_daily else 7)
-    return recurrence.model_copy(update={"first_day": context.today, "last_day": last_day})
+    return recurrence.replace(first_day=context.today, last_day=last_day)
 
 
 def _read_limit(item: str, context: ExtractionContext) -> list[Finding]:

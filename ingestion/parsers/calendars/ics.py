@@ -123,7 +123,7 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
         text_is_upload=False,
         source="calendar",
         events=tuple(expanded.events),
-        calendar=_clip_window(span, calendar).model_copy(update={"live_id": identity.live_id}),
+        calendar=_clip_window(span, calendar).replace(live_id=identity.live_id),
         cancelled=tuple(sorted({each.encoded for each in cancelled})),
         warnings=(*left_out, *expanded.left_out),
     ).with_skipped(expanded.skipped)
@@ -145,7 +145,7 @@ def _clip_window(span: CalendarWindow, calendar: Calendar) -> CalendarWindow:
     """Restrict the window to the export range that Outlook records."""
     first, last = (_parse_timestamp(_get_header(calendar, name)) for name in ("X-CLIPSTART", "X-CLIPEND"))
     start = min(max(span.start, first or span.start), span.end)
-    return span.model_copy(update={"start": start, "end": max(start, min(span.end, last or span.end))})
+    return span.replace(start=start, end=max(start, min(span.end, last or span.end)))
 
 
 def _parse_timestamp(text: str) -> datetime | None:

@@ -77,7 +77,7 @@ def expand_calendar(
         series = by_uid[str(component["UID"])]
         status = classify_busy_status(component, series, owner, trip_titles)
         try:
-            event = _build_event(component, series, lines, user_zone).model_copy(update={"unsure": status == "unsure"})
+            event = _build_event(component, series, lines, user_zone, unsure=status == "unsure")
         except _EVENT_ERRORS:
             expanded.skipped[_UNREADABLE] += 1
             continue
@@ -145,7 +145,12 @@ def _is_cancelled(event: CalendarEvent, cancellations: CancellationIndex, has_ov
 
 
 def _build_event(
-    component: Component, series: list[Component], lines: dict[tuple[str, str], tuple[int, int]], zone: ZoneInfo
+    component: Component,
+    series: list[Component],
+    lines: dict[tuple[str, str], tuple[int, int]],
+    zone: ZoneInfo,
+    *,
+    unsure: bool,
 ) -> CalendarEvent:
     """Convert an occurrence. All-day events use the user's zone, wherever they were created."""
     begin, finish = component["DTSTART"].dt, component["DTEND"].dt
@@ -164,6 +169,7 @@ def _build_event(
         start=_to_aware(begin, zone),
         end=_to_aware(finish, zone),
         all_day=all_day,
+        unsure=unsure,
         span=lines.get((uid, recurrence)) or lines.get((uid, ""), (0, 0)),
         revised_at=_get_revision_time(component),
     )

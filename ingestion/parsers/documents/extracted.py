@@ -52,5 +52,5 @@ def parse_conversation(
     for parser in (AssistantTextParser(), MeetingTextParser(), *others):
         if parser.can_parse("extracted.txt", text):
             document = parser.parse(name, text, options)
-            return document.model_copy(update={"media_type": media_type, "text_is_upload": False})
+            return document.replace(media_type=media_type, text_is_upload=False)
     return None

@@ -49,7 +49,7 @@ class MeetingTextParser:
         first, *ends = *(header.start() for header in headers), len(text)
         turns = [SpokenTurn(each["name"], text[each.end() : end]) for each, end in zip(headers, ends, strict=True)]
         document = build_meeting_document(name, "text/plain", [SpokenTurn("", text[:first]), *turns], options)
-        return document.model_copy(update={"dated": find_header_date(text[:first], options.now.date())})
+        return document.replace(dated=find_header_date(text[:first], options.now.date()))
 
 
 class MeetingJsonParser:

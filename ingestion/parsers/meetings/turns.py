@@ -45,5 +45,5 @@ def build_meeting_document(
     document = build_chat_document(name, media_type, "meeting", collector, options)
     if unnamed := sum(not item.author for item in document.items):
         warning = f"Passages without a named speaker are searchable, but were left out of the profile: {unnamed:,}."
-        return document.model_copy(update={"warnings": (warning,)})
+        return document.replace(warnings=(warning,))
     return document

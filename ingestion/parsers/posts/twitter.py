@@ -91,7 +91,7 @@ class TwitterArchiveParser:
             else sum(_TRUNCATED.search(item.text, _MIN_TRUNCATED) is not None for item in document.items)
         )
         warning = f"{truncated:,} long tweets are truncated. Upload the archive's zip for their full text."
-        return document.model_copy(update={"warnings": (warning,)}) if truncated else document
+        return document.replace(warnings=(warning,)) if truncated else document
 
 
 def _match_signature(data: bytes) -> re.Match[bytes] | None:

@@ -276,7 +276,7 @@ def _render_items(activity: list[Item], builder: TextBuilder, skipped: Counter[s
         when = f"{item.at:%Y-%m-%d %H:%M} UTC" if item.at else "undated"
         builder.add(f"\n[{when}] {item.author or 'own'} {item.kind}{f' ({item.thread})' if item.thread else ''}\n")
         start, end = builder.add_line(item.text)
-        yield item.model_copy(update={"start": start, "end": end})
+        yield item.replace(start=start, end=end)
 
 
 def parse_export_time(text: str) -> datetime | None:
