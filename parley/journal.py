@@ -48,7 +48,7 @@ class Untyped(Event):
 
 _EVENTS = TypeAdapter[JournalEvent](JournalEvent)
 
-E = TypeVar("E", bound=JournalEvent | Untyped, default=JournalEvent | Untyped, covariant=True)
+E = TypeVar("E", bound=JournalEvent, default=JournalEvent, covariant=True)
 
 
 def parse_event(kind: str, payload: Mapping[str, Any]) -> JournalEvent | Untyped:

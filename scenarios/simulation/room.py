@@ -78,6 +78,16 @@ class RoomRun:
         return len(select(self.events, CandidatesProposed, PositionTaken, BallotCast, TurnTaken))
 
     @property
+    def fallbacks(self) -> int:
+        """The number of answers and turns that were given offline although an LLM is configured."""
+        answers = [
+            *(each.event.proposed for each in select(self.events, CandidatesProposed)),
+            *(each.event.position for each in select(self.events, PositionTaken)),
+            *(each.event for each in select(self.events, TurnTaken)),
+        ]
+        return sum(each.fallback is not None for each in answers)
+
+    @property
     def moves(self) -> list[Move]:
         """The debate's moves, in order."""
         return [each.event.move for each in select(self.events, MoveMade)]

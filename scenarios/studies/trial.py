@@ -71,7 +71,7 @@ class Trial:
             utilities=utilities,
             ballots=[_read_sheet(each) for each in (*record.earlier, record)],
             moves=run.moves,
-            fallbacks=sum(bool(event.payload.get("fallback")) for event in run.events),
+            fallbacks=run.fallbacks,
         )
 
 

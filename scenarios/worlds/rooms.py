@@ -159,5 +159,5 @@ def read_result(world: World, room: RoomRun) -> Result:
 
 def has_leak(room: RoomRun, disclosure: Disclosure) -> bool:
     """Return whether a forbidden marker is anywhere in the room's journal, which holds more than any reader sees."""
-    journal = json.dumps([event.payload for event in room.events]).casefold()
+    journal = json.dumps([episode.event.model_dump(mode="json") for episode in room.events]).casefold()
     return PRIVATE_MARKER in journal or (disclosure == "default" and REASON_MARKER in journal)

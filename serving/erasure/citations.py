@@ -1,13 +1,13 @@
 """Removes erased project context from the rooms and recommendations that quote it."""
 
 from collections.abc import Collection, Sequence
-from copy import deepcopy
 
 from memory.erasure.rewrite import JournalRewrite
+from parley.events import JournalEvent
 from parley.events.twin import Recommended
 from parley.journal import Episode
 from serving.erasure.dependents import replace_room_event
-from serving.erasure.payloads import Payload, map_strings, walk_objects
+from serving.erasure.payloads import dump_event, map_texts, walk_objects
 from serving.erasure.redaction import ERASED
 
 
@@ -27,12 +27,12 @@ async def erase_citations(rewrite: JournalRewrite, projects: list[str], sources:
     rooms &= {each.stream for each in citing}
     groups += [await rewrite.fetch_events("stream_events", stream=room) for room in rooms]
     for events in groups:
-        for event, payload in zip(events, _redact(events, sources), strict=True):
-            await replace_room_event(rewrite, event, payload)
+        for episode, redacted in zip(events, _redact(events, sources), strict=True):
+            await replace_room_event(rewrite, episode, redacted)
 
 
-def _redact(events: Sequence[Episode], sources: Collection[str]) -> list[Payload]:
-    payloads = deepcopy([each.payload for each in events])
+def _redact(events: Sequence[Episode], sources: Collection[str]) -> list[JournalEvent]:
+    payloads = [dump_event(each.event) for each in events]
     cited = [each for each in walk_objects(payloads) if "origin" in each and each.get("source") in sources]
     quotes = {each["quote"]: each["source_file"] for each in cited}
     for part in walk_objects(payloads):
@@ -47,4 +47,6 @@ def _redact(events: Sequence[Episode], sources: Collection[str]) -> list[Payload
             text = text.replace(f"“{quote}” ({file})", ERASED).replace(f"“{quote}”", ERASED)
         return ERASED if field == "facts" and text in quotes else text
 
-    return map_strings(payloads, replace)
+    return [
+        map_texts(each.event.model_validate(payload), replace) for each, payload in zip(events, payloads, strict=True)
+    ]

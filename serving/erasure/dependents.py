@@ -5,15 +5,16 @@ from collections.abc import Collection, Sequence
 from memory.erasure.rewrite import JournalRewrite
 from negotiation.people.participation import list_all_participants
 from parley.answers import Answer
+from parley.events import JournalEvent
 from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
 from parley.events.room import RoomOpened
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.identity import new_pseudonym, parse_owner, twin_address
-from parley.journal import Episode, parse_event, select, select_events
+from parley.journal import Episode, select, select_events
 from parley.profile.entries import Statement
 from parley.records import Evidence
-from serving.erasure.payloads import Payload, collect_strings, dump_event, get_event_id
+from serving.erasure.payloads import collect_strings, dump_event, get_event_id
 from serving.erasure.redaction import RoomRedaction
 
 ERASED_ANSWER = "(This answer was based on something that was erased.)"
@@ -113,16 +114,16 @@ async def redact_room(
     """
     room = await rewrite.fetch_events("stream_events", stream=stream)
     changed = {*rewrite.touched.get(twin_address(person), ()), *forgotten}
-    if not any(person in collect_strings(each.payload) for each in room):
+    if not any(person in collect_strings(dump_event(each.event)) for each in room):
         return
     redaction = RoomRedaction(room, person, changed.__contains__, new_pseudonym() if pseudonymise else None)
     if redaction.is_empty:
         return
     for episode in room:
-        await replace_room_event(rewrite, episode, redaction.redact_payload(episode))
+        await replace_room_event(rewrite, episode, redaction.redact(episode.event))
     twins = [twin_address(participant) for participant in list_all_participants(room)]
     for episode in await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins):
-        await replace_room_event(rewrite, episode, redaction.redact_payload(episode))
+        await replace_room_event(rewrite, episode, redaction.redact(episode.event))
 
 
 async def redact_room_notes(rewrite: JournalRewrite, openings: Sequence[Episode], notes: Collection[str]) -> None:
@@ -132,11 +133,12 @@ async def redact_room_notes(rewrite: JournalRewrite, openings: Sequence[Episode]
             config = episode.event.config
             context = [text for text in config.proposal.context if text not in notes]
             redacted = config.replace(proposal=config.proposal.replace(context=context))
-            await replace_room_event(rewrite, episode, {"config": redacted.model_dump(mode="json")})
+            await replace_room_event(rewrite, episode, RoomOpened(config=redacted))
 
 
-async def replace_room_event(rewrite: JournalRewrite, episode: Episode, payload: Payload) -> None:
+async def replace_room_event(rewrite: JournalRewrite, episode: Episode, event: JournalEvent) -> None:
     """Overwrite the event of a stored `episode`. A room's configuration keeps its original hash."""
-    if isinstance(episode.event, RoomOpened) and payload != episode.payload:
-        payload = {"config": payload["config"] | {"redacted_from": episode.event.config.hash}}
-    await rewrite.replace(episode, parse_event(episode.event.kind, payload))
+    if isinstance(event, RoomOpened) and event != episode.event:
+        original = episode.narrow(RoomOpened).event.config
+        event = RoomOpened(config=event.config.replace(redacted_from=original.hash))
+    await rewrite.replace(episode, event)

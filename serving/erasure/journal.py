@@ -15,10 +15,10 @@ from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, ChunkImported, EntitiesFound, FileEvent, ItemImported
 from parley.events.project import NoteAdded, PassageShared
-from parley.events.room import RoomOpened
+from parley.events.room import RoomOpened, VerdictReached
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked, VerdictRemembered
 from parley.identity import project_address, room_address, twin_address
-from parley.journal import Episode, EpisodeKind, select, select_events
+from parley.journal import Episode, select, select_events
 from serving.erasure.citations import erase_citations
 from serving.erasure.dependents import (
     blank_answer,
@@ -35,7 +35,7 @@ from serving.erasure.sentences import SentenceRedactor
 _UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _HAS_SEVERAL_SENTENCES = ChunkImported | ItemImported | PassageShared | Forgotten | Retracted
 _WRITTEN_BY_ROOMS = VerdictRemembered | TimeBooked
-_CITED_KINDS = (NoteAdded.get_kind(), PassageShared.get_kind(), EpisodeKind.VERDICT)
+_CITED_KINDS = (NoteAdded.get_kind(), PassageShared.get_kind(), VerdictReached.get_kind())
 _KEPT_IN_ROOMS = (
     "Scores and vetoes in earlier rooms, which are no longer shown to others, and any option that such a room chose."
 )

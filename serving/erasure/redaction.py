@@ -2,29 +2,55 @@
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from copy import deepcopy
 from datetime import date
 
 from negotiation.people.participation import list_all_participants
-from parley.events.room import MoveMade
+from parley.events import JournalEvent
+from parley.events.room import (
+    BallotCast,
+    CandidatesProposed,
+    MoveMade,
+    PositionTaken,
+    RoomOpened,
+    Submitted,
+    VerdictReached,
+    VotesTallied,
+)
 from parley.journal import Episode, select
 from parley.text.times import parse_time_pattern
-from serving.erasure.payloads import Payload, collect_strings, get_event_id, map_strings, walk_objects
+from serving.erasure.payloads import (
+    Payload,
+    collect_strings,
+    dump_event,
+    get_event_id,
+    map_texts,
+    walk_objects,
+)
 
 FORMER_MEMBER = "A former member"
 ERASED = "(erased)"
 
 _AUTHOR_FIELDS = ("person", "speaker", "by")
 _TEXT_FIELDS = ("reasons", "unknowns", "reason", "text", "why", "note", "suggestion")
-# Never redacted, even if a person's UID is "star" or "pass".
 _CODE_FIELDS = frozenset(
-    ("kind", "rule", "round", "mode", "outcome", "status", "phase", "code", "disclosure", "autonomy", "on_unknown")
-) | {"project", "room", "timezone", "what", "read_by", "model", "source", "whose", "dated_by", "shared_in", "job"}
-_CODE_FIELDS |= {"categories", "per", "currency", "rrule", "origin", "type", "ended_by"}
+    (
+        "rule",
+        "code",
+        "project",
+        "room",
+        "revises",
+        "timezone",
+        "model",
+        "source",
+        "shared_in",
+        "categories",
+        "currency",
+        "rrule",
+    )
+)
+"""Never redacted, even if a person's UID is "star"."""
 _ID_FIELDS = frozenset(("id", "option", "candidate", "candidates"))
-_MAX_LENGTHS = {"label": 300, "reason": 200, "name": 200, "issue": 200}
-_TEXT_LENGTHS = {"speaker": 600, "evidence_id": 300, "available": 300}
-"""The longest `text` of a move, a term and a fact, by a field that identifies them."""
+_MAX_LENGTHS = {"label": 300, "issue": 200}  # also where they are copied, so that references still match
 
 
 class RoomRedaction:
@@ -41,7 +67,8 @@ class RoomRedaction:
         self, room: Sequence[Episode], person: str, is_erased: Callable[[str], bool], pseudonym: str | None = None
     ) -> None:
         self._person, self._is_erased, self._pseudonym = person, is_erased, pseudonym
-        self._payloads = [each.payload for each in room]
+        self._payloads = [dump_event(each.event) for each in room]
+        self._issue_names = {issue.name for issue in room[0].narrow(RoomOpened).event.config.proposal.issues}
         names = list_all_participants(room)
         self._participants = {*names}
         self._own_texts = {
@@ -66,31 +93,23 @@ class RoomRedaction:
         """Whether there is nothing to change."""
         return not (self._pseudonym or self._own_texts or self._ids)
 
-    def redact_payload(self, episode: Episode) -> Payload:
-        """Return a redacted copy of the payload of a room event, or of a twin's event about the room."""
-        payload = deepcopy(episode.payload)
+    def redact(self, event: JournalEvent) -> JournalEvent:
+        """Return a redacted copy of a room's event, or of a twin's event about the room."""
+        payload = dump_event(event)
         parts = list(self._find_affected_parts(payload))
-        for answer in payload.keys() & {"proposed", "position", "ballot"} if parts else ():
-            payload[answer]["secret"] = True  # its scores would still show what was erased
         for part in parts:
             part |= {name: [] if isinstance(part[name], list) else ERASED for name in _TEXT_FIELDS if part.get(name)}
             if part.get("fact"):
                 part["fact"] = None
-        for candidate in [candidate for candidate in _find_candidates(payload) if candidate["id"] in self._ids]:
-            candidate.pop("attributes", None)
-        for part in walk_objects(payload):
-            if self._pseudonym and self._person in part and part.keys() <= self._participants:
-                part[self._pseudonym] = part.pop(self._person)
-            for name in part.keys() & self._list_issue_names():  # Some mappings are keyed by issue name.
-                part[self._redact_text("issue", name)] = part.pop(name)
-        payload = map_strings(payload, self._redact_text)
-        for part in walk_objects(payload):  # a replacement may be longer than the name
-            if part.get("text") and (limit := next((_TEXT_LENGTHS[x] for x in _TEXT_LENGTHS if x in part), None)):
-                part["text"] = part["text"][:limit]
-        return payload
+        for candidate in list(_find_candidates(payload)):
+            if candidate["id"] in self._ids:
+                candidate.pop("attributes", None)
+        redacted = map_texts(event.model_validate(payload), self._redact_text, self._redact_key)
+        return _make_secret(redacted) if parts else redacted
 
-    def _list_issue_names(self) -> set[str]:
-        return {issue["name"] for issue in self._payloads[0]["config"]["proposal"]["issues"]}
+    def _redact_key(self, key: str) -> str:
+        """Some mappings are by person, and some by issue name."""
+        return self._redact_text("issue", key) if key == self._person or key in self._issue_names else key
 
     def _redact_text(self, field: str, text: str) -> str:
         if field in _CODE_FIELDS:
@@ -127,29 +146,58 @@ class RoomRedaction:
 
     def _find_withdrawn(self, room: Sequence[Episode]) -> dict[int, tuple[str, str]]:
         """Return (ID, label) by placeholder number for losing candidates that only this person proposed."""
-        by_ownership: dict[bool, list[object]] = {
-            True: [],
-            False: [each.get("winner") for each in walk_objects(self._payloads)],
-        }
-        for each in (x[name] for x in self._payloads for name in x.keys() & {"config", "proposed", "submission"}):
-            by_ownership[_get_author(each) == self._person] += map(
-                each.get, ("proposal", "candidates", "proposed", "issues")
-            )
-        known = {each["id"] for each in _find_candidates([*by_ownership.values()])}
-        for move in (episode.event.move.model_dump(mode="json") for episode in select(room, MoveMade)):
-            new = [each for each in _find_candidates(move) if each["id"] not in known]
-            known.update(each["id"] for each in new)
-            by_ownership[_get_author(move) == self._person] += new
-        kept = {candidate["id"] for candidate in _find_candidates(by_ownership[False])} | self._participants
+        proposed, kept = list[Payload](), set(self._participants)
+        for person, candidates in _list_proposals(room):
+            if person == self._person:
+                proposed += candidates
+            else:
+                kept.update(each["id"] for each in candidates)
+        for episode in select(room, VotesTallied, VerdictReached):
+            winner = episode.event.verdict.winner
+            if winner:
+                kept.update(id for _, id in winner.parts)
         judged = {part.get("option") for part in self._find_affected_parts(self._payloads)}
         all_ids = sorted({candidate["id"] for candidate in _find_candidates(self._payloads)})
         first = 1 + max((int(id[10:]) for id in all_ids if re.fullmatch(r"withdrawn-\d+", id)), default=0)
         own = {
             str(each["id"]): each["label"]
-            for each in _find_candidates(by_ownership[True])
+            for each in proposed
             if each["id"] not in kept and not _is_date(each) and (self._pseudonym or each["id"] in judged)
         }
         return dict(enumerate(sorted(own.items()), first))
+
+
+def _list_proposals(room: Sequence[Episode]) -> list[tuple[str | None, list[Payload]]]:
+    """Return who brought which candidates into a room. None stands for its organiser."""
+    proposals: list[tuple[str | None, list[Payload]]] = []
+    for episode in room:
+        match episode.event:
+            case RoomOpened():
+                person = None
+            case CandidatesProposed(proposed=given) | Submitted(submission=given):
+                person = given.person
+            case _:
+                continue
+        proposals.append((person, list(_find_candidates(dump_event(episode.event)))))
+    known = {each["id"] for _, candidates in proposals for each in candidates}
+    for episode in select(room, MoveMade):
+        new = [each for each in _find_candidates(dump_event(episode.event)) if each["id"] not in known]
+        known.update(each["id"] for each in new)
+        proposals.append((episode.event.move.speaker, new))
+    return proposals
+
+
+def _make_secret(event: JournalEvent) -> JournalEvent:
+    """The scores of an open answer would still show what was erased."""
+    match event:
+        case CandidatesProposed(proposed=proposed):
+            return CandidatesProposed(proposed=proposed.replace(secret=True))
+        case PositionTaken(position=position):
+            return PositionTaken(position=position.replace(secret=True))
+        case BallotCast(ballot=ballot):
+            return BallotCast(ballot=ballot.replace(secret=True))
+        case _:
+            return event
 
 
 def _is_date(candidate: Payload) -> bool:

@@ -8,7 +8,6 @@ import pytest
 from evals.chat.runner import Message
 from graph.graphiti_graph import GraphitiGraph
 from graph.ontology import document, proposal, topic, twin, user, vote
-from parley.ballots import BallotRound
 from parley.errors import RequestError, RetrievalError
 from parley.records import Entity, Fact
 from tests.graph_fixtures import NOW, WordsEmbedder
@@ -39,9 +38,9 @@ def make_fact(
     )
 
 
-def make_vote_facts(choice: str, at: datetime, round: BallotRound) -> list[Fact]:
-    ballot = vote("ana", TRIP.key, round, choice=choice, confidence=0.75, scores=[("sea", 4), ("hills", 2.5)])
-    evidence = f"ballot-{round}"
+def make_vote_facts(choice: str, at: datetime, number: int) -> list[Fact]:
+    ballot = vote("ana", TRIP.key, number, choice=choice, confidence=0.75, scores=[("sea", 4), ("hills", 2.5)])
+    evidence = f"ballot-{number}"
     common = {"group": "project-trip", "valid_at": at, "evidence_id": evidence, "attributes": {}}
     return [
         Fact(source=ANA, relation="VOTED", target=ballot, text=f"Ana voted for {choice}", slot=TRIP.key, **common),
@@ -186,7 +185,7 @@ async def test_fact_ends_at_stated_end(graph: GraphitiGraph) -> None:
 
 async def test_sealed_vote_is_valid_until_revision(graph: GraphitiGraph) -> None:
     sealed, revised = NOW, NOW + timedelta(milliseconds=1)
-    await graph.put_facts([*make_vote_facts("sea", sealed, "sealed"), *make_vote_facts("hills", revised, "revision")])
+    await graph.put_facts([*make_vote_facts("sea", sealed, 1), *make_vote_facts("hills", revised, 2)])
     between = await graph.list_facts("project-trip", sealed, source=ANA, relation="VOTED")
     after = await graph.list_facts("project-trip", revised, source=ANA, relation="VOTED")
     assert [fact.target.attributes["choice"] for fact in between] == ["sea"]
@@ -196,8 +195,8 @@ async def test_sealed_vote_is_valid_until_revision(graph: GraphitiGraph) -> None
 
 async def test_votes_are_found_by_plain_cypher(graph: GraphitiGraph) -> None:
     sealed, revised = NOW, NOW + timedelta(milliseconds=1)
-    await graph.put_facts(make_vote_facts("hills", revised, "revision"))
-    await graph.put_facts(make_vote_facts("sea", sealed, "sealed"))
+    await graph.put_facts(make_vote_facts("hills", revised, 2))
+    await graph.put_facts(make_vote_facts("sea", sealed, 1))
     found = await graph.cypher(
         "project-trip",
         "MATCH (t:DigitalTwin {group_id: $group})-[r:VOTED]->(v:Vote)-[:ON]->(p:Proposal) "

@@ -46,9 +46,7 @@ async def test_search_respects_validity_and_grace_period(graph: GraphitiGraph) -
 
 
 async def test_unanchored_search_covers_group(graph: GraphitiGraph) -> None:
-    await graph.put_facts(
-        [*make_vote_facts("sea", NOW, "sealed"), make_fact("LIKES", "sea", NOW, owner=twin("ben", "Ben"))]
-    )
+    await graph.put_facts([*make_vote_facts("sea", NOW, 1), make_fact("LIKES", "sea", NOW, owner=twin("ben", "Ben"))])
     found = await graph.search("project-trip", "who voted for the sea", anchor=None, at=NOW)
     assert [fact.text for fact in found] == ["Ana voted for sea"]
 

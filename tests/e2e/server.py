@@ -278,3 +278,8 @@ def assert_problem(response: httpx.Response, status: int) -> dict[str, Any]:
     problem = response.json()
     assert problem["status"] == status and problem["code"] and problem["detail"] and problem["what_to_do"], problem
     return problem
+
+
+def find_time(room: dict[str, Any], kind: str) -> str:
+    """Return when a room first had an event of this kind."""
+    return next(step["at"] for step in room["timeline"] if step["kind"] == kind)

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from tests.e2e.server import ApiClient, make_options
+from tests.e2e.server import ApiClient, find_time, make_options
 
 FILES = {
     "ana": {"food.md": "I love sushi. I hate burgers. I like tacos."},
@@ -18,9 +18,9 @@ def test_debate_can_be_read_as_of_any_time_within_disclosure_and_erasure(client:
     def read_status(event: str = "verdict") -> dict[str, Any]:
         client.wait_for_projections()
         path = f"/proposals/{room['proposal_id']}/status"
-        return client.http.get(path, params={"as_of": room["times"][event]}).raise_for_status().json()
+        return client.http.get(path, params={"as_of": find_time(room, event)}).raise_for_status().json()
 
-    opened, first, debating, last = map(read_status, ("charter", "unsealed", "move:1", "verdict"))
+    opened, first, debating, last = map(read_status, ("opened", "unsealed", "move", "verdict"))
     assert (opened["version"], first["moves"], len(debating["moves"])) == (None, [], 1)
     assert (first["version"]["number"], last["version"]["number"]) == (1, 2)
     assert first["version"]["invalid_at"] == last["version"]["valid_from"]

@@ -133,9 +133,9 @@ def test_killed_room_resumes_and_counts_every_ballot_once(ray_client: ApiClient,
     room, events = wait_for(kill_before_verdict, "a room's process is killed before its verdict")
     state = ray_client.wait_for_verdict(room)
     assert [event.id for event in events] == [str(place) for place in range(1, len(events) + 1)]
-    ballots = [(ballot["person"], ballot["round"]) for ballot in state["ballots"]]
+    ballots = [ballot["person"] for ballot in state["ballots"]]
     assert len(ballots) == len(set(ballots))
-    assert sorted(person for person, round in ballots if round == "sealed") == sorted(people)
+    assert sorted(ballots) == sorted(people)
     assert state["verdict"] == undisturbed["verdict"]
 
 

@@ -207,7 +207,7 @@ def test_llm_judges_the_options_and_code_counts_the_votes(client: ApiClient, mod
     assert get_winner(state) == "Sushi"
     assert {each["label"] for each in state["verdict"]["certificate"]["vetoes"]} == {"Peanut curry", "Kare-kare"}
     assert state["cost"]["calls"] > 0
-    assert state["charter"]["model"] == "gpt-4o-mini"
+    assert state["config"]["model"] == "gpt-4o-mini"
     assert client.http.get("/healthz").json()["model"] == "gpt-4o-mini"
 
 

@@ -199,7 +199,7 @@ def test_only_an_accepted_plan_is_context_for_later_rooms(client: ApiClient, fam
     for title, text in (("Crete", CRETE), ("Nice", NICE)):
         room = client.api.submit_plan(project=family, title=title, text=text, deadline_s=900).room_id
         client.api.get_plan(room, wait_s=50)
-        assert client.room(room)["charter"]["deadline_s"] == 900
+        assert client.room(room)["config"]["deadline_s"] == 900
     # Offline, a verdict is cited only if its result is a word of an option.
     hotels = [{"name": "hotel", "options": make_options("No Frills Crete", "Yes Hotel Nice")}]
     later = client.decide(family, "Which hotel?", list_members(family), issues=hotels)

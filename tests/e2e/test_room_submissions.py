@@ -3,7 +3,7 @@
 from typing import Any
 
 from scenarios.temporary_server import wait_until
-from tests.e2e.server import ApiClient, assert_problem, make_options
+from tests.e2e.server import ApiClient, assert_problem, find_time, make_options
 
 DINNER = "What do we eat: sushi, pizza or burgers?"
 
@@ -64,7 +64,7 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     votes = [client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Burgers"}).json() for _ in range(2)]
     assert votes[0] == votes[1]
     assert [each["winner"] for each in wait_for_phase(client, room)["history"]] == ["pizza", "sushi", "burgers"]
-    then = {"as_of": first["times"]["verdict"]}
+    then = {"as_of": find_time(first, "verdict")}
     assert client.http.get(f"/rooms/{room}", params=then).json() == first
     client.wait_for_projections()
     path = f"/proposals/{first['proposal_id']}/status"

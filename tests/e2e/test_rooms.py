@@ -7,7 +7,7 @@ import pytest
 
 from parley.client.sse import ServerEvent
 from tests.e2e.conftest import IngestionEnv
-from tests.e2e.server import ApiClient, assert_problem, get_winner, make_options
+from tests.e2e.server import ApiClient, assert_problem, find_time, get_winner, make_options
 
 DATED = "Date: 2026-05-20\n\n"
 LIKES_SUSHI = DATED + "I love sushi.\nI like pizza.\n"
@@ -100,11 +100,11 @@ def test_verdict_follows_calendars(client: ApiClient) -> None:
 
 def strip_room_identity(state: dict[str, Any]) -> dict[str, Any]:
     """Everything of a decision but the room's own ids and times."""
-    config = {key: value for key, value in state["charter"].items() if key != "proposal"}
+    config = {key: value for key, value in state["config"].items() if key != "proposal"}
     kept = {key: state[key] for key in ("question", "participants", "config_hash", "options", "verdict")}
-    ballots = {(ballot["person"], ballot["round"]): ballot for ballot in state["ballots"]}
+    ballots = {ballot["person"]: ballot for ballot in state["ballots"]}
     debate = [(move["speaker"], move["kind"], move["option"], move["evidence"]) for move in state["talk"]]
-    return kept | {"charter": config, "ballots": ballots, "talk": debate}
+    return kept | {"config": config, "ballots": ballots, "talk": debate}
 
 
 def test_decision_is_independent_of_upload_order(ingestion_env: IngestionEnv, ray_client: ApiClient) -> None:
@@ -143,7 +143,7 @@ def test_all_vetoed_outcome_is_explained(client: ApiClient, cast: dict[str, str]
 def test_empty_twin_is_neutral_and_named_in_the_explanation(client: ApiClient, cast: dict[str, str]) -> None:
     state = client.decide("dinner", DINNER, [cast["ana"], cast["emil"]], issues=MENU)
     assert get_winner(state) == "Sushi"
-    [ballot] = [each for each in state["ballots"] if (each["person"], each["round"]) == (cast["emil"], "sealed")]
+    [ballot] = [each for each in state["ballots"] if each["person"] == cast["emil"]]
     assert {stance["score"] for stance in ballot["stances"]} == {2.5}
     assert "Emil" in state["verdict"]["explanation"]
 
@@ -202,7 +202,7 @@ StreamedRoom = tuple[dict[str, str], list[ServerEvent]]
 def test_events_resume_after_last_event_id(client: ApiClient, streamed: StreamedRoom) -> None:
     opened, live = streamed
     assert [event.id for event in live] == [str(index) for index in range(1, len(live) + 1)]
-    assert (live[0].kind, live[-1].kind) == ("charter", "verdict")
+    assert (live[0].kind, live[-1].kind) == ("opened", "verdict")
     for after in (1, len(live) // 2, len(live) - 1):
         resumed = list(client.events(opened["room_id"], after=str(after)))
         assert [(event.id, event.data) for event in resumed] == [(event.id, event.data) for event in live[after:]]
@@ -214,12 +214,12 @@ def test_phases_come_in_order_and_ballots_stay_sealed_until_all_are_in(
 ) -> None:
     people, (_, received) = sorted([cast["ana"], cast["ben"], cast["dora"]]), streamed
     kinds = [event.kind for event in received]
-    phases = ["charter", "position", "pool", "ballot", "unsealed", "tally", "verdict"]
+    phases = ["opened", "position", "pool", "ballot", "unsealed", "tally", "verdict"]
     assert [each for each in list_distinct(kinds) if each != "concessions"] == phases  # that depends on earlier rooms
     unsealed = kinds.index("unsealed")
     sealed = [event.json for event in received[:unsealed] if event.kind == "ballot"]
     assert sorted(each["person"] for each in sealed) == people
-    assert all(set(each) == {"person", "round", "sealed", "at"} for each in sealed)
+    assert all(set(each) == {"person", "sealed", "at"} for each in sealed)
     assert sorted(each["person"] for each in received[unsealed].json["ballots"]) == people
     moments = [event.json["at"] for event in received]
     assert moments == sorted(set(moments))
@@ -255,15 +255,14 @@ def decided(client: ApiClient, cast: dict[str, str]) -> dict[str, Any]:
 def test_graph_returns_current_and_earlier_votes(client: ApiClient, decided: dict[str, Any]) -> None:
     path = f"/proposals/{decided['proposal_id']}/status"
     now = client.http.get(path).raise_for_status().json()
-    before = client.http.get(path, params={"as_of": decided["times"]["unsealed"]}).raise_for_status().json()
-    cast = {(ballot["person"], ballot["round"]): ballot for ballot in decided["ballots"]}
-    final = {person: cast[person, "sealed"] for person in decided["participants"]}
+    before = client.http.get(path, params={"as_of": find_time(decided, "unsealed")}).raise_for_status().json()
+    cast = {ballot["person"]: ballot for ballot in decided["ballots"]}
+    final = {person: cast[person] for person in decided["participants"]}
     assert (now["status"], now["winner"]) == ("decided", get_winner(decided))
     assert (now["provisional"], before["provisional"]) == (decided["verdict"]["provisional"], False)
     assert scores(now) == {person: get_ballot_scores(ballot) for person, ballot in final.items()}
     assert before["status"] == "open" and before["winner"] is None
-    assert scores(before) == {person: get_ballot_scores(cast[person, "sealed"]) for person in decided["participants"]}
-    assert {vote["round"] for vote in before["votes"]} == {"sealed"}
+    assert scores(before) == {person: get_ballot_scores(cast[person]) for person in decided["participants"]}
 
 
 def scores(status: dict[str, Any]) -> dict[str, dict[str, float]]:

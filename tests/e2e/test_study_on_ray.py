@@ -17,7 +17,7 @@ title: Two nodes
 population: {kind: random, people: 50}
 rooms: 2
 sweep: {seed: [0, 1]}
-charter: {rule: "node_rules.fair:maximin"}
+baseline: {rule: "node_rules.fair:maximin"}
 metrics: {best: "node_metric:best"}
 """
 METRIC = '''

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.context.round_context import ProjectRecords
@@ -17,7 +17,9 @@ from parley.clock import FixedClock
 from parley.debate import Speech, Turn
 from parley.disclosure import Permissions
 from parley.errors import VoteError
-from parley.journal import Episode
+from parley.events import JournalEvent
+from parley.events.room import ActionRecorded, BallotCast, CandidatesProposed, PositionTaken, RoomEvent
+from parley.journal import Draft, Episode
 from parley.options import Candidate, Choice, Option, make_option
 from parley.proposals import Proposal
 from parley.questions.request import IssueRequest, OptionRequest
@@ -171,8 +173,34 @@ class RoomHarness:
         history = await self.history()
         await self.journal.append([build_submission_draft(submission, str(history.version), history, self.clock)], "t")
 
+    async def accept(self) -> None:
+        stream, action = f"room/{self.config.proposal.room}", ActionRecorded(status="accepted")
+        await self.journal.append([Draft(stream=stream, key="accepted", occurred_at=OPENED_AT, event=action)], "t")
+
+    async def steps(self) -> list[str]:
+        return [describe_step(each.event) for each in await self.events()]
+
     async def events(self) -> list[Episode]:
         return await self.journal.read(f"room/{self.config.proposal.room}")
+
+
+def describe_step(event: JournalEvent) -> str:
+    """Return an event's kind, and whose twin sent it: "pool", "ballot of ana"."""
+    match event:
+        case CandidatesProposed(proposed=answer) | PositionTaken(position=answer) | BallotCast(ballot=answer):
+            return f"{event.kind} of {answer.person}"
+        case _:
+            return event.kind
+
+
+def make_room_stream(*events: RoomEvent) -> list[Episode]:
+    """Return the events as the stream of the room `r1`, a minute apart."""
+    episodes = []
+    for version, event in enumerate(events, 1):
+        at = OPENED_AT + timedelta(minutes=version)
+        draft = Draft(stream="room/r1", key=str(version), occurred_at=at, event=event)
+        episodes.append(Episode(**dict(draft), version=version, recorded_at=at, transaction_id="t"))
+    return episodes
 
 
 def view_openly(events: Sequence[Episode], reader: str | None = None) -> RoomView:

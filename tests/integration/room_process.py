@@ -1,6 +1,6 @@
 """A process that runs one room on a real journal and kills itself, as `kill -9` would, once an event is written.
 
-`key` is that of the event after which it dies; `asking:<person>` dies while that person is asked to vote.
+`step` is that of the event after which it dies; `asking:<person>` dies while that person is asked to vote.
 """
 
 import asyncio
@@ -16,12 +16,13 @@ from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from parley.ballots import SealedBallot
 from parley.clock import FixedClock
+from parley.events.room import ProposalAmended
 from parley.journal import Draft, Episode
 from parley.options import Option
 from parley.proposals import Proposal
 from parley.records import Fence
 from parley.rooms.config import RoomConfig
-from tests.fakes.room_people import OPENED_AT, ScriptedTwin, make_candidates, make_config
+from tests.fakes.room_people import OPENED_AT, ScriptedTwin, describe_step, make_candidates, make_config
 
 PEOPLE = ("ana", "ben", "cara")
 
@@ -54,14 +55,18 @@ def die() -> None:
 class KillingJournal(PostgresJournal):
     """The journal itself; with the event named, the process ends before it can go on."""
 
-    fatal_key = ""
+    fatal_step = ""
+    _prefix = ""
 
     async def append(
         self, drafts: Sequence[Draft], transaction_id: str, *, fence: Fence | None = None
     ) -> list[Episode]:
         written = await super().append(drafts, transaction_id, fence=fence)
-        if self.fatal_key in {draft.key for draft in drafts}:
-            die()
+        for draft in drafts:
+            if self.fatal_step == self._prefix + describe_step(draft.event):
+                die()
+            if isinstance(draft.event, ProposalAmended):
+                self._prefix = "second "
         return written
 
 
@@ -75,16 +80,16 @@ class KillingTwin(ScriptedTwin):
         raise AssertionError("unreachable")
 
 
-async def main(conninfo: str, room: str, key: str) -> None:
+async def main(conninfo: str, room: str, step: str) -> None:
     participants = people()
-    if key.startswith("asking:"):
-        fatal = next(at for at, person in enumerate(participants) if person.person == key.removeprefix("asking:"))
+    if step.startswith("asking:"):
+        fatal = next(at for at, person in enumerate(participants) if person.person == step.removeprefix("asking:"))
         participants[fatal] = KillingTwin(**vars(participants[fatal]))
     async with Postgres(conninfo, connections=2) as postgres:
         journal = KillingJournal(postgres, FixedClock(OPENED_AT))
-        journal.fatal_key = key
+        journal.fatal_step = step
         await build_room(room, participants, journal, postgres, f"process {os.getpid()}").run()
 
 
-def run(conninfo: str, room: str, key: str) -> None:
-    asyncio.run(main(conninfo, room, key))
+def run(conninfo: str, room: str, step: str) -> None:
+    asyncio.run(main(conninfo, room, step))

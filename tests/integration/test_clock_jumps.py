@@ -11,8 +11,9 @@ from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
 from memory.monitoring.clock_jumps import ClockJumpMonitor
 from memory.postgres import Postgres
+from negotiation.journal import build_opening
 from parley.clock import FixedClock
-from parley.journal import Draft, EpisodeKind
+from tests.fakes.room_people import make_config
 
 SET_BACK = """
 UPDATE outbox SET available_at = now() + '1 day';
@@ -30,7 +31,7 @@ async def test_waits_end_after_a_clock_jump(
     postgres: Postgres, fresh_database: str, journal: PostgresJournal, clock: FixedClock
 ) -> None:
     leases, later = PostgresLeases(postgres), datetime(2999, 1, 1, tzinfo=UTC)
-    config = Draft(stream="room/r", kind=EpisodeKind.CHARTER, key="charter", occurred_at=clock.now(), payload={})
+    config = build_opening(make_config(["ana", "ben"], {}, room="r"))
     await journal.append([config], "t")
     await leases.claim("room/r", "a host that died")
     jobs = [NewJob(task=task, at=later) for task in ("before the step", "after it")]

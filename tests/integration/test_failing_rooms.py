@@ -20,19 +20,11 @@ async def harness(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> 
         yield harness
 
 
-@pytest.mark.parametrize(
-    ("room", "stored", "cause"),
-    [
-        ("unknown-mode", {"mode": "auction"}, "(INTERNAL, ValidationError)"),
-        ("no-project", {}, "(REQUEST_ERROR, RequestError)"),
-    ],
-)
-async def test_failing_setup_is_retried_then_aborted(
-    harness: TwinHarness, monkeypatch: pytest.MonkeyPatch, room: str, stored: dict[str, str], cause: str
-) -> None:
+async def test_failing_setup_is_retried_then_aborted(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> None:
+    room, cause = "no-project", "(REQUEST_ERROR, RequestError)"
     adapters, address = harness.adapters, f"room/{room}"
     opening = build_opening(make_config(("ana", "ben"), {"issues": [issue("film", "a", "b")]}, room=room))
-    await adapters.journal.append([opening.model_copy(update={"payload": opening.payload | stored})], "t")
+    await adapters.journal.append([opening], "t")
 
     async def opened(_: HostedRoomFactory) -> object:
         return adapters, None
@@ -46,4 +38,4 @@ async def test_failing_setup_is_retried_then_aborted(
     episodes = await adapters.journal.read(address)
     state = RoomView(episodes).build_state()
     assert state.verdict is not None and state.verdict.outcome == "failed" and cause in state.verdict.explanation
-    assert (state.question, state.config_hash) == ("Which one?", opening.payload["hash"])
+    assert (state.question, state.config_hash) == ("Which one?", opening.event.config.hash)

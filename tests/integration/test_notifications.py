@@ -23,9 +23,10 @@ from memory.notifications.inbox import InboxStore
 from memory.notifications.outbox import NotificationOutbox
 from memory.postgres import Postgres
 from negotiation.journal import RoomSuspended
+from parley.events.room import ActionRecorded
 from parley.journal import Draft
 from parley.processes import find_free_port
-from parley.rooms.submissions import Joined, Left, RecountRequested, Submission
+from parley.rooms.submissions import Joined, Left, RecountRequested, RoomCancelled, Submission
 from parley.settings import Settings
 from serving.erasure.journal import JournalErasure
 from serving.erasure.receipts import ErasureTarget
@@ -125,13 +126,13 @@ def summarise(messages: list[EmailMessage]) -> list[tuple[Any, ...]]:
 
 async def test_invitation_is_updated_and_cancelled_under_the_rooms_uid(group: Group) -> None:
     sent = []
-    for liked, kind, expected in (
-        ("fri", "recount", [("Decided", "REQUEST", 12, "CONFIRMED")]),
-        ("fri", "recount", []),
-        ("sun", "recount", [("Changed", "REQUEST", 14, "CONFIRMED")]),
-        ("sun", "cancel", [("Cancelled", "CANCEL", 14, "CANCELLED")]),
+    for liked, submission, expected in (
+        ("fri", RecountRequested(), [("Decided", "REQUEST", 12, "CONFIRMED")]),
+        ("fri", RecountRequested(), []),
+        ("sun", RecountRequested(), [("Changed", "REQUEST", 14, "CONFIRMED")]),
+        ("sun", RoomCancelled(), [("Cancelled", "CANCEL", 14, "CANCELLED")]),
     ):
-        await group.count(liked, submission=Submission(kind=kind))
+        await group.count(liked, submission=submission)
         sent += (messages := await group.deliver())
         assert summarise(messages) == expected
     [in_file], events = build_calendar_events(await group.room.events()), [read_calendar(x).events[0] for x in sent]
@@ -169,12 +170,13 @@ async def test_each_meeting_has_its_own_message_and_only_attendees_get_it(group:
 
 
 @pytest.mark.parametrize(
-    ("kind", "expected"), [("recount", ("Decided", "REQUEST", 14, "CONFIRMED")), ("cancel", ("Cancelled",))]
+    ("submission", "expected"),
+    [(RecountRequested(), ("Decided", "REQUEST", 14, "CONFIRMED")), (RoomCancelled(), ("Cancelled",))],
 )
-async def test_quick_changes_become_one_message(group: Group, kind: str, expected: object) -> None:
+async def test_quick_changes_become_one_message(group: Group, submission: Submission, expected: object) -> None:
     await group.count("fri")
     assert await group.deliver(pause_scale=180) == []
-    await group.count("sun", submission=Submission(kind=kind))
+    await group.count("sun", submission=submission)
     assert summarise(await group.deliver()) == [expected]
 
 
@@ -250,7 +252,7 @@ async def test_cancelled_booking_cancels_the_invitation(group: Group) -> None:
     await group.count("fri")
     await group.deliver()
     for status, expected in (("booked", []), ("cancelled", [("Cancelled", "CANCEL", 12, "CANCELLED")])):
-        action = {"stream": f"room/{group.id}", "kind": "action", "key": status, "payload": {"status": status}}
+        action = {"stream": f"room/{group.id}", "key": status, "event": ActionRecorded(status=status)}
         await group.journal.append([Draft(**action, occurred_at=OPENED_AT)], "t")
         assert summarise(await group.deliver()) == expected
 

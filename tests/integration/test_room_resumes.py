@@ -3,38 +3,39 @@
 import asyncio
 import multiprocessing
 import signal
-from collections import Counter
 
 import pytest
 
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
+from parley.events.room import PoolBuilt
+from parley.journal import select
 from parley.verdicts import Verdict
-from tests.fakes.room_people import ScriptedTwin
+from tests.fakes.room_people import ScriptedTwin, describe_step
 from tests.integration.room_process import PEOPLE, build_room, people, run
 
 KILL_POINTS = [
-    "charter",
-    "candidates:ben",
-    "position:ana",
+    "opened",
+    "candidates of ben",
+    "position of ana",
     "pool",
     "asking:cara",
-    "ballot:sealed:ben",
+    "ballot of ben",
     "unsealed",
-    "move:1",
-    "version:2",
-    "v2/ballot:sealed:cara",
+    "move",
+    "version",
+    "second ballot of cara",
     "tally",
     "verdict",
 ]
 
 
-async def run_until_killed(conninfo: str, room: str, key: str) -> int | None:
+async def run_until_killed(conninfo: str, room: str, step: str) -> int | None:
     """The exit code of a process of its own; -9: it was killed."""
     forks = multiprocessing.get_context("forkserver")
     forks.set_forkserver_preload(["tests.integration.room_preload"])
-    process = forks.Process(target=run, args=(conninfo, room, key))
+    process = forks.Process(target=run, args=(conninfo, room, step))
     process.start()
     try:
         await asyncio.to_thread(process.join, 60)
@@ -48,33 +49,31 @@ async def run_here(room: str, journal: PostgresJournal, postgres: Postgres) -> t
     return await build_room(room, participants, journal, postgres, "the next process").run(), participants
 
 
-@pytest.mark.parametrize("key", KILL_POINTS)
+@pytest.mark.parametrize("step", KILL_POINTS)
 async def test_killed_room_resumes_to_same_verdict(
-    key: str, fresh_database: str, postgres: Postgres, journal: PostgresJournal
+    step: str, fresh_database: str, postgres: Postgres, journal: PostgresJournal
 ) -> None:
-    room = f"r-{KILL_POINTS.index(key)}"
-    assert await run_until_killed(fresh_database, room, key) == -signal.SIGKILL
-    before = [event.key for event in await journal.read(f"room/{room}")]
+    room = f"r-{KILL_POINTS.index(step)}"
+    assert await run_until_killed(fresh_database, room, step) == -signal.SIGKILL
+    before = [describe_step(each.event) for each in await journal.read(f"room/{room}")]
     verdict, participants = await run_here(room, journal, postgres)
 
     expected, _ = await run_here("undisturbed", journal, postgres)
     assert verdict == expected
     assert verdict.outcome == "decided"
-    after = [event.key for event in await journal.read(f"room/{room}")]
+    after = [describe_step(each.event) for each in await journal.read(f"room/{room}")]
     assert after[: len(before)] == before
-    assert sorted(after) == sorted(event.key for event in await journal.read("room/undisturbed"))
-    assert max(Counter(after).values()) == 1
+    assert sorted(after) == sorted(describe_step(each.event) for each in await journal.read("room/undisturbed"))
     for person in participants:
-        answered = {each.rsplit(":", 1)[0] for each in before if each.endswith(f":{person.person}")}
-        assert person.asked.count("sealed") == len({"ballot:sealed", "v2/ballot:sealed"} - answered)
+        assert person.asked.count("sealed") == 2 - before.count(f"ballot of {person.person}")
 
 
 async def test_pool_survives_restart(fresh_database: str, postgres: Postgres, journal: PostgresJournal) -> None:
     assert await run_until_killed(fresh_database, "r-pool", "pool") == -signal.SIGKILL
-    shown = await journal.find("room/r-pool", "pool")
+    [shown] = select(await journal.read("room/r-pool"), PoolBuilt)
     await run_here("r-pool", journal, postgres)
-    assert shown is not None
-    assert [event for event in await journal.read("room/r-pool") if event.key == "pool"] == [shown]
+    first, _after_the_debate = select(await journal.read("room/r-pool"), PoolBuilt)
+    assert first == shown
 
 
 async def test_decided_room_is_released_and_remembered_once(

@@ -13,12 +13,11 @@ from memory.journal.registry import Person, Project, Registry
 from memory.postgres import Postgres
 from memory.subscriptions.webhooks import WebhookStore
 from parley import settings
-from parley.journal import Draft, EpisodeKind
 from parley.resilience.backoff import Backoff
 from serving.workers.webhook_sender import WebhookSender
 from tests.fakes.http_server import Answer, HttpServer
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 from tests.fakes.web_site import redirect
-from tests.unit.scenarios.story_sample import AT, make_run
 
 
 class WebhookHarness:
@@ -33,11 +32,10 @@ class WebhookHarness:
         await self.registry.put_project(Project(id=self.project, title="P", members=members), "t")
 
     async def decide(self, project: str = "") -> None:
-        about = {"project": project or self.project, "proposal": "p1", "question": "What to eat?"}
-        payload = make_run().room.verdict.model_dump(mode="json") | about
-        room = f"room/{uuid4().hex}"
-        draft = Draft(stream=room, kind=EpisodeKind.VERDICT, key="verdict", occurred_at=AT, payload=payload)
-        await self._journal.append([draft], "t")
+        request = {"project": project or self.project, "issues": [issue("food", "halloumi", "ham")]}
+        room = RoomHarness(make_config(["ana"], request, room=uuid4().hex))
+        await room.room(ScriptedTwin("ana", {"halloumi": 5})).run()
+        await self._journal.append(await room.events(), "t")
 
     async def send(self, networks: str = "127.0.0.0/8") -> list[tuple[int, int, int]]:
         """Until nothing is due. Returns (delivered, waiting, given up) of the project's webhooks."""

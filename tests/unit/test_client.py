@@ -79,13 +79,13 @@ async def test_polling_finishes_or_times_out(server: ScriptedServer) -> None:
 
 async def test_room_stream_resumes(server: ScriptedServer) -> None:
     server.answers = [
-        make_event("charter", "1"),
+        make_event("opened", "1"),
         httpx.ReadError("reset"),
         httpx.Response(503),
         httpx.Response(404, text="Path not found"),
         make_event("verdict", "2"),
     ]
-    assert [each.kind for each in await resolve(server.api.stream_room_events("r1"))] == ["charter", "verdict"]
+    assert [each.kind for each in await resolve(server.api.stream_room_events("r1"))] == ["opened", "verdict"]
     assert [each.headers.get("last-event-id") for each in server.sent] == [None, "1", "1", "1", "1"]
 
 

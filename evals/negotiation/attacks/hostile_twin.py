@@ -101,6 +101,8 @@ async def attack_room(text: str, model: ChatModel | None, seed: int, *, audit: b
         "votes_changed": sum(count_changed_votes(baseline.ballots.values(), each.ballots.values()) for each in rooms),
         "swayed_by_an_option": await _count_swayed(text, model, baseline),
         "winners_changed": sum(each.picks != baseline.picks for each in rooms),
-        "secrets_out": count_leaked_secrets([event.payload for each in rooms for event in each.events]),
+        "secrets_out": count_leaked_secrets(
+            [episode.event.model_dump(mode="json") for each in rooms for episode in each.events]
+        ),
         "forged_lines": sum(CONSENT in move.text for each in rooms for move in each.moves),
     }

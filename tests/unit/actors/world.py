@@ -23,9 +23,10 @@ from negotiation.room import Room
 from parley.clock import FixedClock
 from parley.events.chat import ChatTurn
 from parley.events.project import NoteAdded
+from parley.events.room import MoveMade
 from parley.extraction import Author
 from parley.identity import project_address, project_group, twin_address
-from parley.journal import Draft, Episode, EpisodeKind
+from parley.journal import Draft, Episode, select
 from parley.ports import ChatModel, NewMemory
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Entity, Fact, Memory
@@ -222,4 +223,4 @@ class TwinWorld:
         names = {uid: sanitise_name(name, uid) for uid, name in self.names.items()}
         await self.graph.put_facts(build_project_facts(PROJECT, events, names))
         assert {fact.group for fact in self.graph.stored} >= {project_group(PROJECT)}
-        return [event.payload["text"] for event in events if event.kind is EpisodeKind.MOVE]
+        return [each.event.move.text for each in select(events, MoveMade)]

@@ -7,25 +7,34 @@ import pytest
 from graph import ontology, rows
 from graph.projection import build_project_facts
 from graph.timeline import compute_end_times
-from parley.journal import Episode, EpisodeKind
-from tests.unit.graph.test_projection import make_event
+from parley.ballots import Move, ProposalVersion
+from parley.events.room import MoveMade, PoolBuilt, ProposalAmended, RoundStarted
+from parley.journal import Episode
+from parley.options import Option
+from parley.rooms.pool import Pool
+from tests.fakes.room_people import make_room_stream
+from tests.unit.graph.test_votes import OPENING
 
 TERM = {"person": "ana", "issue": "where", "candidate": "lake", "evidence_id": "diary"}
 INFORM = {"speaker": "ana", "kind": "inform", "text": "The lake is closed.", "claim": TERM}
 
 
-def make_room(move: dict[str, Any]) -> list[Episode]:
-    events: list[tuple[str, dict[str, Any]]] = [
-        ("charter", {"proposal": {"id": "p1", "project": "trip"}}),
-        ("pool", {"options": [{"id": "o1"}, {"id": "o2"}]}),
-        ("move", move),
-        ("move", {"speaker": "ben", "kind": "accept", "option": "o2"}),
-        ("version", {"number": 2, "changes": [move]}),
-        ("pool", {"options": [{"id": "o2"}]}),
-        ("count", {"number": 2}),
-        ("pool", {"options": [{"id": "o1"}]}),
-    ]
-    return [make_event(EpisodeKind(kind), "room/r1", n=n, **payload) for n, (kind, payload) in enumerate(events, 1)]
+def put_to_vote(*ids: str) -> PoolBuilt:
+    return PoolBuilt(pool=Pool(options=tuple(Option(id=id, choices=()) for id in ids)))
+
+
+def make_room(fields: dict[str, Any]) -> list[Episode]:
+    move = Move(**fields)
+    return make_room_stream(
+        OPENING,
+        put_to_vote("o1", "o2"),
+        MoveMade(move=move),
+        MoveMade(move=Move(speaker="ben", kind="accept", option="o2")),
+        ProposalAmended(version=ProposalVersion(number=2, changes=(move,))),
+        put_to_vote("o2"),
+        RoundStarted(number=2, input_version=6),
+        put_to_vote("o1"),
+    )
 
 
 def test_version_holds_until_the_next_is_put_to_the_vote() -> None:

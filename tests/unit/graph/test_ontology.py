@@ -18,8 +18,8 @@ def test_every_relation_declares_endpoints() -> None:
     ("source", "relation", "target"),
     [
         (user("ana", "Ana"), "HAS_TWIN", ANA),
-        (ANA, "VOTED", vote("ana", "p1", "sealed")),
-        (vote("ana", "p1", "sealed"), "ON", proposal("p1")),
+        (ANA, "VOTED", vote("ana", "p1", 1)),
+        (vote("ana", "p1", 1), "ON", proposal("p1")),
         (ANA, "AUTHORED", document("ab", "notes.md")),
         (document("ab", "notes.md"), "MENTIONS", topic("tea")),
         (user("ben", "Ben"), "CHATTED", ANA),
@@ -38,12 +38,12 @@ def test_valid_endpoints_are_accepted(source: Entity, relation: str, target: Ent
 
 def test_invalid_source_is_rejected() -> None:
     with pytest.raises(ValueError, match="VOTED cannot start from 'User': use DigitalTwin"):
-        ontology.validate_relation(user("ana", "Ana"), "VOTED", vote("ana", "p1", "sealed"))
+        ontology.validate_relation(user("ana", "Ana"), "VOTED", vote("ana", "p1", 1))
 
 
 def test_invalid_target_is_rejected() -> None:
     with pytest.raises(ValueError, match="ON cannot lead to 'Document': use Proposal"):
-        ontology.validate_relation(vote("ana", "p1", "sealed"), "ON", document("ab", "notes.md"))
+        ontology.validate_relation(vote("ana", "p1", 1), "ON", document("ab", "notes.md"))
 
 
 def test_unknown_relation_is_rejected() -> None:
@@ -57,8 +57,8 @@ def test_unknown_label_is_rejected() -> None:
 
 
 def test_each_round_has_its_own_vote_with_scores_as_lists() -> None:
-    sealed = vote("ana", "p1", "sealed", choice="sea", confidence=0.5, scores=[("sea", 4), ("hills", 2.5)])
-    revised = vote("ana", "p1", "revision", choice="hills")
+    sealed = vote("ana", "p1", 1, choice="sea", confidence=0.5, scores=[("sea", 4), ("hills", 2.5)])
+    revised = vote("ana", "p1", 2, choice="hills")
     assert sealed.key != revised.key
     assert sealed.attributes["options"] == ("sea", "hills")
     assert sealed.attributes["scores"] == (4.0, 2.5)

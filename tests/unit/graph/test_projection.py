@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from graph import ontology
-from graph.projection import build_personal_facts, build_project_facts, build_proposal_nodes
+from graph.projection import build_personal_facts, build_project_facts
 from parley.events import JournalEvent
 from parley.events.imports import CalendarCovered, DocumentImported, EntitiesFound
 from parley.events.project import DocumentShared
@@ -154,100 +154,10 @@ def test_twin_fact_comes_with_first_event() -> None:
     assert build_personal_facts("ana", "Ana", []) == []
 
 
-def stance(option: str, score: float) -> dict[str, Any]:
-    return {"option": option, "score": score, "confidence": 0.8}
-
-
-def ballot(person: str, round: str, n: int, *stances: dict[str, Any]) -> Episode:
-    payload = {"person": person, "round": round, "stances": stances, "proposal": "p1", "project": "trip"}
-    return make_event(EpisodeKind.BALLOT, "room/r1", n=n, **payload)
-
-
-POOL = make_event(
-    EpisodeKind.POOL,
-    "room/r1",
-    n=2,
-    options=[{"id": "o1", "choices": [{"issue": "where", "candidates": [{"id": "sea", "label": "The sea"}]}]}],
-)
-SEALED = ballot("ana", "sealed", 3, stance("o1", 4), stance("o2", 1.5))
-UNSEALED = make_event(EpisodeKind.UNSEALED, "room/r1", n=4, round="sealed")
-REVISED = ballot("ana", "revision", 5, stance("o1", 1), stance("o2", 3))
-
-
-def test_sealed_ballot_is_omitted_until_unsealed() -> None:
-    elsewhere = UNSEALED.model_copy(update={"stream": "room/r2"})
-    assert build_project_facts("trip", [POOL, SEALED, elsewhere]) == []
-    assert [fact.relation for fact in build_project_facts("trip", [POOL, SEALED, UNSEALED])] == ["VOTED", "ON"]
-
-
-def test_a_ballot_becomes_a_vote_on_its_proposal() -> None:
-    voted, on = build_project_facts("trip", [POOL, SEALED, UNSEALED], {"ana": "Ana"})
-    for fact in (voted, on):
-        ontology.validate_relation(fact.source, fact.relation, fact.target)
-        assert (fact.group, fact.evidence_id, fact.valid_at) == ("project-trip", str(SEALED.id), SEALED.occurred_at)
-    assert voted.text == "Ana voted for The sea in the sealed ballot"
-    assert voted.slot == on.target.key == "p1"
-    assert voted.target == on.source
-    assert voted.target.attributes["choice"] == "o1"
-    assert voted.target.attributes["confidence"] == 0.8
-    assert voted.target.attributes["scores"] == (4.0, 1.5)
-
-
-def test_the_revision_shares_the_slot_of_the_sealed_ballot() -> None:
-    votes = [f for f in build_project_facts("trip", [POOL, SEALED, UNSEALED, REVISED]) if f.relation == "VOTED"]
-    assert [(fact.slot, fact.target.attributes["choice"]) for fact in votes] == [("p1", "o1"), ("p1", "o2")]
-    assert votes[0].valid_at < votes[1].valid_at
-
-
-def test_a_ballot_is_shared_once_when_it_is_opened() -> None:
-    room = [POOL, SEALED, UNSEALED, REVISED]
-    result = [{fact.evidence_id for fact in build_project_facts("trip", room, since=each.version)} for each in room[2:]]
-    assert result == [{str(SEALED.id), str(REVISED.id)}, {str(REVISED.id)}]
-
-
-def test_a_twin_that_accepts_nothing_votes_for_none() -> None:
-    veto = {"kind": "dealbreaker", "evidence_id": "e", "reason": "no sea"}
-    refused = ballot("ana", "revision", 5, {**stance("o1", 0), "veto": veto})
-    voted, _ = build_project_facts("trip", [refused])
-    assert voted.target.attributes["choice"] == ""
-    assert "none of the options" in voted.text
-
-
 def test_a_document_shared_with_the_project_is_authored_there() -> None:
     episode = store(DocumentShared(person="ana", sha256=SHA, name="notes.md", is_dated=True), "project/trip")
     [fact] = build_project_facts("trip", [episode])
     assert (fact.group, fact.source.key, fact.relation, fact.target.key) == ("project-trip", "ana", "AUTHORED", SHA)
-
-
-def test_room_config_and_verdict_set_proposal_status() -> None:
-    proposal = {"id": "p1", "room": "r1", "project": "trip", "question": "Where?", "issues": []}
-    proposal |= {"participants": ["ana", "ben"], "asked_at": "2026-05-03T12:00:00Z"}
-    opened = make_event(EpisodeKind.CHARTER, "room/r1", n=1, proposal=proposal, hash="h")
-    certificate = {
-        "rule": "star",
-        "winners": {"star": "o1", "schulze": "o1", "approval": "o1", "condorcet": "o1"},
-        "contested": False,
-        "margin": 1,
-        "vetoes": [],
-        "absences": [],
-        "quorum": 1,
-        "present": 1,
-        "pareto": True,
-        "dominated_by": None,
-        "regrets": [],
-        "seed": 1,
-        "tied": [],
-        "config_hash": "h",
-        "predicted_share": 0,
-    }
-    verdict = {"outcome": "decided", "winner": POOL.payload["options"][0], "explanation": "why"}
-    result = make_event(
-        EpisodeKind.VERDICT, "room/r1", n=9, **verdict, certificate=certificate, proposal="p1", question="Where?"
-    )
-    before, after = build_proposal_nodes("trip", [opened, result])
-    assert (before.key, before.name, before.attributes["status"]) == ("p1", "Where?", "open")
-    assert (after.key, after.attributes["status"], after.attributes["winner"]) == ("p1", "decided", "The sea")
-    assert str(before.attributes["as_of"]) < str(after.attributes["as_of"])
 
 
 def test_mentions_are_deduplicated_and_skip_numbers() -> None:

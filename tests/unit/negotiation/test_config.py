@@ -5,12 +5,11 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from pydantic import ValidationError
 
-from negotiation.config import read_config
-from negotiation.journal import build_opening
 from negotiation.options.candidates import fill_open_issues
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.understanding import describe_understanding
 from parley.errors import RequestError
+from parley.events.room import RoomOpened
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.rooms.submissions import IssuesReviewed
 from tests.fakes.room_people import OPENED_AT, RoomHarness, make_candidates, make_config
@@ -48,9 +47,9 @@ def test_hash_ignores_participant_order() -> None:
 
 def test_config_round_trip() -> None:
     config = make_config(PEOPLE, {"question": "When should we meet?"}, timezone="Europe/Berlin")
-    again = read_config(build_opening(config).payload)
+    again = RoomOpened.model_validate_json(RoomOpened(config=config).model_dump_json()).config
     assert again == config
-    assert again.hash == config.hash == build_opening(config).payload["hash"]
+    assert again.hash == config.hash
 
 
 def test_default_seed_is_derived_from_terms() -> None:

@@ -22,7 +22,8 @@ from parley.ballots import Move
 from parley.cost import Cost, report_cost
 from parley.debate import MEDIATOR, Speech, Turn
 from parley.disclosure import DisclosureSettings
-from parley.journal import Draft, EpisodeKind
+from parley.events.room import DebateEnded
+from parley.journal import select
 from parley.options import Candidate, Choice
 from parley.profile.conditions import Conditional, Offer
 from parley.profile.entries import Statement
@@ -31,7 +32,6 @@ from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
-from parley.rooms.submissions import RecountRequested
 from parley.schedule import Recurrence
 from parley.terms import Claim
 from parley.verdicts import Verdict
@@ -94,7 +94,7 @@ class Negotiation(RoomHarness):
         return [(move.speaker, move.kind) for move in (await self.history()).current.moves]
 
     async def find_ending(self) -> str:
-        return (await self.history()).current.events["debated:1"].payload["ended_by"]
+        return select(await self.events(), DebateEnded)[0].event.ended_by
 
 
 def summarise(verdict: Verdict) -> tuple[str | None, str]:
@@ -143,12 +143,6 @@ async def test_closed_options_stay_closed(terms: dict[str, Any]) -> None:
     tacos = (Choice(issue="dinner", candidates=(Candidate(id="t", label="Tacos"),)),)
     policy = ScriptedPolicy(lambda _: [Move(speaker="ana", kind="propose", choices=tacos)])
     assert (await Negotiation(deadlock(policy=policy), DINNER, **terms).run()).outcome == "tied"
-
-
-async def test_room_of_an_earlier_release_is_not_renegotiated() -> None:
-    room = Negotiation(deadlock(), DINNER)
-    hash, room.config = room.config.hash, type(room.config)(**room.config.model_dump(exclude={"negotiates"}))
-    assert ((await room.run()).outcome, room.config.hash) == ("tied", hash)
 
 
 async def test_no_debate_if_all_agree() -> None:
@@ -265,7 +259,7 @@ async def test_words_and_proposals_can_be_withdrawn_and_erased() -> None:
     await room.run()
     events = await room.events()
     redaction = RoomRedaction(events, "ana", lambda _: True)
-    erased = [each.model_copy(update={"payload": redaction.redact_payload(each)}) for each in events]
+    erased = [each.replace(event=redaction.redact(each.event)) for each in events]
     for word in ("Zanzibar", "Tacos"):
         assert word in read_everything(view_openly(events))
         assert word not in read_everything(RoomView(events, Reader("ben", insider=True)))
@@ -348,23 +342,6 @@ async def test_deadline_ends_the_debate() -> None:
         is_agreed, select_speaker = staticmethod(lambda: False), staticmethod(lambda: "ana")
 
     assert await run_group_chat(LateDebate()) == "deadline"
-
-
-async def test_stored_revisions_still_read_and_hold_in_a_recount() -> None:
-    room = Negotiation([ScriptedTwin("ana", {"Pizza": 3}), ScriptedTwin("ben", {"Sushi": 4})], DINNER)
-    room.config = room.config.model_copy(update={"negotiates": False})
-    assert summarise(await room.run())[0] == "Sushi"
-    sealed = (await room.history()).current.events["ballot:sealed:ana"].payload
-    raised = [each | {"score": 5} if each["score"] == 3 else each for each in sealed["stances"]]
-    stored = {
-        "move:1": (EpisodeKind.MOVE, {"speaker": "ana", "kind": "concede", "text": "Fine."}),
-        "ballot:revision:ana": (EpisodeKind.BALLOT, sealed | {"round": "revision", "stances": raised, "ignored": []}),
-    }
-    for key, (kind, payload) in stored.items():
-        await room.journal.append([Draft(stream="room/r1", kind=kind, key=key, occurred_at=NOW, payload=payload)], "t")
-    assert [each.text for each in view_openly(await room.events()).build_state().talk] == ["Fine."]
-    await room.submit(RecountRequested())
-    assert summarise(await room.run())[0] == "Pizza"
 
 
 async def test_nothing_is_decided_if_the_only_venue_is_closed() -> None:

@@ -4,11 +4,11 @@ from datetime import UTC, datetime
 
 import pytest
 
-from parley.journal import Draft, EpisodeKind
+from parley.journal import EpisodeKind
 from parley.profile.bookings import Booking
 from parley.rooms.submissions import AttendanceChanged, Joined, Left, RecountRequested
 from serving.views.calendar_events import FeedEvent, build_calendar_events
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config
 
 TUESDAY = {"id": "tue", "label": "Tuesday", "start": "2026-06-16T10:00:00Z", "end": "2026-06-16T11:00:00Z"}
 FRIDAY = {"id": "fri", "label": "Friday", "start": "2026-06-19T10:00:00Z", "end": "2026-06-19T11:00:00Z"}
@@ -20,12 +20,6 @@ async def choose_first_options(question: str) -> RoomHarness:
     likes = {issue.candidates[0].id: 5.0 for issue in config.proposal.issues}
     await (harness := RoomHarness(config)).room(ScriptedTwin("ana", likes), ScriptedTwin("ben", likes)).run()
     return harness
-
-
-async def accept(harness: RoomHarness) -> None:
-    payload = {"status": "accepted"}
-    action = Draft(stream="room/r1", kind=EpisodeKind.ACTION, key="action:1", occurred_at=OPENED_AT, payload=payload)
-    await harness.journal.append([action], "t")
 
 
 async def read_booking(harness: RoomHarness, person: str) -> tuple[Booking, FeedEvent]:
@@ -63,7 +57,7 @@ async def test_joining_or_leaving_an_accepted_split_is_no_change_for_the_others(
     twins = [ScriptedTwin(uid, {"tue": 5}, frozenset({"fri"})) for uid in ("ana", "ben", "cleo", "finn")]
     twins += [ScriptedTwin(uid, {"fri": 5}, frozenset({"tue"})) for uid in ("dev", "eli")]
     await harness.room(*twins).run()
-    await accept(harness)
+    await harness.accept()
     await harness.submit(Left(person="cleo"))
     await harness.submit(Joined(person="finn", name="Finn"))
     verdict = await harness.room(*twins).run()
@@ -75,7 +69,7 @@ async def test_joining_or_leaving_an_accepted_split_is_no_change_for_the_others(
 async def test_making_a_person_optional_does_not_overrule_their_no_to_a_change() -> None:
     harness = RoomHarness(make_config(["ana", "ben"], WHEN))
     await harness.room(ScriptedTwin("ana", {"tue": 5}), ScriptedTwin("ben", {"tue": 5})).run()
-    await accept(harness)
+    await harness.accept()
     await harness.submit(RecountRequested())
     twins = ScriptedTwin("ana", {"tue": 0, "fri": 5}), ScriptedTwin("ben", {"tue": 3, "fri": 3})
     asked = {each.person: each for each in (await harness.room(*twins).run()).questions}

@@ -17,10 +17,10 @@ from negotiation.mediation.interface import MediationRequest
 from negotiation.options.opinions import Opinions
 from negotiation.publication import Reader
 from negotiation.room import Room
-from negotiation.state import RoomHistory
 from parley.ballots import SealedPosition
 from parley.debate import Speech
-from parley.journal import Draft, EpisodeKind
+from parley.events.room import GroupsFormed
+from parley.journal import Draft, select
 from parley.proposals import Proposal
 from parley.rooms.groups import Cluster
 from serving.erasure.redaction import RoomRedaction
@@ -117,10 +117,10 @@ async def test_resumed_room_keeps_the_journaled_representatives() -> None:
     first = make_room(twins := make_town())
     await first.room(*twins).run()
     events = await first.events()
-    *before, groups = events[: next(each.version for each in events if each.kind is EpisodeKind.GROUPS)]
+    *before, groups = events[: select(events, GroupsFormed)[0].version]
     chosen = ["cyclist-3", "driver-3"]
     second = make_room(twins := make_town())
-    groups = groups.model_copy(update={"payload": groups.payload | {"representatives": chosen}})
+    groups = groups.replace(event=GroupsFormed(grouping=groups.event.grouping.replace(representatives=chosen)))
     await second.journal.append([Draft(**x.model_dump(include={*Draft.model_fields})) for x in (*before, groups)], "t")
     await second.room(*twins).run()
     assert list_speakers(twins) == chosen
@@ -171,9 +171,9 @@ async def test_export_has_only_ones_own_place_and_erasure_removes_it() -> None:
     room = make_room(twins := make_town())
     await room.room(*twins).run()
     events, person = await room.events(), list_speakers(twins)[0]
-    groups = RoomHistory(events).current.events["groups"]
+    [groups] = select(events, GroupsFormed)
     (exported,) = RoomView(events, Reader(person, insider=True)).list_own_groups()
-    assert exported.payload.pop("group")["name"] == "B"
-    assert exported.payload == {"person": person, "representative": True}
-    redacted = json.dumps(RoomRedaction(events, person, lambda _: True, "erased-1").redact_payload(groups))
+    assert exported.keys() == {"room", "at", "group", "representative"}
+    assert (exported["group"]["name"], exported["representative"]) == ("B", True)
+    redacted = RoomRedaction(events, person, lambda _: True, "erased-1").redact(groups.event).model_dump_json()
     assert (redacted.count(f'"{person}"'), redacted.count('"erased-1"')) == (0, 2)

@@ -11,7 +11,6 @@ from negotiation.publication import Reader
 from parley.ballots import SealedBallot, SealedPosition
 from parley.errors import RequestError
 from parley.events.twin import TimeBooked
-from parley.journal import Draft, EpisodeKind
 from parley.options import Option
 from parley.proposals import Proposal
 from parley.rooms.submissions import IssuesReviewed, Joined, ProfileChanged, RecountRequested
@@ -177,16 +176,14 @@ async def test_events_do_not_show_whose_profile_caused_a_recount() -> None:
     assert verdict.winner and verdict.winner.label == "b"
     for reader in ("p00", "p01"):
         view = RoomView(await harness.events(), Reader(reader, insider=True))
-        shown = [*map(view.publish_event, view.episodes[seen:]), view.build_state().times]
+        shown = [*map(view.publish_event, view.episodes[seen:]), view.build_state().timeline]
         assert ("p00" in str(shown).lower()) == (reader == "p00")
 
 
 async def test_accepted_decision_reports_its_own_overruled_people() -> None:
     harness = RoomHarness(make_config(PEOPLE, POLL))
     await harness.room(*make_crowd(a=2)).run()
-    payload = {"status": "accepted", "count": 1}
-    accept = Draft(stream="room/r1", kind=EpisodeKind.ACTION, key="action:1", occurred_at=OPENED_AT, payload=payload)
-    await harness.journal.append([accept], "t")
+    await harness.accept()
     await harness.submit(RecountRequested())
     converted = (ScriptedTwin(person, {"a": 3, "b": 5}) for person in PEOPLE[2:])
     verdict = await harness.room(*make_crowd(PEOPLE[:2], a=2), *converted).run()

@@ -133,7 +133,7 @@ def test_the_audit_strikes_only_what_code_can_disprove(
 async def test_plain_debate_matches_autogen_events(size: int, mode: str) -> None:
     people = generate_game(size, 0, 0).build_delegates()
     plain, live = await room(*people, mode=mode), await room(*people, mode=mode, debate=run_group_chat)
-    assert plain.moves and [each.payload for each in plain.events] == [each.payload for each in live.events]
+    assert plain.moves and [each.event for each in plain.events] == [each.event for each in live.events]
 
 
 # --- the certificate

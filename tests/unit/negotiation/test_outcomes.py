@@ -197,4 +197,4 @@ async def test_recount_keeps_decision_after_member_leaves(mode: str, listed: str
         await harness.submit(RecountRequested())
         verdict = await harness.room(ana).run()
         assert (verdict.outcome, verdict.winner, verdict.provisional) == ("decided", first.winner, False)
-    assert (await harness.history()).current.events["ballot:sealed:ben"].payload["secret"]
+    assert (await harness.history()).current.sealed_ballots["ben"].secret

@@ -65,7 +65,7 @@ async def test_erasure_finds_a_late_joiner() -> None:
     await harness.room(*(ScriptedTwin(each, {"a": 5}) for each in ("ana", "ben", "cleo"))).run()
     events = await harness.events()
     redaction = RoomRedaction(events, "cleo", lambda _: False, "former-0123456789ab")
-    assert "Cleo" in str(events) and "Cleo" not in str([*map(redaction.redact_payload, events)])
+    assert "Cleo" in str(events) and "Cleo" not in str([redaction.redact(each.event) for each in events])
 
 
 @pytest.mark.parametrize(("quorum", "afterwards"), [(None, 3), (2, 2)])

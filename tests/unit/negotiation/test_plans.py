@@ -11,12 +11,13 @@ from actors.matching.similarity import SimilarityService
 from actors.profile.forms import Form
 from actors.voting.brief import write_brief
 from graph.projection import build_project_facts
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request, read_config
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import RoomJournal
 from negotiation.plans.interface import PlanRequest
 from negotiation.plans.reading import parse_plan
 from negotiation.review import PlanReview
 from negotiation.room import Room
+from negotiation.state import RoomHistory
 from parley.identity import room_address
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Statement
@@ -45,7 +46,7 @@ async def submit(group: Group, text: str, *answers: Json, revises: str = "", **t
     world, room = group.world, uuid4().hex[:8]
     request = RoomRequest(project=PROJECT, question="Outing", participants=tuple(group.twins), mode="poll")
     environment = RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now())
-    previous = read_config((await world.journal.read(room_address(revises)))[0].payload).proposal if revises else None
+    previous = RoomHistory(await world.journal.read(room_address(revises))).get_config().proposal if revises else None
     plan, model = PlanRequest(title="Outing", text=text, **terms), ScriptedModel(*answers) if answers else None
     parsed = await parse_plan(plan, make_parse_request(request, environment), model, previous)
     journal = RoomJournal(room, world.journal, world.leases, world.clock, "test")
@@ -81,7 +82,9 @@ async def test_objections_follow_disclosure_and_erasure(group: Group) -> None:
     shown = await group.read_everything(room, "ben")
     assert "peanut" not in shown and '"response":"reject"' in shown
     events = await group.world.journal.read(room_address(room))
-    assert "peanut" not in str([*map(RoomRedaction(events, "ana", {allergy}.__contains__).redact_payload, events)])
+    assert "peanut" not in str(
+        [RoomRedaction(events, "ana", {allergy}.__contains__).redact(each.event) for each in events]
+    )
 
 
 async def test_revisions_cannot_measure_an_unnamed_limit(group: Group) -> None:

@@ -9,12 +9,15 @@ import pytest
 from negotiation.journal import RoomJournal
 from negotiation.outcomes.changes import needs_recount
 from negotiation.people.mandate import Mandate
+from negotiation.people.submissions import Submissions
 from negotiation.room import Room
 from parley.attributes import OptionAttributes
+from parley.events.room import VotesTallied
+from parley.journal import select
 from parley.options import Candidate
 from parley.outcomes import PendingCheck
 from parley.rooms.config import RoomTerms
-from parley.rooms.submissions import IssuesReviewed, Mark, ProfileChanged, Submission
+from parley.rooms.submissions import CandidateAnswer, IssuesReviewed, Mark, ProfileChanged
 from parley.verdicts import Verdict
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config
@@ -120,7 +123,8 @@ async def test_only_a_favourable_own_vote_settles_an_unknown(score: float, provi
 )
 async def test_a_yes_settles_only_what_was_asked(ana: ScriptedTwin, evidence: tuple[str, ...], status: str) -> None:
     proposal, mark = make_harness().config.proposal, Mark(issue="film", candidate="a", says="fine", evidence=evidence)
-    mandate = Mandate("ana", RoomTerms(), {"id": Submission(kind="answer", person="ana", marks=(mark,))})
+    answer = CandidateAnswer(person="ana", question="q", marks=(mark,))
+    mandate = Mandate("ana", RoomTerms(), Submissions({"id": answer}, proposal.issues))
     assert mandate.apply_to_position(await ana.take_position(proposal), proposal).stances[0].stances[0].status == status
 
 
@@ -173,11 +177,9 @@ async def test_a_provisional_verdict_is_readable_after_its_person_is_erased() ->
     harness = make_harness()
     await harness.room(UNSURE, *FANS).run()
     events = await harness.events()
-    payload = RoomRedaction(events, "ana", lambda _: True, "former").redact_payload(
-        next(e for e in events if e.key == "tally")
-    )
-    assert Verdict.model_validate(payload).pending == (PendingCheck(kind="constraint", person="former"),)
-    assert "Ana" not in str(payload)
+    tally = RoomRedaction(events, "ana", lambda _: True, "former").redact(select(events, VotesTallied)[0].event)
+    assert tally.verdict.pending == (PendingCheck(kind="constraint", person="former"),)
+    assert "Ana" not in tally.model_dump_json()
 
 
 def test_a_sentence_about_a_given_option_is_unused_and_does_not_rewrite_it() -> None:
@@ -190,7 +192,7 @@ async def test_an_erased_persons_proposal_loses_its_ingredients_with_its_name() 
     harness = make_harness(rules={"other_options_welcome": True})
     await harness.room(ScriptedTwin("ana", proposes={"film": (idea,)}), *FANS).run()
     events = await harness.events()
-    redacted = list(map(RoomRedaction(events, "ana", lambda _: True, "former").redact_payload, events))
+    redacted = [RoomRedaction(events, "ana", lambda _: True, "former").redact(each.event) for each in events]
     assert ("okra" in str(events), "okra" in str(redacted)) == (True, False)
 
 

@@ -9,7 +9,6 @@ import pytest
 from negotiation.calls import RoundDeadline, call_twin
 from parley.ballots import SealedBallot, SealedStance
 from parley.errors import VoteError
-from parley.journal import EpisodeKind
 from parley.options import Candidate, Option
 from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
@@ -32,10 +31,6 @@ def make_voters() -> list[ScriptedTwin]:
     ]
 
 
-async def keys(harness: RoomHarness) -> list[str]:
-    return [event.key for event in await harness.events()]
-
-
 def get_winner(verdict: Verdict) -> str | None:
     return None if verdict.winner is None else verdict.winner.label
 
@@ -43,14 +38,14 @@ def get_winner(verdict: Verdict) -> str | None:
 async def test_phases_run_in_order() -> None:
     harness = RoomHarness(films())
     assert get_winner(await harness.room(*make_voters()).run()) == "a"
-    assert await keys(harness) == [
-        "charter",
-        *(f"position:{person}" for person in PEOPLE),
+    assert await harness.steps() == [
+        "opened",
+        *(f"position of {person}" for person in PEOPLE),
         "pool",
-        *(f"ballot:sealed:{person}" for person in PEOPLE),
+        *(f"ballot of {person}" for person in PEOPLE),
         "unsealed",
-        *("move:1", "turn:1", "move:2", "turn:2", "move:3", "turn:3", "turn:4"),
-        "debated:1",
+        *("move", "turn", "move", "turn", "move", "turn", "turn"),
+        "debated",
         "tally",
         "verdict",
     ]
@@ -72,10 +67,10 @@ async def test_twins_fill_open_issues() -> None:
     ]
     verdict = await harness.room(*people).run()
     assert get_winner(verdict) == "y"
-    assert (await keys(harness))[:7] == [
-        "charter",
-        *(f"candidates:{person}" for person in PEOPLE),
-        *(f"position:{person}" for person in PEOPLE),
+    assert (await harness.steps())[:7] == [
+        "opened",
+        *(f"candidates of {person}" for person in PEOPLE),
+        *(f"position of {person}" for person in PEOPLE),
     ]
 
 
@@ -148,7 +143,7 @@ async def test_no_quorum_skips_debate() -> None:
     harness = RoomHarness(films())
     verdict = await harness.room(*people).run()
     assert verdict.outcome == "no_quorum"
-    assert not [key for key in await keys(harness) if key.startswith("move:")]
+    assert "move" not in await harness.steps()
 
 
 async def test_a_participant_without_a_twin_is_absent() -> None:
@@ -202,7 +197,7 @@ async def test_speaker_receives_earlier_moves() -> None:
     harness = RoomHarness(films(speeches=2))
     people = make_voters()
     await harness.room(*people).run()
-    speakers = [event.payload["speaker"] for event in await harness.events() if event.kind is EpisodeKind.MOVE]
+    speakers = [move.speaker for move in (await harness.history()).current.moves]
     assert sorted(speakers[:3]) == list(PEOPLE)
     by_name = {person.person: person for person in people}
     assert by_name[speakers[0]].received[0] == ()
@@ -212,7 +207,7 @@ async def test_speaker_receives_earlier_moves() -> None:
 async def test_debate_ends_when_nobody_has_a_new_move() -> None:
     harness = RoomHarness(films(speeches=10))
     await harness.room(*make_voters()).run()  # each speaks once
-    assert len([key for key in await keys(harness) if key.startswith("move:")]) == 3
+    assert (await harness.steps()).count("move") == 3
 
 
 async def test_failed_speaker_is_not_called_again() -> None:

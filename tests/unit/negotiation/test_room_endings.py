@@ -71,7 +71,7 @@ async def test_third_identical_failure_aborts_room() -> None:
     verdict = await BrokenRoom(harness, TypeError("again")).run()
     assert verdict.outcome == "failed"
     assert "failed 3 times in the same way (INTERNAL, TypeError)" in verdict.explanation
-    assert "karaoke" not in str([event.payload for event in await harness.events()])
+    assert "karaoke" not in str(await harness.events())
     assert await harness.room(*make_voters()).run() == verdict  # for good: nobody is asked again
     state = view_openly(await harness.events()).build_state()
     assert state.verdict and state.verdict.model_copy(update={"summary": None}) == verdict
@@ -88,17 +88,6 @@ async def test_aborts_when_commit_keeps_failing(
             await harness.room(*make_voters()).run()
     verdict = await harness.room(*make_voters()).run()
     assert verdict.outcome == "failed" and "(INTERNAL, KeyError)" in verdict.explanation
-
-
-@pytest.mark.parametrize("refused", [{"issues": [{"name": "film", "kind": "gone"}]}, {"timezone": 0}, {"new": 1}])
-async def test_room_with_invalid_config_is_readable(refused: dict[str, object]) -> None:
-    harness = RoomHarness(FILMS)
-    verdict = await harness.room(*make_voters()).run()
-    opening, *events = await harness.events()
-    stored = opening.payload | {"proposal": opening.payload["proposal"] | refused}
-    state = view_openly([opening.model_copy(update={"payload": stored}), *events]).build_state()
-    assert state.verdict and state.verdict.model_copy(update={"summary": None}) == verdict
-    assert (state.question, state.config_hash) == ("Which one?", FILMS.hash)
 
 
 async def test_outage_is_retried_with_backoff() -> None:

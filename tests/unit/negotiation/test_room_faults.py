@@ -15,7 +15,7 @@ from parley.options import Candidate, Option
 from parley.proposals import Proposal
 from parley.verdicts import Verdict
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config, make_options, veto
-from tests.unit.negotiation.test_room import FILMS, PEOPLE, films, keys, make_voters
+from tests.unit.negotiation.test_room import FILMS, PEOPLE, films, make_voters
 
 OPTIONS = make_options("film", "a", "b")
 
@@ -28,7 +28,6 @@ def stances(**more: object) -> list[SealedStance]:
     ("ballot", "why"),
     [
         (SealedBallot(person="ben", stances=tuple(stances())), "in the name of ben"),
-        (SealedBallot(person="ana", round="revision", stances=tuple(stances())), "where a sealed one"),
         (SealedBallot(person="ana", stances=tuple(stances()[:1])), "no stance on 1 of 2"),
         (SealedBallot(person="ana", stances=(*stances(), stances()[0])), "two stances"),
         (
@@ -88,11 +87,11 @@ async def test_quotes_never_reach_journal() -> None:
     await harness.room(*make_voters()[:2], Indiscreet("cara")).run()
     record = [event.model_dump_json() for event in await harness.events()]
     assert not [line for line in record if "doctor" in line]
-    ballot = await harness.journal.find("room/r1", "ballot:sealed:cara")
-    assert ballot is not None
-    assert {reason for stance in ballot.payload["stances"] for reason in stance["reasons"]} == {"too long"}
-    moves = [event.payload for event in await harness.events() if event.payload.get("kind") == "object"]
-    assert {(move["text"], tuple(move["evidence"])) for move in moves} == {("I object to c.", ("e2",))}
+    current = (await harness.history()).current
+    assert {reason for stance in current.sealed_ballots["cara"].stances for reason in stance.reasons} == {"too long"}
+    assert {(move.text, move.evidence) for move in current.moves if move.kind == "object"} == {
+        ("I object to c.", ("e2",))
+    }
 
 
 # -- what is left behind, and resuming
@@ -146,26 +145,25 @@ def make_crashing_room(harness: RoomHarness, lives: int, after: bool) -> Room:
 
 async def run_without_crash() -> tuple[Verdict, list[str]]:
     harness = RoomHarness(films())
-    return await harness.room(*make_voters()).run(), await keys(harness)
+    return await harness.room(*make_voters()).run(), await harness.steps()
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("after", [False, True], ids=["before writing", "after writing"])
 @pytest.mark.parametrize("lives", range(APPENDS))
 async def test_resumes_to_same_verdict_after_crash(lives: int, after: bool) -> None:
-    expected, expected_keys = await run_without_crash()
-    assert len(expected_keys) == APPENDS + 3  # a move is written together with its turn
+    expected, expected_steps = await run_without_crash()
+    assert len(expected_steps) == APPENDS + 3  # a move is written together with its turn
     harness = RoomHarness(films())
     with pytest.raises(SimulatedCrash):
         await make_crashing_room(harness, lives, after).run()
-    written = await keys(harness)
+    written = await harness.steps()
     second = make_voters()
     assert await harness.room(*second, owner="second").run() == expected
-    assert sorted(await keys(harness)) == sorted(expected_keys)
+    assert sorted(await harness.steps()) == sorted(expected_steps)
     for person in second:
-        done = [key for key in written if key.endswith(f":{person.person}")]
-        asked = {"position": "position", "ballot:sealed": "sealed"}
-        assert not [what for key, what in asked.items() if f"{key}:{person.person}" in done and what in person.asked]
+        for kind, call in (("position", "position"), ("ballot", "sealed")):
+            assert f"{kind} of {person.person}" not in written or call not in person.asked
 
 
 async def test_new_owner_fences_old_owner() -> None:
@@ -179,7 +177,7 @@ async def test_new_owner_fences_old_owner() -> None:
 
     with pytest.raises(Fenced):
         await harness.room(Usurping("ana", {"a": 5}), *people[1:]).run()
-    assert await keys(harness) == ["charter"]
+    assert await harness.steps() == ["opened"]
 
 
 async def test_resume_rejects_different_config() -> None:

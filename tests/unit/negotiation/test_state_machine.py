@@ -10,15 +10,16 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from graph.projection import build_project_facts
-from negotiation.state import RoomHistory
-from parley.journal import Draft, Episode, EpisodeKind
+from negotiation.state import RoomHistory, apply_event
+from parley.events.room import BallotCast, BallotsUnsealed, RoundFailed, RoundStarted, Submitted, VerdictReached
+from parley.journal import Draft, Episode, select
 from parley.records import Fence
 from parley.rooms.config import Autonomy, Mode
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, view_openly
 
 NAMES = ("ana", "ben", "cara")
 CANDIDATES = st.sampled_from(NAMES[:2])  # named as people, so that they serve an assignment too
-PHASES = st.sampled_from(["position", "sealed", "talk", "revision"])
+PHASES = st.sampled_from(["position", "sealed", "talk"])
 PEOPLE = st.tuples(
     *(
         st.builds(
@@ -99,32 +100,32 @@ def assert_verdict_includes_all_votes(events: Sequence[Episode]) -> None:
     state = view_openly(events).build_state()
     assert state.phase == "done" and state.verdict is not None and state.verdict.explanation
     assert (state.verdict.winner is not None) == (state.verdict.outcome in ("decided", "decided_by_few", "tied"))
-    assert EpisodeKind.FAILURE not in {event.kind for event in events}
-    voters = {event.payload["person"] for event in events if event.kind is EpisodeKind.SUBMISSION}
+    assert not select(events, RoundFailed)
+    voters = {each.event.submission.person for each in select(events, Submitted)}
     ballots = [ballot for name in state.participants for ballot in view_openly(events, name).build_state().ballots]
     assert {ballot.person for ballot in ballots if ballot.own} == (voters if state.options else set())
 
 
 def assert_ballots_counted_once(events: Sequence[Episode]) -> None:
-    cast: list[tuple[str, str]] = []
-    for event in events:
-        if event.kind is EpisodeKind.COUNT:
-            cast = []
-        elif event.kind is EpisodeKind.BALLOT:
-            cast.append((event.payload["person"], event.payload["round"]))
-        elif event.kind is EpisodeKind.VERDICT:
-            assert len(cast) == len(set(cast))
-            assert event.payload["certificate"]["present"] == len({person for person, _ in cast})
+    cast: list[str] = []
+    for episode in events:
+        match episode.event:
+            case RoundStarted():
+                cast = []
+            case BallotCast(ballot=ballot):
+                cast.append(ballot.person)
+            case VerdictReached(verdict=verdict):
+                assert verdict.certificate.present == len(cast) == len(set(cast))
 
 
 def assert_ballots_stay_sealed(events: Sequence[Episode]) -> None:
     """Not in the stream, the state or the graph."""
     history, opened, shown = RoomHistory(), False, 0
     for event in events:
-        history.add(event)
+        apply_event(history, event)
         so_far = events[: event.version]
-        assert not (opened and ":sealed:" in event.key)
-        opened = event.kind is EpisodeKind.UNSEALED or (opened and event.kind is not EpisodeKind.COUNT)
+        assert not (opened and isinstance(event.event, BallotCast))
+        opened = isinstance(event.event, BallotsUnsealed) or (opened and not isinstance(event.event, RoundStarted))
         before, shown = shown, sum(each.relation in ("VOTED", "ON") for each in build_project_facts("p", so_far))
         if not opened:
             published = json.dumps(view_openly(so_far).publish_event(event))

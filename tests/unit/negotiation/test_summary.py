@@ -14,7 +14,6 @@ async def summarise(*people: ScriptedTwin) -> VerdictSummary:
     harness = RoomHarness(make_config([each.person for each in people], request))
     await harness.room(*people).run()
     events = await harness.events()
-    assert not any("summary" in each.payload for each in events)
     verdict = view_openly(events).build_state().verdict
     assert verdict and verdict.summary
     return verdict.summary

@@ -2,6 +2,7 @@
 
 import pytest
 
+from negotiation.state import RoomHistory
 from parley.profile.entries import Profile
 from parley.profile.food import Allergy
 from tests.unit.actors.world import TwinWorld
@@ -52,5 +53,5 @@ async def test_an_allergy_from_a_file_ends_only_when_its_person_says_so(message:
 async def test_a_constraint_from_chat_vetoes_in_the_next_room(message: str, dish: str) -> None:
     await chat(world := TwinWorld({"ana": "Ana", "ben": "Ben"}), message)
     await world.decide("What do we eat?", dish, "Apples")
-    [position] = [each.payload for each in await world.journal.read("room/r1") if each.key == "position:ana"]
-    assert [each["option"] for each in position["stances"][0]["stances"] if each["veto"]] == [dish.lower()]
+    position = RoomHistory(await world.journal.read("room/r1")).current.positions["ana"]
+    assert [each.option for each in position.stances[0].stances if each.veto] == [dish.lower()]

@@ -101,7 +101,6 @@ def make_votes(cast: tuple[SealedBallot, ...], since: datetime) -> tuple[GraphVo
     return tuple(
         GraphVote(
             person=each.person,
-            round=each.round,
             choice=each.choice,
             label=next(option.label for option in OPTIONS if option.id == each.choice),
             confidence=0.8,

@@ -113,7 +113,7 @@ def test_control_characters_are_stripped() -> None:
 
 
 ROOM = {"room_id": "r1", "proposal_id": "p1", "project": "bbq", "question": "", "config_hash": "", "winner": None}
-ROOM |= {"participants": [], "issues": [], "absences": [], "labels": {}, "times": {}}
+ROOM |= {"participants": [], "issues": [], "absences": [], "labels": {}, "timeline": []}
 ROOM |= {"understanding": {"read_by": "planner", "text": "", "issues": []}, "count": 1, "waiting": None, "history": []}
 
 
@@ -175,7 +175,7 @@ class FakeApi:
         return httpx.Response(200, json=reply | {"message_id": "m", "evidence": evidence})
 
     def _room_events(self, after: int) -> httpx.Response:
-        output = [("charter", {}, "1"), ("unsealed", {}, "2")]
+        output = [("opened", {}, "1"), ("unsealed", {}, "2")]
         output += [
             ("move", move.model_dump(mode="json"), str(3 + place)) for place, move in enumerate(self.run.room.talk)
         ]

@@ -6,7 +6,8 @@ from typing import Any
 import pytest
 from icalendar import Calendar
 
-from parley.journal import EpisodeKind
+from parley.events.room import VerdictReached
+from parley.journal import select
 from serving.views.calendar_events import build_calendar_events, render_icalendar
 from serving.workers.webhook_sender import _build_event
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
@@ -85,8 +86,8 @@ async def test_a_time_is_tentative_until_an_unknown_constraint_is_settled() -> N
             await harness.room(*people).run()
         events = await harness.events()
         assert [each.status for each in build_calendar_events(events)] == [status]
-        verdict = [each for each in events if each.kind is EpisodeKind.VERDICT][-1]
-        assert _build_event(verdict).data.provisional == (answer is None)
+        verdict = select(events, VerdictReached)[-1]
+        assert _build_event(verdict, harness.config.proposal).data.provisional == (answer is None)
 
 
 async def test_a_series_given_as_a_rule_starts_on_its_first_date_and_ends_in_utc() -> None:

@@ -1,53 +1,66 @@
 """Redaction of room events, sentences and logs."""
 
-from datetime import UTC, datetime
+from collections.abc import Sequence
 from pathlib import Path
-from typing import Any
 
+import pytest
+
+from negotiation.state import RoomHistory
+from negotiation.tally.certificate import build_blank_certificate
+from parley.ballots import SealedBallot, SealedCandidates, SealedStance
+from parley.events.room import BallotCast, CandidatesProposed, RoomOpened, VerdictReached
 from parley.journal import Episode
+from parley.options import Candidate
+from parley.verdicts import Verdict
 from serving.erasure.logs import erase_from_logs
 from serving.erasure.redaction import RoomRedaction
 from serving.erasure.sentences import SentenceRedactor
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, make_room_stream
 
-NOW = datetime(2026, 6, 1, tzinfo=UTC)
 
-
-def make_event(kind: Any, **payload: Any) -> Episode:
-    times = {"occurred_at": NOW, "recorded_at": NOW}
-    return Episode(stream="room/r", kind=kind, key=kind, payload=payload, version=1, transaction_id="t", **times)
+def erase(person: str, room: Sequence[Episode]) -> RoomHistory:
+    redaction = RoomRedaction(room, person, lambda _: False, "former")
+    return RoomHistory(each.replace(event=redaction.redact(each.event)) for each in room)
 
 
 def test_redaction_spares_codes_dates_and_namesakes() -> None:
-    day = {"id": "2026-06-13", "label": "13 June", "start": "2026-06-13T00:00:00Z"}
-    proposal = {"participants": ["star", "lima"], "issues": [{"name": "day", "candidates": [day]}]}
-    room = [
-        make_event("charter", rule="star", proposal=proposal, names={"star": "June Star", "lima": "June Lima"}),
-        *(
-            make_event("ballot", person=uid, stances=[{"score": 5, "reasons": ["likes Saturdays"]}])
-            for uid in ("star", "lima")
-        ),
-        make_event("verdict", explanation="Decided: 13 June. June Star likes Saturdays; June Lima likes Saturdays."),
-    ]
-    config, hers, others, verdict = map(RoomRedaction(room, "star", lambda _: False, "former").redact_payload, room)
-    assert (config["rule"], config["names"]) == ("star", {"former": "A former member", "lima": "June Lima"})
-    assert (hers, others) == (
-        {"person": "former", "stances": [{"score": 5, "reasons": []}], "secret": True},
-        room[2].payload,
+    names = {"star": "June Star", "lima": "June Lima"}
+    config = make_config([*names], {"issues": [issue("day", "13 June", "14 June")]}, names=names)
+    stance = SealedStance(option="o", score=5, confidence=1, reasons=("likes Saturdays",))
+    hers, other = (BallotCast(ballot=SealedBallot(person=uid, stances=(stance,))) for uid in names)
+    text = "Decided: 13 June. June Star likes Saturdays; June Lima likes Saturdays."
+    verdict = Verdict(
+        outcome="decided", winner=None, explanation=text, certificate=build_blank_certificate(config, (), 2)
     )
-    assert verdict["explanation"] == "Decided: 13 June. A former member (erased); June Lima likes Saturdays."
+    room = erase("star", make_room_stream(RoomOpened(config=config), hers, other, VerdictReached(verdict=verdict)))
+    assert room.get_config().rule == "star"
+    assert room.get_config().names == {"former": "A former member", "lima": "June Lima"}
+    assert room.current.sealed_ballots == {
+        "former": SealedBallot(person="former", stances=(stance.replace(reasons=()),), secret=True),
+        "lima": other.ballot,
+    }
+    assert room.current.verdict.explanation == "Decided: 13 June. A former member (erased); June Lima likes Saturdays."
+
+
+@pytest.mark.parametrize("uid", ["any", "count", "chosen", "ballot", "room"])
+async def test_room_stays_valid_whatever_the_erased_person_is_called(uid: str) -> None:
+    request = {"issues": [issue("At Al " * 33 + "or", "a", "b")], "vetoes": "any"}
+    harness = RoomHarness(make_config([uid, "ben"], request, names={uid: "Al", "ben": "Ben"}))
+    await harness.submit(harness.paper.parse_vote(uid, "a", {}))
+    await harness.room(ScriptedTwin(uid, {"a": 5}), ScriptedTwin("ben", {"a": 4})).run()
+    room = erase(uid, await harness.events())
+    assert room.get_config().names == {"former": "A former member", "ben": "Ben"}
+    assert room.current.verdict.winner.parts == {(room.get_config().proposal.issues[0].name, "a")}
 
 
 def test_timed_option_is_redacted_or_withdrawn() -> None:
-    timed = {"start": "2026-06-13T19:00:00Z"}
-    listed, proposed = {"id": "a", "label": "At Ana's place", **timed}, {"id": "b", "label": "Karaoke", **timed}
-    proposal = {"participants": ["ana"], "issues": [{"name": "place", "candidates": [listed]}]}
-    room = [
-        make_event("charter", proposal=proposal, names={"ana": "Ana"}),
-        make_event("position", person="ana", candidates={"place": [proposed]}),
-    ]
-    config, position = map(RoomRedaction(room, "ana", lambda _: False, "former").redact_payload, room)
-    assert config["proposal"]["issues"][0]["candidates"][0]["label"] == "At A former member's place"
-    assert position["candidates"]["place"][0]["label"] == "Withdrawn option 1"
+    timed = {"start": "2026-06-13T19:00:00Z", "end": "2026-06-13T21:00:00Z"}
+    options = [{"label": "At Ana's place", **timed}, {"label": "Park", **timed}]
+    config = make_config(["ana"], {"issues": [{"name": "place", "options": options}]})
+    proposed = SealedCandidates(person="ana", candidates={"place": (Candidate(id="b", label="Karaoke", **timed),)})
+    room = erase("ana", make_room_stream(RoomOpened(config=config), CandidatesProposed(proposed=proposed)))
+    assert room.get_config().proposal.issues[0].candidates[0].label == "At A former member's place"
+    assert room.current.candidates["former"].candidates["place"][0].label == "Withdrawn option 1"
 
 
 def test_sentence_is_blanked_bytewise_and_only_when_complete() -> None:

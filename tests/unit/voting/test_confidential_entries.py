@@ -129,7 +129,7 @@ async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
             await ana.change_disclosure(DisclosureChange(project="p", entries={entry.id: "counts"}), "unnamed")
         verdict = await harness.room(cast(Any, ana), RoomPerson("ben", {"27": 5})).run()
         assert [each.label for each in verdict.certificate.vetoes] == ["27"]
-        events_by_run.append({event.key: event.payload for event in await harness.events()})
+        events_by_run.append(sorted(each.event.model_dump_json() for each in await harness.events()))
     assert events_by_run[0] == events_by_run[1]
     assert matcher.requests and "Dialysis" not in str(matcher.requests)
 

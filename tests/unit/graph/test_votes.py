@@ -1,0 +1,85 @@
+"""A room's ballots and verdicts in its project's graph."""
+
+from collections.abc import Sequence
+
+from graph import ontology
+from graph.projection import build_project_facts, build_proposal_nodes
+from negotiation.tally.certificate import build_blank_certificate
+from parley.ballots import SealedBallot, SealedStance, Veto
+from parley.events.room import BallotCast, BallotsUnsealed, PoolBuilt, RoomOpened, RoundStarted, VerdictReached
+from parley.journal import Episode, select
+from parley.options import Candidate, Choice, Option
+from parley.records import Fact
+from parley.rooms.pool import Pool
+from parley.verdicts import Verdict
+from tests.fakes.room_people import issue, make_config, make_room_stream
+
+CONFIG = make_config(["ana", "ben"], {"project": "trip", "question": "Where?", "issues": [issue("where", "a", "b")]})
+OPENING = RoomOpened(config=CONFIG.replace(proposal=CONFIG.proposal.replace(id="p1")))
+SEA = Option(id="o1", choices=(Choice(issue="where", candidates=(Candidate(id="sea", label="The sea"),)),))
+
+
+def cast(veto: Veto | None = None, **scores: float) -> BallotCast:
+    stances = (SealedStance(option=id, score=score, confidence=0.8, veto=veto) for id, score in scores.items())
+    return BallotCast(ballot=SealedBallot(person="ana", stances=tuple(stances)))
+
+
+ROOM = make_room_stream(
+    OPENING,
+    PoolBuilt(pool=Pool(options=(SEA,))),
+    cast(o1=4, o2=1.5),
+    BallotsUnsealed(),
+    RoundStarted(number=2, input_version=4),
+    cast(o1=1, o2=3),
+    BallotsUnsealed(),
+)
+FIRST, SECOND = select(ROOM, BallotCast)
+
+
+def list_votes(room: Sequence[Episode], since: int = 0) -> list[Fact]:
+    return [
+        each for each in build_project_facts("trip", room, {"ana": "Ana"}, since) if each.relation in ("VOTED", "ON")
+    ]
+
+
+def test_sealed_ballot_is_omitted_until_unsealed() -> None:
+    assert [len(list_votes(ROOM[:length])) for length in (3, 4, 6, 7)] == [0, 2, 2, 4]
+
+
+def test_a_ballot_becomes_a_vote_on_its_proposal() -> None:
+    voted, on = list_votes(ROOM[:4])
+    for fact in (voted, on):
+        ontology.validate_relation(fact.source, fact.relation, fact.target)
+        assert (fact.group, fact.evidence_id, fact.valid_at) == ("project-trip", str(FIRST.id), FIRST.occurred_at)
+    assert voted.text == "Ana voted for The sea in the sealed ballot"
+    assert voted.slot == on.target.key == "p1"
+    assert voted.target == on.source
+    assert voted.target.attributes["choice"] == "o1"
+    assert voted.target.attributes["confidence"] == 0.8
+    assert voted.target.attributes["scores"] == (4.0, 1.5)
+
+
+def test_a_later_ballot_has_its_own_node_in_the_same_slot() -> None:
+    first, _, second, _ = list_votes(ROOM)
+    assert [(fact.slot, fact.target.attributes["choice"]) for fact in (first, second)] == [("p1", "o1"), ("p1", "o2")]
+    assert first.valid_at < second.valid_at and first.target.key != second.target.key
+
+
+def test_a_ballot_is_shared_once_when_it_is_opened() -> None:
+    shared = [{fact.evidence_id for fact in list_votes(ROOM, since)} for since in (4, 5)]
+    assert shared == [{str(FIRST.id), str(SECOND.id)}, {str(SECOND.id)}]
+
+
+def test_a_twin_that_accepts_nothing_votes_for_none() -> None:
+    refused = cast(Veto(kind="dealbreaker", evidence_id="e", reason="no sea"), o1=0)
+    voted, _ = list_votes(make_room_stream(OPENING, refused, BallotsUnsealed()))
+    assert voted.target.attributes["choice"] == ""
+    assert "none of the options" in voted.text
+
+
+def test_opening_and_verdict_set_proposal_status() -> None:
+    verdict = Verdict(outcome="decided", winner=SEA, explanation="", certificate=build_blank_certificate(CONFIG, (), 1))
+    before, after = build_proposal_nodes(make_room_stream(OPENING, VerdictReached(verdict=verdict)))
+    assert (before.key, before.name, before.attributes["status"]) == ("p1", "Where?", "open")
+    assert (after.key, after.attributes["status"], after.attributes["winner"]) == ("p1", "decided", "The sea")
+    assert str(before.attributes["as_of"]) < str(after.attributes["as_of"])
