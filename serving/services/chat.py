@@ -4,12 +4,12 @@ import asyncio
 import uuid
 from collections.abc import AsyncGenerator, AsyncIterator, Sequence
 from contextlib import aclosing
+from typing import NamedTuple
 
 from actors.chat.conversation import make_answer_channel
 from actors.chat.retraction import build_edit_draft
 from actors.twin import Twin
 from ingestion.events.normalise import ChatTurnInput
-from parley.answers import Answer
 from parley.clock import next_timestamp
 from parley.errors import RequestError, TwinError
 from parley.events.chat import ButtonCall, MessageSent
@@ -29,6 +29,14 @@ from serving.services.projects import require_member
 _CAN_CHAT = can_ask_twin("uid") & if_present(in_project, "body.project")
 
 
+class ChatThread(NamedTuple):
+    """Where a message goes: the UID of the twin's person, the sender's UID or planner ID, and the session."""
+
+    twin: str
+    sender: str
+    session_id: str
+
+
 @operation(can_ask_twin("uid"))
 async def check_twin(replica: Replica, access: Access, uid: Uid) -> None:
     """Check that a twin exists and that the caller may ask it, before a conversation begins."""
@@ -42,19 +50,19 @@ async def send_message(replica: Replica, access: Access, uid: Uid, body: ChatIn,
     The response is a stream of provisional `token` events, then `done` with the stored answer and its verified
     evidence. With `stream=false` it is that answer as JSON. Repeating a `message_id` returns the same answer.
     """
-    body = await sign_message(uid, body, access, as_guest=as_guest)
-    return await fetch_answer(uid, body.session_id, await store_message(uid, body, replica), replica)
+    thread = await resolve_thread(uid, body, access, as_guest=as_guest)
+    return await fetch_answer(thread, await store_message(thread, body, replica), replica)
 
 
 @operation(_CAN_CHAT)
 async def stream_message(replica: Replica, access: Access, uid: Uid, body: ChatIn) -> AsyncGenerator[StreamEvent]:
     """Store a message for a twin, and return the events of its answer."""
-    body = await sign_message(uid, body, access)
-    return stream_answer(uid, body.session_id, await store_message(uid, body, replica), replica)
+    thread = await resolve_thread(uid, body, access)
+    return stream_answer(thread, await store_message(thread, body, replica), replica)
 
 
-async def sign_message(uid: str, message: ChatIn, access: Access, *, as_guest: bool = False) -> ChatIn:
-    """Return a message for `uid`'s twin with the caller as its sender. Each guest gets a separate session.
+async def resolve_thread(uid: str, message: ChatIn, access: Access, *, as_guest: bool = False) -> ChatThread:
+    """Decide as whom the caller writes to `uid`'s twin. Each guest gets a separate session.
 
     Args:
         as_guest: A caller with the person's own rights asks as a planner of the person's projects. A program that
@@ -65,7 +73,8 @@ async def sign_message(uid: str, message: ChatIn, access: Access, *, as_guest: b
     """
     caller, has_own_rights = access.caller, access.may_speak_as(uid)
     if has_own_rights and not as_guest:
-        return message if caller.owner else _set_sender(message, None, message.session_id)
+        named = message.asker if caller.owner else None
+        return ChatThread(uid, named or uid, message.session_id)
     projects = await access.list_projects()
     shared = [each for each in projects if uid in each.members and message.project in (None, each.id)]
     asker, session = make_planner_id(each.id for each in shared), message.session_id
@@ -75,37 +84,18 @@ async def sign_message(uid: str, message: ChatIn, access: Access, *, as_guest: b
             asker = caller.person
     elif message.project and not shared:
         raise RequestError(f"{uid} is not in the project {message.project}.", 404, "Name another project, or none.")
-    return _set_sender(message, asker, f"guest-{session}")
+    return ChatThread(uid, asker, f"guest-{session}")
 
 
-def _set_sender(message: ChatIn, asker: str | None, session_id: str) -> ChatIn:
-    return message.model_copy(update={"asker": asker, "session_id": session_id})
-
-
-async def store_message(uid: str, body: ChatIn, replica: Replica, replaces: Sequence[str] = ()) -> str:
-    """Store a signed message and return its ID. An edited message retracts the events that it `replaces`.
+async def store_message(thread: ChatThread, body: ChatIn, replica: Replica, replaces: Sequence[str] = ()) -> str:
+    """Validate the sender and the project, append the message to the journal, and return its ID.
 
     Args:
-        replaces: The journal IDs of those events.
+        replaces: The journal IDs of the events that an edited message retracts.
     """
+    adapters, uid, asker = replica.adapters, thread.twin, thread.sender
     message_id = body.message_id or uuid.uuid4().hex
-    with bind_scope(transaction=(transaction := new_transaction()), twin=uid):
-        await _append_turn(uid, body, message_id, transaction, replica, replaces)
-    return message_id
-
-
-async def fetch_answer(uid: str, session_id: str, message_id: str, replica: Replica) -> ChatOut:
-    """Wait for the twin's complete answer to a stored message."""
-    return _present_answer(message_id, await replica.twin(uid).call(Twin.reply, session_id, message_id))
-
-
-async def _append_turn(
-    uid: str, body: ChatIn, message_id: str, transaction: str, replica: Replica, replaces: Sequence[str]
-) -> None:
-    """Validate the sender and the project, and append the message to the journal."""
-    adapters = replica.adapters
     person = await adapters.registry.get_person(uid)
-    asker = body.asker or uid
     if body.project is not None:
         await require_member(replica, uid, body.project)
     if asker != uid and not is_planner_id(asker):
@@ -113,13 +103,13 @@ async def _append_turn(
     role = "person" if asker == uid else "guest"
     if body.tool and role == "guest":
         raise RequestError("Only a twin's own person may call its tools.", 403, "Send the message without `tool`.")
-    await _check_message_id(uid, body, message_id, asker, replica)
-    last, at = await adapters.journal.get_last_turn(uid, body.session_id)
+    await _check_message_id(thread, body, replica)
+    last, at = await adapters.journal.get_last_turn(uid, thread.session_id)
     turn = ChatTurnInput(
         person=Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone),
         role=role,
         sender=asker,
-        session_id=body.session_id,
+        session_id=thread.session_id,
         message_id=message_id,
         turn=last + 1,
         content=body.message,
@@ -130,46 +120,57 @@ async def _append_turn(
     )
     message = await replica.build_message_draft(turn)
     drafts = [message, build_edit_draft(message, replaces)] if replaces else [message]
-    await adapters.journal.append_if_new(drafts, transaction)
-    await _check_message_id(uid, body, message_id, asker, replica)
+    transaction = new_transaction()
+    with bind_scope(transaction=transaction, twin=uid):
+        await adapters.journal.append_if_new(drafts, transaction)
+    await _check_message_id(thread, body, replica)
+    return message_id
 
 
 def _convert_tool(body: ChatIn) -> ButtonCall | None:
     return ButtonCall(name=body.tool.name, arguments=body.tool.arguments) if body.tool else None
 
 
-async def _check_message_id(uid: str, body: ChatIn, message_id: str, sender: str, replica: Replica) -> None:
+async def _check_message_id(thread: ChatThread, body: ChatIn, replica: Replica) -> None:
     """Raise a 409 if the ID belongs to a message with another text or sender.
 
     It is called before and after the write, because of two concurrent messages only the first is stored.
     """
     if not body.message_id:  # A generated ID cannot collide.
         return
-    keys = [make_chat_key(body.session_id, message_id, role) for role in ("person", "guest")]
-    found = [await replica.adapters.journal.find(twin_address(uid), key) for key in keys]
+    keys = [make_chat_key(thread.session_id, body.message_id, role) for role in ("person", "guest")]
+    found = [await replica.adapters.journal.find(twin_address(thread.twin), key) for key in keys]
     stored = select_events(sorted(filter(None, found), key=lambda turn: turn.version), MessageSent)
-    if stored and (stored[0].content, stored[0].sender, stored[0].tool) != (body.message, sender, _convert_tool(body)):
+    sent = (body.message, thread.sender, _convert_tool(body))
+    if stored and (stored[0].content, stored[0].sender, stored[0].tool) != sent:
         raise RequestError(
-            f"message_id {message_id!r} is already used in this session", 409, "Give a new message its own id."
+            f"message_id {body.message_id!r} is already used in this session", 409, "Give a new message its own id."
         )
 
 
-async def stream_answer(uid: str, session_id: str, message_id: str, replica: Replica) -> AsyncGenerator[StreamEvent]:
+async def fetch_answer(thread: ChatThread, message_id: str, replica: Replica) -> ChatOut:
+    """Wait for the twin's complete answer to a stored message."""
+    answer = await replica.twin(thread.twin).call(Twin.reply, thread.session_id, message_id)
+    return ChatOut(message_id=message_id, answer=answer.text, **answer.model_dump(exclude={"text", "pending"}))
+
+
+async def stream_answer(thread: ChatThread, message_id: str, replica: Replica) -> AsyncGenerator[StreamEvent]:
     """Yield best-effort `token` events for a stored message, then one `done` or `error` event."""
-    async with replica.adapters.streams.subscribe(make_answer_channel(uid, session_id, message_id)) as tokens:
-        reply = asyncio.create_task(replica.twin(uid).call(Twin.reply, session_id, message_id))
+    channel = make_answer_channel(thread.twin, thread.session_id, message_id)
+    async with replica.adapters.streams.subscribe(channel) as tokens:
+        reply = asyncio.create_task(fetch_answer(thread, message_id, replica))
         async with aclosing(_read_until_done(reply, tokens)) as received:
             async for token in received:
                 yield StreamEvent("token", ChatToken(text=token).model_dump())
         try:
-            done = _present_answer(message_id, await reply)
+            done = await reply
         except (TwinError, RequestError) as error:
             yield StreamEvent("error", Problem.from_error(error).model_dump())
             return
     yield StreamEvent("done", done.model_dump(mode="json"))
 
 
-async def _read_until_done(reply: "asyncio.Task[Answer]", tokens: AsyncIterator[str]) -> AsyncGenerator[str]:
+async def _read_until_done(reply: asyncio.Task[ChatOut], tokens: AsyncIterator[str]) -> AsyncGenerator[str]:
     """Yield tokens until the reply is complete. Losing Redis ends the tokens but not the reply."""
     while True:
         next_token = asyncio.ensure_future(anext(tokens, None))
@@ -180,7 +181,3 @@ async def _read_until_done(reply: "asyncio.Task[Answer]", tokens: AsyncIterator[
         if (token := next_token.result()) is None:
             return
         yield token
-
-
-def _present_answer(message_id: str, answer: Answer) -> ChatOut:
-    return ChatOut(message_id=message_id, answer=answer.text, **answer.model_dump(exclude={"text", "pending"}))

@@ -189,12 +189,10 @@ async def build_decision_drafts(replica: Replica, uid: str, decision: Decision, 
     if earlier:
         last = earlier[-1].event.decision
         before = {option.label: option for option in last.options}
-        rated = tuple(
-            before.get(option.label, option).model_copy(update={"score": option.score}) for option in decision.options
-        )
+        rated = tuple(before.get(option.label, option).replace(score=option.score) for option in decision.options)
         if (rated, decision.why) == (last.options, last.why) and await _is_still_valid(replica, uid, earlier[-1]):
             return [earlier[-1]]
-        decision = decision.model_copy(update={"options": rated})
+        decision = decision.replace(options=rated)
     text = f"{own_words}\n\n{decision.why}".strip()
     event = ChoiceMade(decision=decision.replace(private=is_private(text)), own_words=text)
     key = f"choice:{derive_id('choice', decision.subject, len(earlier), decision.options, decision.why).hex}"

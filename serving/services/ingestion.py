@@ -181,6 +181,7 @@ def _present_connection(stored: SourceConnection) -> ConnectionOut:
 
 
 def _present_dead_letter(letter: DeadLetter, reader: Caller) -> DeadLetterOut:
-    if not reader.owner and (letter.person is None or letter.person != reader.person):
-        letter = letter.model_copy(update={"name": "", "reason": "Visible only to its owner. See `code`."})
-    return DeadLetterOut(**letter.model_dump(exclude={"args"}))
+    name, reason = "", "Visible only to its owner. See `code`."
+    if reader.owner or (letter.person is not None and letter.person == reader.person):
+        name, reason = letter.name, letter.reason
+    return DeadLetterOut(name=name, reason=reason, **letter.model_dump(exclude={"args", "name", "reason"}))

@@ -47,7 +47,7 @@ async def preview_question(replica: Replica, access: Access, uid: Uid, body: Que
         request, environment, await replica.parser.parse(make_parse_request(request, environment))
     )
     issues = tuple(BallotForm(config.proposal, (), uid).issues)
-    understanding = describe_understanding(config).model_copy(update={"issues": issues})
+    understanding = describe_understanding(config).replace(issues=issues)
     return QuestionDraftOut(title=config.title, understanding=understanding)
 
 

@@ -87,7 +87,7 @@ async def _load_stances(history: RoomHistory, form: BallotForm, person: str, rep
     """Ask the twin, which may cost an LLM call, only if the room itself does not."""
     proposal = history.get_config().proposal
     if person not in proposal.participants:
-        return await predict_stances(replica, person, proposal.model_copy(update={"issues": tuple(form.issues)}))
+        return await predict_stances(replica, person, proposal.with_issues(form.issues))
     positions = (record.positions.get(person) for record in reversed(history.rounds))
     latest = next(filter(None, positions), SealedPosition(person=person))
     return {(each.issue, stance.option): stance for each in latest.stances for stance in each.stances}

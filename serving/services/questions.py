@@ -159,10 +159,8 @@ def _remove_vetoed(proposal: Proposal, record: RoundRecord) -> Proposal:
     for option in record.options:
         for part in ((choice.issue, candidate.id) for choice in option.choices for candidate in choice.candidates):
             holders.setdefault(part, set()).add(option.id)
-    remaining = (
-        (issue, tuple(each for each in issue.candidates if holders.get((issue.name, each.id), {each.id}) - vetoed))
-        for issue in proposal.issues
-    )
-    return proposal.model_copy(
-        update={"issues": tuple(issue.model_copy(update={"candidates": rest}) for issue, rest in remaining)}
-    )
+    issues = []
+    for issue in proposal.issues:
+        remaining = [each for each in issue.candidates if holders.get((issue.name, each.id), {each.id}) - vetoed]
+        issues.append(issue.with_candidates(remaining))
+    return proposal.with_issues(issues)

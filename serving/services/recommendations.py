@@ -132,17 +132,15 @@ async def _parse_options(request: RecommendationRequest, timezone: str, replica:
     )
     (issue,) = parsed.issues
     candidates = tuple(
-        plain.model_copy(update={"start": typed.start, "end": typed.end, "attributes": typed.attributes})
+        plain.replace(start=typed.start, end=typed.end, attributes=typed.attributes)
         for plain, typed in zip(given, issue.candidates, strict=True)
     )
     fallbacks = (parsed.fallback,) if parsed.fallback else ()
-    return request.model_copy(
-        update={
-            "candidates": candidates,
-            "plan": issue.subject if isinstance(issue, YesNoIssue) else None,
-            "fallbacks": fallbacks,
-            "rejected": parsed.rejected,
-        }
+    return request.replace(
+        candidates=candidates,
+        plan=issue.subject if isinstance(issue, YesNoIssue) else None,
+        fallbacks=fallbacks,
+        rejected=parsed.rejected,
     )
 
 
@@ -154,13 +152,13 @@ async def _add_project_context(
         return request
     members = (await replica.adapters.registry.get_project(request.project)).members
     proposal = name_issue(build_proposal(request, person.uid, person.timezone))
-    context = await replica.context.reader.read(proposal.model_copy(update={"participants": members}), sources)
+    context = await replica.context.reader.read(proposal.replace(participants=members), sources)
     proposal = fill_shortlists(proposal.with_context(context))
     if request.options is None and (listed := tuple(each.label for each in proposal.issues[0].candidates)):
-        request = await _parse_options(request.model_copy(update={"options": listed}), person.timezone, replica)
+        request = await _parse_options(request.replace(options=listed), person.timezone, replica)
         context = await replica.context.reader.judge_new_options(proposal)
-    rules = (rule.model_copy(update={"issues": (ISSUE_NAME,) if rule.issues else ()}) for rule in context.rules)
-    return request.model_copy(update={"project_context": context.model_copy(update={"rules": tuple(rules)})})
+    rules = (rule.replace(issues=(ISSUE_NAME,) if rule.issues else ()) for rule in context.rules)
+    return request.replace(project_context=context.replace(rules=tuple(rules)))
 
 
 async def _present(record: RecommendationRecord, uid: str, replica: Replica) -> RecommendationsOut:
@@ -209,9 +207,7 @@ async def _interpret_words(
     mentioned = tuple(item.label for item in record.advice if collect_stems(item.label) & collect_stems(text))
     if not mentioned:
         return None, {}
-    scores = await replica.twin(uid).call(
-        Twin.score_reply, record.request.model_copy(update={"options": mentioned}), text
-    )
+    scores = await replica.twin(uid).call(Twin.score_reply, record.request.replace(options=mentioned), text)
     wanted = [label for label, score in scores.items() if score > NO_OPINION]
     if len(wanted) == 1:
         return wanted[0], {}

@@ -25,12 +25,12 @@ async def configure_room(room: str, request: RoomRequest, replica: Replica) -> R
     environment = await _load_environment(room, request, replica)
     parse_request = make_parse_request(request, environment)
     sources = await replica.context.load_sources(request.project, request.question)
-    parsed = await replica.parser.parse(parse_request.model_copy(update={"context": fit_prompt(sources)}))
+    parsed = await replica.parser.parse(parse_request.replace(context=fit_prompt(sources)))
     if parsed.intent != "decision":
         return await _configure_proposal(request, environment, parsed, replica)
     config = build_room_config(request, environment, parsed)
     read = build_context(config.proposal, sources, parsed.context)
-    return config.model_copy(update={"proposal": config.proposal.with_context(read)})
+    return config.replace(proposal=config.proposal.with_context(read))
 
 
 async def configure_plan(
@@ -78,13 +78,13 @@ async def _configure_proposal(
         return await configure_plan(environment.room, request, plan, previous, replica)
     if previous is None:
         raise RequestError("The project has no recent proposal to ask about.", 400, "Submit one: POST /plans.")
-    return _build_review_config(request, environment, parsed.model_copy(update={"issues": previous.issues}))
+    return _build_review_config(request, environment, parsed.replace(issues=previous.issues))
 
 
 def _build_review_config(request: RoomRequest, environment: RoomEnvironment, parsed: ParsedQuestion) -> RoomConfig:
     """There is no debate, because it is the planner who amends a plan."""
     request = request if request.expected else require_group(request)
-    return build_room_config(request.model_copy(update={"mode": "poll", "issues": ()}), environment, parsed)
+    return build_room_config(request.replace(mode="poll", issues=()), environment, parsed)
 
 
 async def _find_latest_plan(project: str, replica: Replica) -> Proposal | None:

@@ -68,7 +68,7 @@ async def correct_understanding(replica: Replica, access: Access, id: Uid, body:
             await require_member(replica, person, config.proposal.project)
         parsed = await parse_correction(config, body.issues, replica.parser)
         issues, fallbacks = parsed.issues, (parsed.fallback,) if parsed.fallback else ()
-        config = config.model_copy(update={"fallbacks": fallbacks, "rejected": parsed.rejected})
+        config = config.replace(fallbacks=fallbacks, rejected=parsed.rejected)
     await submit(IssuesReviewed(issues=issues), history, replica)
     return describe_understanding(config.apply_review(issues))
 
@@ -115,8 +115,11 @@ async def list_room_questions(replica: Replica, access: Access, id: Uid, uid: Ui
     history = view.history
     answered = history.get_submissions().answered_questions
     proposals = [each for each in await _ask_to_propose(uid, history, replica) if each.id not in answered]
-    asked = (_quote_claim(question, view) for question in history.list_open_questions(uid))
-    return [*proposals, *[await _name_constraints(question, replica) for question in asked]]
+    asked = []
+    for question in history.list_open_questions(uid):
+        text = question.text + _quote_claim(question, view) + await _name_constraints(question, replica)
+        asked.append(question.replace(text=text))
+    return [*proposals, *asked]
 
 
 @operation(is_self("uid") & in_room("id"))
@@ -250,18 +253,17 @@ def _open_deadlocked_issues(history: RoomHistory, record: RoundRecord) -> Propos
     if not (record.turns and record.verdict and Standing(config, record.options, ballots).is_deadlocked):
         return asked
     lists = [each for each in list_amendable(asked) if each.takes_ideas and each.is_swappable and not each.needs_prices]
-    issues = (each.model_copy(update={"candidates": ()}) if each in lists else each for each in asked.issues)
-    return asked.model_copy(update={"issues": tuple(issues)})
+    return asked.with_issues(each.with_candidates(()) if each in lists else each for each in asked.issues)
 
 
-def _quote_claim(question: Question, view: RoomView) -> Question:
-    """Add the words of the claim that a question is about, as far as their author allows now."""
+def _quote_claim(question: Question, view: RoomView) -> str:
+    """Return a sentence with the claim that a question is about, as far as their author allows now."""
     for record in reversed(view.history.rounds):
         for move in record.moves:
             is_meant = move.claim and derive_question_id(move.claim, question.person) == question.id
             if is_meant and (shown := view.get_round(record).publish_move(move)):
-                return question.model_copy(update={"text": f"{question.text} The report: “{shown.text}”"})
-    return question
+                return f" The report: “{shown.text}”"
+    return ""
 
 
 def _find_answer(person: str, body: RoomAnswerIn, history: RoomHistory) -> str | None:
@@ -274,16 +276,12 @@ def _find_answer(person: str, body: RoomAnswerIn, history: RoomHistory) -> str |
     return next(approved, None) if body.answer.strip().casefold() == YES else None
 
 
-async def _name_constraints(question: Question, replica: Replica) -> Question:
-    """Add the person's own words. They are looked up each time, so that the room never holds them."""
+async def _name_constraints(question: Question, replica: Replica) -> str:
+    """Return a sentence with the person's own words. They are looked up each time: the room never holds them."""
     ids = {id for part in question.parts for id in part.evidence}.difference(get_args(PendingReason))
     evidence = await load_evidence(replica.adapters.journal, twin_address(question.person), sorted(ids))
     quotes = dict.fromkeys(f"“{shorten(each.quote, 200, placeholder='…')}”" for each in evidence)
-    return (
-        question.model_copy(update={"text": f"{question.text} Please check it against {' and '.join(quotes)}"})
-        if quotes
-        else question
-    )
+    return f" Please check it against {' and '.join(quotes)}" if quotes else ""
 
 
 def build_ballot_paper(history: RoomHistory) -> BallotPaper:

@@ -131,7 +131,8 @@ async def get_room(
             raise RequestError(f"The room {id!r} did not exist at that time.", 404, "Give a later as_of, or none.")
         view = view.rewind_to(versions[-1])
     state = view.build_state(all_ballots=all_ballots)
-    return state.model_copy(update={"cost": await replica.adapters.ledger.get_room_cost(id)})
+    state.cost = await replica.adapters.ledger.get_room_cost(id)
+    return state
 
 
 @operation(is_self("uid") & in_room("id"))

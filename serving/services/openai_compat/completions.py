@@ -16,7 +16,7 @@ from serving.replica import Replica
 from serving.schemas.base import StreamEvent
 from serving.schemas.chat import ChatIn, ChatOut
 from serving.schemas.problems import convert_validation_error
-from serving.services.chat import fetch_answer, sign_message, store_message, stream_answer
+from serving.services.chat import fetch_answer, resolve_thread, store_message, stream_answer
 from serving.services.openai_compat.client_tasks import answer_client_task, strip_client_context
 from serving.services.openai_compat.edits import digest_history, digest_user_messages, find_replaced_events
 from serving.services.openai_compat.responses import CompletionBuilder
@@ -70,20 +70,18 @@ async def complete_chat(
     else:
         message = _build_message(body, chat_id)
         # A planner sends no chat ID, so it cannot write to a profile by accident.
-        if model.endswith(SELF_SUFFIX) or (model == uid and chat_id and access.may_speak_as(uid)):
-            message = await sign_message(uid, message, access)
-        else:
-            message = await sign_message(uid, message, access, as_guest=True)
-            if access.may_speak_as(uid):
-                advice = f'If you are this person, use the model "{uid}{SELF_SUFFIX}".'
-                builder = replace(builder, guest_note=f"Asked as a guest, so nothing was recorded. {advice}")
-        message.message_id = await _derive_message_id(uid, message.session_id, body, replica)
-        may_edit = chat_id and message.asker in (None, uid)  # without an ID, two chats can look alike
-        replaced = await find_replaced_events(uid, message.session_id, body.messages, replica) if may_edit else ()
-        stored = (uid, message.session_id, await store_message(uid, message, replica, replaced), replica)
+        is_self = model.endswith(SELF_SUFFIX) or (model == uid and chat_id and access.may_speak_as(uid))
+        thread = await resolve_thread(uid, message, access, as_guest=not is_self)
+        if not is_self and access.may_speak_as(uid):
+            advice = f'If you are this person, use the model "{uid}{SELF_SUFFIX}".'
+            builder = replace(builder, guest_note=f"Asked as a guest, so nothing was recorded. {advice}")
+        message.message_id = await _derive_message_id(uid, thread.session_id, body, replica)
+        may_edit = chat_id and thread.sender == uid  # without an ID, two chats can look alike
+        replaced = await find_replaced_events(uid, thread.session_id, body.messages, replica) if may_edit else ()
+        message_id = await store_message(thread, message, replica, replaced)
         if body.stream and replica.adapters.llm.name:
-            return builder.stream(stream_answer(*stored), usage=usage)
-        answer = await fetch_answer(*stored)
+            return builder.stream(stream_answer(thread, message_id, replica), usage=usage)
+        answer = await fetch_answer(thread, message_id, replica)
     if body.stream:
         return builder.stream(_stream_complete_answer(answer), usage=usage)
     return builder.build(answer)

@@ -70,6 +70,10 @@ def test_default_quorum_is_majority(people: int, quorum: int) -> None:
     assert make_config(PEOPLE[:people], {"issues": TWO}).quorum == quorum
 
 
+def test_a_planner_sets_the_quorum() -> None:
+    assert make_config(PEOPLE[:4], {"issues": TWO, "quorum": 2}).quorum == 2
+
+
 def test_missing_issues_are_parsed_from_question() -> None:
     config = make_config(PEOPLE, {"question": "Which fields should a profile have?"})
     assert [(issue.name, issue.kind) for issue in config.proposal.issues] == [("fields", "subset")]
