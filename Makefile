@@ -7,9 +7,9 @@ PY := .venv/bin/python
 PARLEY := .venv/bin/parley
 # This test generates load at a fixed rate, so it must not share the machine with others.
 ALONE := tests/e2e/test_chaos.py
-NODE_MODULES := tests/oidc_provider/node_modules tests/axe/node_modules
+NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
 
-.PHONY: help install extras dev demo test test-wheel neo4j-for-tests serve stop lint check unit-tests neo4j npm-for-tests rebuild client lock doctor pictures load clean reset
+.PHONY: help install extras dev demo test test-wheel neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client lock doctor pictures load clean reset
 
 help: ## List the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' Makefile | sed -E 's/^([a-z0-9-]+):[^#]*## /  make \1\t/' | expand -t 20
@@ -49,7 +49,11 @@ neo4j-for-tests:
 npm-for-tests:
 	@if command -v npm >/dev/null && node -e 'URL.parse("")' 2>/dev/null; then $(MAKE) --no-print-directory -s $(NODE_MODULES:=/.package-lock.json); \
 	elif [ -n "$$CI" ]; then echo "CI needs Node.js 20.18 or later, with npm" >&2; exit 1; \
-	else echo "NOT RUN: sign-in at a real provider, and the accessibility checks. Requires: Node.js 20.18 or later, with npm" >&2; fi
+	else echo "NOT RUN: sign-in at a real provider, and the accessibility and TypeScript checks. Requires: Node.js 20.18 or later, with npm" >&2; fi
+
+node_modules/.package-lock.json: package-lock.json
+	@command -v npm >/dev/null || { echo "Checking the page needs Node.js 20.18 or later, with npm" >&2; exit 1; }
+	@npm ci
 
 %/node_modules/.package-lock.json: %/package-lock.json
 	@cd $* && npm ci
@@ -60,12 +64,16 @@ serve: .venv/.ready ## Start the server in the background
 stop: .venv/.ready ## Stop the server
 	@$(PARLEY) stop
 
-lint: .venv/.dev ## Check formatting, lint, dead code, types, import layers and the docs
+lint: .venv/.dev lint-web ## Check formatting, lint, dead code, types, import layers and the docs
 	@.venv/bin/ruff format --check . && .venv/bin/ruff check .
 	@$(PY) -m tests.architecture.dead_names
 	@.venv/bin/pyrefly check --summary=none
 	@.venv/bin/lint-imports --no-cache
 	@NO_MKDOCS_2_WARNING=1 .venv/bin/mkdocs build --strict
+
+lint-web: .venv/.dev node_modules/.package-lock.json ## Check the page and the TypeScript example against the OpenAPI document
+	@$(PY) -m tools.print_openapi | npm run -s generate-types
+	@npm run -s check-format && npm run -s check-types
 
 check: .venv/.dev ## Run the linters and the fast unit tests
 	@$(MAKE) --no-print-directory -j2 --output-sync lint unit-tests

@@ -43,6 +43,7 @@ nav:
       - how-to/run-a-study.md
       - how-to/add-a-voting-rule.md
   - Reference:
+      - reference/api.md
       - reference/cli.md
       - reference/settings.md
       - reference/profile.md

@@ -1011,11 +1011,14 @@ class OptionTotal(Model):
     step: float = 0
 
 
-class OwnCertificate(Model):
-    """A room's certificate, with the evidence behind your own vetoes."""
+class OwnBallot(Model):
+    """One person's ballot. Nobody else can read it."""
 
-    certificate: parley.verdicts.Certificate
-    own_vetoes: list[OwnVeto]
+    sections: list[BallotSection]
+    stances: list[OwnStance] | None = None
+    """With `reasons`: the twin's score for each candidate."""
+    vetoes: list[OwnVeto] | None = None
+    """With `reasons`: the person's vetoes in the latest verdict."""
 
 
 class OwnReason(Model):
@@ -1152,6 +1155,13 @@ class Preference(Model):
     category: (
         Literal["food", "drink", "activity", "place", "travel", "lodging", "task", "time", "item", "other"] | None
     ) = None
+
+
+class PreviewOut(Model):
+    """How a question would be understood. Without a project, an open day lists the days that would be offered."""
+
+    title: str
+    understanding: Understanding
 
 
 class PriceLimitInput(Model):
@@ -1363,13 +1373,6 @@ class PublishedObjection(Model):
     """The smallest change that removes this objection."""
 
 
-class QuestionDraftOut(Model):
-    """How a question was understood. An open day lists the days that people would be offered."""
-
-    title: str
-    understanding: Understanding
-
-
 class RatingOut(Model):
     """A recorded rating."""
 
@@ -1515,6 +1518,8 @@ class RoomState(Model):
     """The number of the round shown, which is that of the latest verdict."""
     waiting: Waiting | None
     history: list[RoundSummary]
+    actions: list[ActionOut]
+    """What was done about the decision, oldest first."""
     review: PlanReview | None = None
     """Each twin's response, if the room is about a plan."""
     cost: parley.cost.Cost | None = None

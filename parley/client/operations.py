@@ -72,10 +72,6 @@ class Operations:
     def request_sign_in_email(self, *, address: str) -> None:
         """Send a sign-in link to a confirmed address, without revealing whether it is known."""
 
-    @operation("POST", "/people/{uid}/question-drafts")
-    def preview_question(self, uid: str, *, question: str) -> models.QuestionDraftOut:
-        """Show how a question is understood, before there is a project for it."""
-
     @operation("POST", "/projects/{id}/links")
     def create_link(self, id: str, *, room: str | None = NOT_GIVEN, days: float = NOT_GIVEN) -> models.LinkOut:
         """Create a link with which anybody can join the project. Only its opener may invite to a room."""
@@ -406,9 +402,9 @@ class Operations:
     def open_room(
         self,
         *,
-        project: str,
         question: str,
         participants: Sequence[str],
+        project: str,
         idempotency_key: str | None = NOT_GIVEN,
         mode: Literal["poll", "deliberate", "schedule", "assign", "bargain"] = NOT_GIVEN,
         electorate: Sequence[str] = NOT_GIVEN,
@@ -441,7 +437,6 @@ class Operations:
     def preview_room(
         self,
         *,
-        project: str,
         question: str,
         participants: Sequence[str],
         mode: Literal["poll", "deliberate", "schedule", "assign", "bargain"] = NOT_GIVEN,
@@ -465,10 +460,11 @@ class Operations:
         rules: parley.attributes.RoomRules | None = NOT_GIVEN,
         seed: int | None = NOT_GIVEN,
         deadline_s: float | None = NOT_GIVEN,
-    ) -> models.Understanding:
+        project: str | None = NOT_GIVEN,
+    ) -> models.PreviewOut:
         """Show how a question would be understood, without opening a room or asking any twin."""
 
-    @operation("GET", "/rooms/{id}", query=["as_of", "person", "all_ballots"])
+    @operation("GET", "/rooms/{id}", query=["as_of", "person", "all_ballots", "wait_s"])
     def get_room(
         self,
         id: str,
@@ -476,26 +472,32 @@ class Operations:
         as_of: datetime | None = NOT_GIVEN,
         person: str | None = NOT_GIVEN,
         all_ballots: bool = NOT_GIVEN,
+        wait_s: float = NOT_GIVEN,
     ) -> models.RoomState:
-        """Get a room's phase, options, totals, visible ballots, debate and verdict."""
+        """Get a room's phase, options, totals, visible ballots, debate and verdict, and the `review` of a plan."""
 
     @operation("DELETE", "/rooms/{id}")
     def delete_room(self, id: str) -> models.ErasureReceipt:
         """Erase a room with its ballots, debate and verdicts. Only its opener and planners may do so."""
 
-    @operation("GET", "/people/{uid}/rooms/{id}/certificate")
-    def get_own_certificate(self, uid: str, id: str) -> models.OwnCertificate:
-        """Get the latest verdict's certificate, with the file and quote behind each of your vetoes."""
+    @operation("PATCH", "/rooms/{id}")
+    def change_room(
+        self,
+        id: str,
+        *,
+        issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
+        confirmed: Literal[True] | None = NOT_GIVEN,
+        expected: int | None = NOT_GIVEN,
+        cancelled: Literal[True] | None = NOT_GIVEN,
+    ) -> models.Understanding:
+        """Confirm or correct a room's issues, change how many people it expects, or cancel it.
+
+        Returns how the room now understands its question.
+        """
 
     @stream("GET", "/rooms/{id}/events", headers=["last_event_id"])
     def stream_room_events(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
         """Stream a room's visible events as server-sent events, from `Last-Event-ID` to its verdict."""
-
-    @operation("PUT", "/rooms/{id}/understanding")
-    def correct_understanding(
-        self, id: str, *, issues: Sequence[models.IssueRequest] = NOT_GIVEN
-    ) -> models.Understanding:
-        """Confirm or correct a room's issues. Only its opener and the project's planners may do so."""
 
     @operation("PUT", "/rooms/{id}/votes/{uid}")
     def cast_vote(
@@ -505,6 +507,8 @@ class Operations:
         *,
         option: str | None = NOT_GIVEN,
         scores: Mapping[str, float] = NOT_GIVEN,
+        answers: Mapping[str, Mapping[str, Literal["yes", "if_need_be", "no"]]] = NOT_GIVEN,
+        ideas: Mapping[str, str] = NOT_GIVEN,
         why: str | None = NOT_GIVEN,
     ) -> models.SubmissionOut:
         """Vote in person, at any time. The vote replaces your twin's and any earlier one of yours."""
@@ -531,10 +535,6 @@ class Operations:
     def recount_room(self, id: str) -> models.SubmissionOut:
         """Recount with the twins' current knowledge. Profile corrections trigger this automatically."""
 
-    @operation("POST", "/rooms/{id}/cancel")
-    def cancel_room(self, id: str) -> models.SubmissionOut:
-        """Cancel a room permanently, even after its verdict. Only its opener and planners may do so."""
-
     @operation("PUT", "/rooms/{id}/participants/{uid}", query=["optional"])
     def add_participant(self, id: str, uid: str, *, optional: bool | None = NOT_GIVEN) -> None:
         """Give a member of the project a seat, or change whether they are `optional`, and recount.
@@ -547,24 +547,12 @@ class Operations:
     def remove_participant(self, id: str, uid: str) -> None:
         """Leave a room or, as its opener or a planner, remove somebody with their scores and vetoes."""
 
-    @operation("PUT", "/rooms/{id}/expected")
-    def set_expected_people(self, id: str, *, expected: int) -> None:
-        """Change how many people a room expects, and recount. Only its opener and planners may do so."""
+    @operation("GET", "/rooms/{id}/ballots/{uid}", query=["reasons"])
+    def get_ballot(self, id: str, uid: str, *, reasons: bool = NOT_GIVEN) -> models.OwnBallot:
+        """Get your ballot, with your last answers and those that your twin suggests.
 
-    @operation("GET", "/rooms/{id}/ballots/{uid}")
-    def get_ballot(self, id: str, uid: str) -> list[models.BallotSection]:
-        """Get your ballot, with your last answers and those that your twin suggests."""
-
-    @operation("PUT", "/rooms/{id}/ballots/{uid}")
-    def put_ballot(
-        self,
-        id: str,
-        uid: str,
-        *,
-        answers: Mapping[str, Mapping[str, Literal["yes", "if_need_be", "no"]]] = NOT_GIVEN,
-        ideas: Mapping[str, str] = NOT_GIVEN,
-    ) -> models.SubmissionOut:
-        """Vote with yes, if need be, or no, which score 5, 3 and 0. It replaces any earlier vote of yours."""
+        `reasons` adds the evidence behind your twin's scores and vetoes. Vote with PUT /rooms/{id}/votes/{uid}.
+        """
 
     @operation("POST", "/rooms/{id}/actions")
     def record_action(
@@ -574,10 +562,6 @@ class Operations:
 
         An accepted decision changes only if its people agree. `cancelled` frees their time.
         """
-
-    @operation("GET", "/rooms/{id}/actions")
-    def list_actions(self, id: str) -> list[models.ActionOut]:
-        """List a room's recorded actions, oldest first."""
 
     @operation("POST", "/projects/{id}/brief")
     def get_brief(self, id: str, *, topic: str) -> models.Brief:
@@ -606,13 +590,9 @@ class Operations:
     ) -> models.PlanReview:
         """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
 
-        Each version is a room, in which people can vote and answer questions. Repeating a request with the same
-        `Idempotency-Key` returns the same one.
+        Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the responses
+        in `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
         """
-
-    @operation("GET", "/plans/{id}", query=["wait_s", "person"])
-    def get_plan(self, id: str, *, wait_s: float = NOT_GIVEN, person: str | None = NOT_GIVEN) -> models.PlanReview:
-        """Get each twin's response to a plan, its objections and the changes that it asks for."""
 
     @operation("GET", "/proposals/open", query=["project"])
     def list_open_proposals(self, *, project: str | None = NOT_GIVEN) -> list[models.OpenProposal]:
@@ -642,10 +622,6 @@ class Operations:
         By default the ballot is secret, and entries count but are never named. Withdrawing a permission also
         hides the information in earlier rooms.
         """
-
-    @operation("GET", "/people/{uid}/rooms/{id}/reasons")
-    def list_own_reasons(self, uid: str, id: str) -> list[models.OwnStance]:
-        """List your twin's score for each candidate, with its evidence. Nobody else can read this."""
 
     @operation("GET", "/people/{uid}/disclosures", query=["limit", "offset"])
     def list_disclosures(

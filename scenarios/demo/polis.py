@@ -81,7 +81,7 @@ def replay_export(client: Client, export: PolisExport, *, open_ballots: bool) ->
         idempotency_key=project,
     ).room_id
     client.import_votes(room, scores={uid: export.votes[number] for uid, number in people.items()})
-    client.correct_understanding(room)
+    client.change_room(room, confirmed=True)
     for _ in client.stream_room_events(room):  # Polling would read every ballot each time.
         pass
     return room

@@ -32,6 +32,7 @@ from serving.schemas.rooms import (
     ActionIn,
     ActionOut,
     OpenProposal,
+    PreviewIn,
     RoomIn,
     RoomOut,
     RoomState,
@@ -220,11 +221,10 @@ class RoomReport(BaseModel):
     actions: list[ActionOut]
 
 
-async def build_room_report(state: RoomState, call: OperationCall) -> RoomReport:
-    """Shorten a room's state, and add what was done about its verdict."""
+def build_room_report(state: RoomState) -> RoomReport:
+    """Shorten a room's state for an agent."""
     debate = [f"{move.speaker or 'somebody'}: {move.text}" for move in state.talk]
-    recorded = await actions.list_actions(call.replica, call.access, state.room_id)
-    return RoomReport.model_validate(dict(state) | {"talk": debate, "actions": recorded})
+    return RoomReport.model_validate(dict(state) | {"talk": debate})
 
 
 @register("reads")
@@ -275,7 +275,8 @@ async def get_plan(arguments: _WaitArguments, call: OperationCall) -> PlanReview
 @register("reads")
 async def preview_room(arguments: RoomIn, call: OperationCall) -> Understanding:
     """Show how open_room would understand a question, without asking any twin."""
-    return await rooms.preview_room(call.replica, call.access, arguments)
+    preview = await rooms.preview_room(call.replica, call.access, PreviewIn.model_validate(dict(arguments)))
+    return preview.understanding
 
 
 @register("adds")
@@ -305,7 +306,7 @@ async def cancel_room(arguments: _InRoom, call: OperationCall) -> SubmissionOut:
 async def get_room(arguments: _WaitArguments, call: OperationCall) -> RoomReport:
     """Get a room's phase and debate and, once it is decided, the winner, reasons and actions."""
     await rooms.wait_for_room(call.replica, call.access, arguments.room_id, arguments.wait_s)
-    return await build_room_report(await rooms.get_room(call.replica, call.access, arguments.room_id), call)
+    return build_room_report(await rooms.get_room(call.replica, call.access, arguments.room_id))
 
 
 @register("adds")

@@ -6,6 +6,7 @@ from typing import Annotated, Literal
 from pydantic import ConfigDict, Field
 
 from actors.profile.disclosure import DisclosureOverview
+from negotiation.people.ballot_form import BallotSection
 from parley.attributes import ConstraintStatus
 from parley.disclosure import DisclosureLevel
 from parley.identity import PersonId, ProjectId, RoomId
@@ -53,6 +54,23 @@ class OwnStance(Schema):
     status: ConstraintStatus
     reasons: list[OwnReason]
     disclosed: list[str] = Field(description="The reasons that others were given.")
+
+
+class OwnVeto(Schema):
+    """One of your vetoes. Others see at most `reason`. `evidence` is null if you vetoed in person."""
+
+    option: str
+    label: str
+    reason: str
+    evidence: Evidence | None
+
+
+class OwnBallot(Schema):
+    """One person's ballot. Nobody else can read it."""
+
+    sections: list[BallotSection]
+    stances: list[OwnStance] | None = Field(None, description="With `reasons`: the twin's score for each candidate.")
+    vetoes: list[OwnVeto] | None = Field(None, description="With `reasons`: the person's vetoes in the latest verdict.")
 
 
 class LoggedDisclosure(Schema):

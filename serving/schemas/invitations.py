@@ -7,11 +7,10 @@ import segno
 from pydantic import ConfigDict, Field
 
 from negotiation.people.ballot_form import BallotSection
-from negotiation.understanding import Understanding
 from parley.identity import PersonId, ProjectId, RoomId, Title
 from parley.outcomes import Turnout
 from parley.settings.groups import EMAIL_PATTERN
-from serving.schemas.base import FreeText, Schema
+from serving.schemas.base import Schema
 
 _LinkToken = Annotated[str, Field(pattern=r"^[!-~]{1,300}$")]
 _Name = Annotated[Title, Field(max_length=120)]
@@ -20,20 +19,6 @@ _Name = Annotated[Title, Field(max_length=120)]
 def draw_qr_code(url: str) -> str:
     """Return a QR code as the data URI of an SVG image."""
     return segno.make_qr(url, error="m").svg_data_uri(light="white", omitsize=True)
-
-
-class QuestionDraftIn(Schema):
-    """A question for a group that does not exist yet."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"question": "Dinner on Thursday or Friday?"}]})
-    question: FreeText = Field(min_length=3, max_length=2_000)
-
-
-class QuestionDraftOut(Schema):
-    """How a question was understood. An open day lists the days that people would be offered."""
-
-    title: str
-    understanding: Understanding
 
 
 class LinkIn(Schema):

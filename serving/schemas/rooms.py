@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Annotated, Any, Literal, Self
 
-from pydantic import BaseModel, ConfigDict, Field, model_validator
+from pydantic import ConfigDict, Field, model_validator
 
 from negotiation.groups.opinion_map import OpinionMap
 from negotiation.people.ballot_form import BallotAnswer
@@ -20,15 +20,14 @@ from parley.outcomes import Outcome, Turnout
 from parley.proposals import DisclosureTier
 from parley.questions import Issue
 from parley.questions.request import IssueRequest
-from parley.records import Evidence
 from parley.rooms.config import MAX_PARTICIPANTS, RoomTerms
 from parley.rooms.waiting import Waiting
-from parley.verdicts import Certificate, Rule, Verdict
+from parley.verdicts import Rule, Verdict
 from serving.schemas.base import FreeText, Schema
 
 
-class RoomIn(RoomTerms):
-    """A question for a group's twins. Without `issues`, they are parsed from the question."""
+class _RoomQuestion(RoomTerms):
+    """What opening a room and previewing it have in common."""
 
     model_config = ConfigDict(
         json_schema_extra={
@@ -41,7 +40,6 @@ class RoomIn(RoomTerms):
             ]
         }
     )
-    project: ProjectId
     question: FreeText = Field(min_length=3, max_length=2_000)
     participants: list[PersonId] = Field(min_length=1, max_length=MAX_PARTICIPANTS)
     issues: list[IssueRequest] | None = Field(None, max_length=8)
@@ -68,6 +66,32 @@ class RoomIn(RoomTerms):
     )
 
 
+class RoomIn(_RoomQuestion):
+    """A question for a group's twins. Without `issues`, they are parsed from the question."""
+
+    project: ProjectId
+
+
+class PreviewIn(_RoomQuestion):
+    """The body of POST /rooms. Before there is a project, give only the question, and yourself as the participant."""
+
+    project: ProjectId | None = None
+
+    @model_validator(mode="after")
+    def _check_without_project(self) -> Self:
+        others = self.model_fields_set - {"project", "question", "participants"}
+        if self.project is None and (others or len(self.participants) > 1):
+            raise ValueError("without a project, give only the question and one participant")
+        return self
+
+
+class PreviewOut(Schema):
+    """How a question would be understood. Without a project, an open day lists the days that would be offered."""
+
+    title: str
+    understanding: Understanding
+
+
 class RoomOut(Schema):
     """An opened room, and how its question was understood."""
 
@@ -92,6 +116,23 @@ class RoomStep(Schema):
     kind: str = Field(description="The event's name in the room's event stream.")
     count: int = Field(description="The round, from 1.")
     person: str | None = Field(description="Whose twin sent the candidates, position or ballot.")
+    at: datetime
+
+
+class ActionIn(Schema):
+    """What was done about a decision."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"status": "done", "note": "Table booked for 19:00."}]})
+    status: Literal["accepted", "done", "cancelled"] = Field(
+        "done", description="`accepted` means that it will be done."
+    )
+    note: FreeText = Field("", max_length=2_000, description="Visible to everybody in the project.")
+
+
+class ActionOut(ActionIn):
+    """A recorded action."""
+
+    person: PersonId | None = Field(None, description="Who recorded it. Null for a program or the local owner.")
     at: datetime
 
 
@@ -126,6 +167,7 @@ class RoomState(Schema):
     count: int = Field(description="The number of the round shown, which is that of the latest verdict.")
     waiting: Waiting | None
     history: list[RoundSummary]
+    actions: list[ActionOut] = Field(description="What was done about the decision, oldest first.")
     review: PlanReview | None = Field(None, description="Each twin's response, if the room is about a plan.")
     cost: Cost = Cost()
     fallbacks: list[Fallback] = Field([], description="Jobs that were done offline although an LLM is configured.")
@@ -201,35 +243,25 @@ class RoomSummary(Schema):
     winner: str | None
 
 
-class ActionIn(Schema):
-    """What was done about a decision."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"status": "done", "note": "Table booked for 19:00."}]})
-    status: Literal["accepted", "done", "cancelled"] = Field(
-        "done", description="`accepted` means that it will be done."
-    )
-    note: FreeText = Field("", max_length=2_000, description="Visible to everybody in the project.")
-
-
-class ActionOut(ActionIn):
-    """A recorded action."""
-
-    person: PersonId | None = Field(None, description="Who recorded it. Null for a program or the local owner.")
-    at: datetime
-
-
 class VoteIn(Schema):
-    """A person's own vote, by option ID or label. Omitted options keep the twin's scores."""
+    """A person's own vote: a filled ballot, or a favourite and scores by option ID or label.
+
+    Omitted options keep the twin's scores.
+    """
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"option": "Pizza", "why": "I had sushi all week."}]})
     option: FreeText | None = Field(None, max_length=3_000, description="Gets 5 points; its rivals get at most 2.5.")
     scores: dict[str, Annotated[float, Field(ge=0, le=5)]] = Field({}, max_length=512)
+    answers: dict[str, dict[str, BallotAnswer]] = Field(
+        {}, description="The ballot, by issue name and option ID. They score 5, 3 and 0."
+    )
+    ideas: dict[str, Annotated[Title, Field(max_length=100)]] = Field({}, description="A new option by issue name.")
     why: FreeText | None = Field(None, max_length=2_000, description="For your twin only. The room never sees it.")
 
     @model_validator(mode="after")
-    def _require_option_or_scores(self) -> Self:
-        if self.option is None and not self.scores:
-            raise ValueError("give an option, or scores")
+    def _require_one_form(self) -> Self:
+        if bool(self.answers or self.ideas) == bool(self.option is not None or self.scores):
+            raise ValueError("give an option or scores, or else a ballot's answers or ideas")
         return self
 
 
@@ -242,19 +274,22 @@ class VotesIn(Schema):
     )
 
 
-class BallotIn(Schema):
-    """A filled ballot. Options without an answer keep the twin's scores."""
+class RoomChangeIn(Schema):
+    """One change to a room."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"answers": {"meal": {"pizza": "yes", "sushi": "no"}}}]})
-    answers: dict[str, dict[str, BallotAnswer]] = Field({}, description="By issue name and option ID.")
-    ideas: dict[str, Annotated[Title, Field(max_length=100)]] = Field({}, description="A new option by issue name.")
+    model_config = ConfigDict(json_schema_extra={"examples": [{"expected": 4}, {"confirmed": True}]})
+    issues: list[IssueRequest] | None = Field(None, max_length=8, description="The complete corrected list.")
+    confirmed: Literal[True] | None = Field(None, description="The question was understood correctly.")
+    expected: int | None = Field(
+        None, ge=2, le=MAX_PARTICIPANTS, description="The size of the group, with those who have yet to join."
+    )
+    cancelled: Literal[True] | None = Field(None, description="Ends the room permanently, even after its verdict.")
 
-
-class ExpectedIn(Schema):
-    """The size of a group, with those who have yet to join."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"expected": 4}]})
-    expected: int = Field(ge=2, le=MAX_PARTICIPANTS)
+    @model_validator(mode="after")
+    def _require_one(self) -> Self:
+        if len(self.model_dump(exclude_none=True)) != 1:
+            raise ValueError("give exactly one of issues, confirmed, expected and cancelled")
+        return self
 
 
 class RoomAnswerIn(Schema):
@@ -284,19 +319,3 @@ class SubmissionOut(Schema):
     """An accepted submission."""
 
     id: str = Field(description="Its event ID. It has been counted once the room's phase is `done` again.")
-
-
-class OwnVeto(BaseModel):
-    """One of your vetoes. Others see at most `reason`. `evidence` is null if you vetoed in person."""
-
-    option: str
-    label: str
-    reason: str
-    evidence: Evidence | None
-
-
-class OwnCertificate(BaseModel):
-    """A room's certificate, with the evidence behind your own vetoes."""
-
-    certificate: Certificate
-    own_vetoes: list[OwnVeto]

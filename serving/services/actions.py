@@ -1,14 +1,12 @@
 """Operations that record what was done about a room's decision."""
 
-from collections.abc import Sequence
-
 from negotiation.outcomes.bookings import book_action
 from negotiation.state import RoomHistory
 from parley.clock import next_timestamp
 from parley.errors import BookingConflict, RequestError
 from parley.events.room import ActionRecorded, VerdictReached
 from parley.identity import derive_id, new_transaction, room_address
-from parley.journal import Draft, Episode, select
+from parley.journal import Draft, select
 from serving.auth.access import Access
 from serving.auth.rules import in_room
 from serving.replica import Replica
@@ -16,15 +14,9 @@ from serving.schemas.base import Uid
 from serving.schemas.rooms import ActionIn, ActionOut
 from serving.services.operation import operation
 from serving.services.rooms import load_room_events
+from serving.views.room_view import list_actions
 
 _MAX_ACTIONS = 100
-
-
-def _read_actions(episodes: Sequence[Episode]) -> list[ActionOut]:
-    return [
-        ActionOut(status=each.event.status, note=each.event.note, person=each.event.person, at=each.occurred_at)
-        for each in select(episodes, ActionRecorded)
-    ]
 
 
 @operation(in_room("id"))
@@ -38,8 +30,8 @@ async def record_action(replica: Replica, access: Access, id: Uid, body: ActionI
         raise RequestError("The room has no verdict yet.", 409, f"Wait for it: GET /rooms/{id}/events.")
     last, action = episodes[-1], ActionRecorded(status=body.status, note=body.note, person=access.caller.person)
     if last.event == action:
-        return _read_actions([last])[0]
-    if len(_read_actions(episodes)) >= _MAX_ACTIONS:
+        return list_actions([last])[0]
+    if len(list_actions(episodes)) >= _MAX_ACTIONS:
         raise RequestError(f"A room keeps at most {_MAX_ACTIONS} actions.", 409, "Add a project note instead.")
     draft = Draft(
         stream=room_address(id),
@@ -51,13 +43,7 @@ async def record_action(replica: Replica, access: Access, id: Uid, body: ActionI
     project = await replica.adapters.registry.get_project(history.get_config().proposal.project)
     bookings = book_action(history, body.status, project.members)
     try:
-        return _read_actions(await replica.adapters.journal.append([draft, *bookings], new_transaction()))[0]
+        return list_actions(await replica.adapters.journal.append([draft, *bookings], new_transaction()))[0]
     except BookingConflict as conflict:
         advice = f"Recount, check the result and try again: POST /rooms/{id}/recount."
         raise RequestError("The decision has changed, or its time is no longer free.", 409, advice) from conflict
-
-
-@operation(in_room("id"))
-async def list_actions(replica: Replica, access: Access, id: Uid) -> list[ActionOut]:
-    """List a room's recorded actions, oldest first."""
-    return _read_actions(await load_room_events(id, replica))

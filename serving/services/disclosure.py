@@ -1,29 +1,41 @@
 """Operations for disclosure settings, the disclosure log and private notices."""
 
 from collections.abc import Iterable, Sequence
+from functools import partial
 
 from actors.twin import Twin
 from actors.voting.probing import PRICE_WINDOW
 from negotiation.journal import find_opening
 from negotiation.state import RoomHistory, RoundRecord
+from negotiation.tally.audit import find_own_event
 from parley.ballots import SealedStance
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, collect_evidence
-from parley.events.twin import Disclosed
+from parley.events.imports import AppointmentImported
+from parley.events.twin import Disclosed, PreferenceStated, TimeBooked
 from parley.identity import new_transaction, room_address, sanitize_title, twin_address
-from parley.journal import Episode
+from parley.journal import Draft, Episode
 from parley.options import Option
 from parley.profile.entries import Profile
 from parley.proposals import Proposal, format_option
+from parley.records import Evidence
 from serving.auth.access import Access
-from serving.auth.rules import in_room, is_self
+from serving.auth.rules import is_self
 from serving.projection.recounts import RecountScheduler, has_ended, read_stream
 from serving.replica import Replica
 from serving.schemas.base import Limit, Offset, Uid
-from serving.schemas.disclosure import DisclosureIn, DisclosureOut, LoggedDisclosure, Notice, OwnReason, OwnStance
+from serving.schemas.disclosure import (
+    DisclosureIn,
+    DisclosureOut,
+    LoggedDisclosure,
+    Notice,
+    OwnReason,
+    OwnStance,
+    OwnVeto,
+)
 from serving.services.operation import operation
 from serving.services.projects import require_member
-from serving.services.rooms import load_own_room
-from serving.views.profile_view import load_evidence
+from serving.views.profile_view import cite_statement, load_evidence
+from serving.views.room_view import RoomView
 
 _MAX_CHECKED_ROOMS = 10
 
@@ -57,10 +69,8 @@ async def change_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid,
     return await get_disclosure(replica, access, uid, id)
 
 
-@operation(is_self("uid") & in_room("id"))
-async def list_own_reasons(replica: Replica, access: Access, uid: Uid, id: Uid) -> list[OwnStance]:
-    """List your twin's score for each candidate, with its evidence. Nobody else can read this."""
-    view = await load_own_room(uid, id, replica)
+async def list_own_stances(view: RoomView, uid: str, replica: Replica) -> list[OwnStance]:
+    """List a twin's score for each candidate, with its evidence, for its own person alone."""
     history = view.history
     record = next((each for each in reversed(history.rounds) if uid in each.positions), None)
     if record is None:
@@ -78,6 +88,36 @@ async def list_own_reasons(replica: Replica, access: Access, uid: Uid, id: Uid) 
         for candidate in issue.candidates
         if (issue.name, candidate.id) in stances
     ]
+
+
+async def list_own_vetoes(view: RoomView, uid: str, replica: Replica) -> list[OwnVeto]:
+    """List a person's vetoes in the latest verdict, with the file and quote behind each, for them alone."""
+    verdict = view.build_state().verdict
+    if verdict is None:
+        return []
+    own = [record for record in verdict.certificate.vetoes if record.person == uid]
+    evidence = {}
+    for id in {record.veto.evidence_id for record in own}:
+        evidence[id] = _cite_veto(await find_own_event(uid, id, replica.adapters.journal.find_by_id))
+    return [
+        OwnVeto(option=each.option, label=each.label, reason=each.veto.reason, evidence=evidence[each.veto.evidence_id])
+        for each in own
+    ]
+
+
+def _cite_veto(cited: Draft | None) -> Evidence | None:
+    if cited is None:
+        return None
+    cite_calendar = partial(Evidence, id=str(cited.id), source="calendar", whose="record")
+    match cited.event:
+        case PreferenceStated(statement=statement):
+            return cite_statement(str(cited.id), statement)
+        case AppointmentImported(busy=busy):
+            return cite_calendar(quote=busy.title, source_file=busy.source_file, valid_from=busy.start, span=busy.span)
+        case TimeBooked(booking=booking):
+            return cite_calendar(quote=booking.title)
+        case _:
+            return None
 
 
 @operation(is_self("uid"))

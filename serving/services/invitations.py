@@ -4,12 +4,9 @@ from datetime import timedelta
 
 from memory.accounts.links import InvitationLink
 from memory.journal.membership import MembershipStore
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.people.ballot_form import BallotForm
 from negotiation.people.participation import check_can_join
 from negotiation.publication import Reader
 from negotiation.state import RoomHistory
-from negotiation.understanding import describe_understanding
 from parley.errors import RequestError
 from parley.identity import MAX_MEMBERS
 from parley.settings import Settings
@@ -24,8 +21,6 @@ from serving.schemas.invitations import (
     LinkIn,
     LinkOut,
     LinkTokenIn,
-    QuestionDraftIn,
-    QuestionDraftOut,
     draw_qr_code,
 )
 from serving.services.operation import operation
@@ -35,20 +30,6 @@ from serving.services.rooms import load_room_events
 from serving.views.room_view import RoomView
 
 _WITHOUT_LINK = JoinIn(token=None)
-
-
-@operation(is_self("uid"), limit="rooms")
-async def preview_question(replica: Replica, access: Access, uid: Uid, body: QuestionDraftIn) -> QuestionDraftOut:
-    """Show how a question is understood, before there is a project for it."""
-    person, now = await replica.adapters.registry.get_person(uid), replica.adapters.clock.now()
-    request = RoomRequest(project="preview", question=body.question, participants=(uid,))
-    environment = RoomEnvironment(room="preview", names={uid: person.name}, asked_at=now, timezone=person.timezone)
-    config = build_room_config(
-        request, environment, await replica.parser.parse(make_parse_request(request, environment))
-    )
-    issues = tuple(BallotForm(config.proposal, (), uid).issues)
-    understanding = describe_understanding(config).replace(issues=issues)
-    return QuestionDraftOut(title=config.title, understanding=understanding)
 
 
 @operation(is_member("id") & if_present(manages_room, "body.room"), limit="rooms")

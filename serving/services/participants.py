@@ -1,19 +1,23 @@
-"""Operations to change who takes part in a room, and to vote with yes, if need be, or no."""
+"""Operations to change who takes part in a room, and to show each of them their ballot."""
 
 from negotiation.people.ballot_form import BallotForm, BallotSection, Stances
 from negotiation.people.participation import check_can_leave
-from negotiation.people.submissions import BallotPaper
 from negotiation.state import RoomHistory
 from parley.ballots import SealedPosition
-from parley.rooms.submissions import AttendanceChanged, GroupSizeChanged, Left
+from parley.rooms.submissions import AttendanceChanged, Left
 from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self, manages_room
 from serving.replica import Replica
 from serving.schemas.base import Uid
-from serving.schemas.rooms import BallotIn, ExpectedIn, SubmissionOut
+from serving.schemas.disclosure import OwnBallot
 from serving.services.choices import predict_stances
+from serving.services.disclosure import list_own_stances, list_own_vetoes
 from serving.services.operation import operation
-from serving.services.room_submissions import build_ballot_paper, load_room_to_vote, seat_member, submit
+from serving.services.room_submissions import (
+    build_ballot_form,
+    seat_member,
+    submit,
+)
 from serving.services.rooms import load_own_room, load_room_events
 
 
@@ -47,40 +51,26 @@ async def remove_participant(replica: Replica, access: Access, id: Uid, uid: Uid
         await submit(Left(person=uid), history, replica)
 
 
-@operation(manages_room("id"), limit="rooms")
-async def set_expected_people(replica: Replica, access: Access, id: Uid, body: ExpectedIn) -> None:
-    """Change how many people a room expects, and recount. Only its opener and planners may do so."""
-    history = RoomHistory(await load_room_events(id, replica))
-    config = history.get_config()
-    if body.expected != config.expected:
-        await submit(GroupSizeChanged(expected=body.expected), history, replica)
-
-
 @operation(is_self("uid") & in_room("id"))
-async def get_ballot(replica: Replica, access: Access, id: Uid, uid: Uid) -> list[BallotSection]:
-    """Get your ballot, with your last answers and those that your twin suggests."""
-    return await fill_ballot((await load_own_room(uid, id, replica)).history, uid, replica)
+async def get_ballot(replica: Replica, access: Access, id: Uid, uid: Uid, reasons: bool = False) -> OwnBallot:
+    """Get your ballot, with your last answers and those that your twin suggests.
 
-
-@operation(is_self("uid") & in_room("id"))
-async def put_ballot(replica: Replica, access: Access, id: Uid, uid: Uid, body: BallotIn) -> SubmissionOut:
-    """Vote with yes, if need be, or no, which score 5, 3 and 0. It replaces any earlier vote of yours."""
-    history = await load_room_to_vote(uid, id, replica)
-    form = _build_form(history, uid)
-    paper = BallotPaper(form.issues, build_ballot_paper(history).options)
-    return await submit(form.parse(body.answers, body.ideas), history, replica, paper=paper)
+    `reasons` adds the evidence behind your twin's scores and vetoes. Vote with PUT /rooms/{id}/votes/{uid}.
+    """
+    view = await load_own_room(uid, id, replica)
+    ballot = OwnBallot(sections=await fill_ballot(view.history, uid, replica))
+    if reasons:
+        ballot.stances = await list_own_stances(view, uid, replica)
+        ballot.vetoes = await list_own_vetoes(view, uid, replica)
+    return ballot
 
 
 async def fill_ballot(history: RoomHistory, person: str | None, replica: Replica) -> list[BallotSection]:
     """Return a person's ballot, or a blank one for None. `history` must come from a `RoomView`."""
-    form = _build_form(history, person or "")
+    form = build_ballot_form(history, person or "")
     votes = history.get_submissions().list_votes(person)
     stances = await _load_stances(history, form, person, replica) if person else {}
     return form.list_sections(votes[-1].marks if votes else (), stances)
-
-
-def _build_form(history: RoomHistory, person: str) -> BallotForm:
-    return BallotForm(history.get_config().proposal, build_ballot_paper(history).issues, person)
 
 
 async def _load_stances(history: RoomHistory, form: BallotForm, person: str, replica: Replica) -> Stances:

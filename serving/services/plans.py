@@ -2,9 +2,6 @@
 
 import asyncio
 from functools import partial
-from typing import Annotated
-
-from pydantic import Field
 
 from actors.twin import Twin
 from actors.voting.brief import MemberBrief
@@ -22,9 +19,7 @@ from serving.schemas.plans import Brief, BriefIn, PlanIn
 from serving.services.context import list_context
 from serving.services.operation import operation
 from serving.services.room_setup import configure_plan, load_plan_proposal
-from serving.services.rooms import ReadAs, create_room, load_room, wait_for_room
-
-WaitSeconds = Annotated[float, Field(ge=0, le=50, description="Seconds to wait for the responses.")]
+from serving.services.rooms import WaitSeconds, create_room, load_room, wait_for_room
 
 
 @operation(in_project("id"), limit="rooms")
@@ -51,8 +46,8 @@ async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) ->
 async def submit_plan(replica: Replica, access: Access, body: PlanIn, idempotency_key: str | None = None) -> PlanReview:
     """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
 
-    Each version is a room, in which people can vote and answer questions. Repeating a request with the same
-    `Idempotency-Key` returns the same one.
+    Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the responses in
+    `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
     """
     config = await create_room(body, partial(_configure, body, replica), replica, access, idempotency_key)
     return await get_plan(replica, access, config.proposal.room)
@@ -73,11 +68,9 @@ async def _configure(body: PlanIn, replica: Replica, room: str) -> RoomConfig:
 
 
 @operation(in_room("id"))
-async def get_plan(
-    replica: Replica, access: Access, id: Uid, wait_s: WaitSeconds = 0, person: ReadAs = None
-) -> PlanReview:
+async def get_plan(replica: Replica, access: Access, id: Uid, wait_s: WaitSeconds = 0) -> PlanReview:
     """Get each twin's response to a plan, its objections and the changes that it asks for."""
     await wait_for_room(replica, access, id, wait_s)
-    if (review := (await load_room(id, replica, access, person)).build_state().review) is None:
+    if (review := (await load_room(id, replica, access)).build_state().review) is None:
         raise RequestError(f"The room {id!r} is not about a plan.", 404, f"Read it with GET /rooms/{id}.")
     return review

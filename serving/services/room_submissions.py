@@ -9,6 +9,7 @@ from negotiation.config import parse_correction, sanitize_name
 from negotiation.mediation.standing import Standing
 from negotiation.options.amendments import list_amendable
 from negotiation.people.approvals import derive_question_id
+from negotiation.people.ballot_form import BallotForm
 from negotiation.people.participation import check_can_join
 from negotiation.people.submissions import NO, YES, BallotPaper
 from negotiation.state import RoomHistory, RoundRecord
@@ -38,7 +39,7 @@ from serving.auth.rules import LOCAL_OWNER, in_room, is_self, manages_room
 from serving.projection.recounts import build_submission_draft
 from serving.replica import Replica
 from serving.schemas.base import Uid
-from serving.schemas.rooms import RoomAnswerIn, SubmissionOut, UnderstandingIn, VoteIn, VotesIn
+from serving.schemas.rooms import RoomAnswerIn, RoomChangeIn, SubmissionOut, UnderstandingIn, VoteIn, VotesIn
 from serving.services.choices import (
     build_answer_drafts,
     build_plan_answer_drafts,
@@ -54,6 +55,24 @@ from serving.views.withdrawal import withdraw_proposals
 
 MAX_SUBMISSIONS = 50
 """The limit per kind, person and room."""
+
+
+@operation(manages_room("id"))
+async def change_room(replica: Replica, access: Access, id: Uid, body: RoomChangeIn) -> Understanding:
+    """Confirm or correct a room's issues, change how many people it expects, or cancel it.
+
+    Returns how the room now understands its question.
+    """
+    if body.confirmed or body.issues is not None:
+        return await correct_understanding(replica, access, id, UnderstandingIn(issues=body.issues or []))
+    history = RoomHistory(await load_room_events(id, replica))
+    config = history.get_config()
+    if body.cancelled:
+        await cancel_room(replica, access, id)
+    elif body.expected and body.expected != config.expected:
+        await access.spend("rooms")
+        await submit(GroupSizeChanged(expected=body.expected), history, replica)
+    return describe_understanding(config)
 
 
 @operation(manages_room("id"), limit="rooms")
@@ -79,14 +98,23 @@ async def cast_vote(
 ) -> SubmissionOut:
     """Vote in person, at any time. The vote replaces your twin's and any earlier one of yours."""
     history = await load_room_to_vote(uid, id, replica)
-    vote = build_ballot_paper(history).parse_vote(uid, body.option, body.scores)
-    return await submit(vote, history, replica, body.why or "", name=key)
+    vote, paper = _parse_vote(history, uid, body)
+    return await submit(vote, history, replica, body.why or "", paper=paper, name=key)
 
 
 @operation(is_self("uid") & in_room("id"))
 async def check_vote(replica: Replica, access: Access, id: Uid, uid: Uid, body: VoteIn) -> None:
     """Raise RequestError unless the person is a voter and the vote names options of the room. Nothing is cast."""
-    build_ballot_paper(await load_room_to_vote(uid, id, replica)).parse_vote(uid, body.option, body.scores)
+    _parse_vote(await load_room_to_vote(uid, id, replica), uid, body)
+
+
+def _parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, BallotPaper]:
+    """Return the vote, and the issues and options that it refers to."""
+    paper = build_ballot_paper(history)
+    if body.answers or body.ideas:
+        form = build_ballot_form(history, uid)
+        return form.parse(body.answers, body.ideas), BallotPaper(form.issues, paper.options)
+    return paper.parse_vote(uid, body.option, body.scores), paper
 
 
 @operation(LOCAL_OWNER)
@@ -291,6 +319,11 @@ def build_ballot_paper(history: RoomHistory) -> BallotPaper:
         if record.options and history.get_config(record).proposal.issues == proposal.issues:
             return BallotPaper(history.build_proposal(record).issues, record.options)
     return BallotPaper(proposal.issues, ())
+
+
+def build_ballot_form(history: RoomHistory, person: str) -> BallotForm:
+    """Return the form on which a person marks the room's current options."""
+    return BallotForm(history.get_config().proposal, build_ballot_paper(history).issues, person)
 
 
 async def submit(

@@ -4,44 +4,48 @@ import asyncio
 import uuid
 from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import aclosing, suppress
-from functools import partial
 from typing import Annotated
 
 from pydantic import BaseModel, Field
 
 from actors.chat.tool_schemas import OpenRoom
-from negotiation.config import RoomRequest
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import build_opening
+from negotiation.people.ballot_form import BallotForm
 from negotiation.publication import Reader
 from negotiation.state import RoomHistory
-from negotiation.tally.audit import EventLookup, find_own_event
-from negotiation.understanding import Understanding, describe_understanding
+from negotiation.understanding import describe_understanding
 from parley.errors import RequestError
-from parley.events.imports import AppointmentImported
 from parley.events.room import RoomOpened, VerdictReached, WaitStarted
-from parley.events.twin import PreferenceStated, TimeBooked
 from parley.identity import PersonId, derive_id, new_transaction, room_address
-from parley.journal import Draft, Episode
+from parley.journal import Episode
 from parley.log import bind_scope
-from parley.records import Evidence
 from parley.rooms.config import RoomConfig
 from parley.schedule import Timestamp
-from parley.verdicts import Certificate
 from serving.auth.access import Access
-from serving.auth.rules import if_present, in_project, in_room, is_member, is_self, manages_room, shares_project
+from serving.auth.rules import (
+    if_present,
+    in_project,
+    in_room,
+    is_member,
+    is_omitted,
+    is_self,
+    manages_room,
+    shares_project,
+)
 from serving.auth.tokens import identify_caller
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.projection.recounts import read_stream
 from serving.replica import Replica
 from serving.schemas.base import StreamEvent, Uid
-from serving.schemas.rooms import OwnCertificate, OwnVeto, RoomIn, RoomOut, RoomState
+from serving.schemas.rooms import PreviewIn, PreviewOut, RoomIn, RoomOut, RoomState
 from serving.services.operation import operation
 from serving.services.room_setup import configure_room, require_group
-from serving.views.profile_view import cite_statement
 from serving.views.room_view import RoomView, identify_reader
 
 _MAX_EVENT_DELAY_S = 10.0
 
+WaitSeconds = Annotated[float, Field(ge=0, le=50, description="Seconds to wait until everything is counted.")]
 ReadAs = Annotated[PersonId | None, Field(description="Without sign-in: also show this participant's secret ballot.")]
 
 
@@ -59,11 +63,27 @@ async def open_room(replica: Replica, access: Access, body: RoomIn, idempotency_
     return RoomOut(room_id=config.proposal.room, proposal_id=config.proposal.id, understanding=understanding)
 
 
-@operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
-async def preview_room(replica: Replica, access: Access, body: RoomIn) -> Understanding:
+@operation(
+    (in_project("body.project") & shares_project("body.participants"))
+    | (is_self("body.participants") & is_omitted("body.project")),
+    limit="rooms",
+)
+async def preview_room(replica: Replica, access: Access, body: PreviewIn) -> PreviewOut:
     """Show how a question would be understood, without opening a room or asking any twin."""
+    if body.project is None:
+        return await _preview_without_project(replica, body.participants[0], body.question)
     config = await configure_room("preview", build_room_request(body, access), replica)
-    return describe_understanding(config)
+    return PreviewOut(title=config.title, understanding=describe_understanding(config))
+
+
+async def _preview_without_project(replica: Replica, uid: str, question: str) -> PreviewOut:
+    person, now = await replica.adapters.registry.get_person(uid), replica.adapters.clock.now()
+    request = RoomRequest(project="preview", question=question, participants=(uid,))
+    environment = RoomEnvironment(room="preview", names={uid: person.name}, asked_at=now, timezone=person.timezone)
+    parsed = await replica.parser.parse(make_parse_request(request, environment))
+    config = build_room_config(request, environment, parsed)
+    issues = tuple(BallotForm(config.proposal, (), uid).issues)
+    return PreviewOut(title=config.title, understanding=describe_understanding(config).replace(issues=issues))
 
 
 @operation(is_member("action.project"), limit="rooms")
@@ -101,7 +121,7 @@ async def create_room(
     return stored[0].narrow(RoomOpened).event.config
 
 
-def build_room_request(body: RoomIn, access: Access | None = None) -> RoomRequest:
+def build_room_request(body: RoomIn | PreviewIn, access: Access | None = None) -> RoomRequest:
     """Convert a request body to the negotiation layer's type.
 
     Raises:
@@ -123,8 +143,12 @@ async def get_room(
     as_of: Annotated[Timestamp | None, Field(description="Return the state at this time.")] = None,
     person: ReadAs = None,
     all_ballots: Annotated[bool, Field(description="In a large room, list every open ballot, not only 24.")] = False,
+    wait_s: WaitSeconds = 0,
 ) -> RoomState:
-    """Get a room's phase, options, totals, visible ballots, debate and verdict."""
+    """Get a room's phase, options, totals, visible ballots, debate and verdict, and the `review` of a plan."""
+    if wait_s:
+        async with access.hold_stream():
+            await wait_for_room(replica, access, id, wait_s)
     view = await load_room(id, replica, access, person)
     if as_of:
         if not (versions := [episode.version for episode in view.episodes if episode.occurred_at <= as_of]):
@@ -133,14 +157,6 @@ async def get_room(
     state = view.build_state(all_ballots=all_ballots)
     state.cost = await replica.adapters.ledger.get_room_cost(id)
     return state
-
-
-@operation(is_self("uid") & in_room("id"))
-async def get_own_certificate(replica: Replica, access: Access, uid: Uid, id: Uid) -> OwnCertificate:
-    """Get the latest verdict's certificate, with the file and quote behind each of your vetoes."""
-    if (verdict := (await load_own_room(uid, id, replica)).build_state().verdict) is None:
-        raise RequestError("The room has no verdict yet.", 409, f"Wait for it: GET /rooms/{id}/events.")
-    return await _add_own_evidence(verdict.certificate, uid, replica.adapters.journal.find_by_id)
 
 
 @operation(in_room("id"))
@@ -252,33 +268,3 @@ async def load_room_events(id: str, replica: Replica) -> list[Episode]:
     if not episodes:
         raise RequestError(f"There is no room {id!r}.", 404, "Open one: POST /rooms.")
     return episodes
-
-
-async def _add_own_evidence(certificate: Certificate, person: str, look_up: EventLookup) -> OwnCertificate:
-    own = [record for record in certificate.vetoes if record.person == person]
-    cited = {each: await find_own_event(person, each, look_up) for each in {record.veto.evidence_id for record in own}}
-    vetoes = [
-        OwnVeto(
-            option=each.option,
-            label=each.label,
-            reason=each.veto.reason,
-            evidence=_cite_veto(cited[each.veto.evidence_id]),
-        )
-        for each in own
-    ]
-    return OwnCertificate(certificate=certificate, own_vetoes=vetoes)
-
-
-def _cite_veto(cited: Draft | None) -> Evidence | None:
-    if cited is None:
-        return None
-    cite_calendar = partial(Evidence, id=str(cited.id), source="calendar", whose="record")
-    match cited.event:
-        case PreferenceStated(statement=statement):
-            return cite_statement(str(cited.id), statement)
-        case AppointmentImported(busy=busy):
-            return cite_calendar(quote=busy.title, source_file=busy.source_file, valid_from=busy.start, span=busy.span)
-        case TimeBooked(booking=booking):
-            return cite_calendar(quote=booking.title)
-        case _:
-            return None

@@ -44,7 +44,7 @@ from parley.proposals import format_option
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Vote, is_signed
 from serving.auth.tokens import Caller, identify_caller
-from serving.schemas.rooms import RoomState, RoomStep, RoundSummary
+from serving.schemas.rooms import ActionOut, RoomState, RoomStep, RoundSummary
 from serving.views.withdrawal import withdraw_proposals
 
 log = logging.getLogger(__name__)
@@ -184,6 +184,7 @@ class RoomView:
             count=record.number,
             waiting=awaited,
             history=summaries,
+            actions=list_actions(self.episodes),
             review=build_review(history, record, published_round),
             fallbacks=list((verdict or config).fallbacks),
             rejected=dict((verdict or config).rejected),
@@ -297,3 +298,11 @@ def _list_disclosing(episodes: Sequence[Episode]) -> set[str]:
             case MoveMade(move=move):
                 people.add(move.speaker)
     return people & list_all_participants(episodes).keys()
+
+
+def list_actions(episodes: Sequence[Episode]) -> list[ActionOut]:
+    """List the actions that these events record."""
+    return [
+        ActionOut(status=each.event.status, note=each.event.note, person=each.event.person, at=each.occurred_at)
+        for each in select(episodes, ActionRecorded)
+    ]

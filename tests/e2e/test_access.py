@@ -161,12 +161,14 @@ async def test_no_entry_point_lets_a_stranger_read_a_room(
 async def test_no_entry_point_lets_a_member_cancel_anothers_room(
     server: RunningServer, signed_in: SignedIn, club: dict[str, str]
 ) -> None:
-    reason = assert_problem(signed_in(BEN).http.post(f"/rooms/{club['room_id']}/cancel"), 403)["detail"]
+    reason = assert_problem(signed_in(BEN).http.patch(f"/rooms/{club['room_id']}", json={"cancelled": True}), 403)[
+        "detail"
+    ]
     await assert_agents_are_refused(server, BEN, reason, "cancel_room", room_id=club["room_id"])
 
 
 def test_member_cannot_correct_a_room_they_did_not_open(signed_in: SignedIn, club: dict[str, str]) -> None:
-    answer = signed_in(BEN).http.put(f"/rooms/{club['room_id']}/understanding", json={"issues": DINNER})
+    answer = signed_in(BEN).http.patch(f"/rooms/{club['room_id']}", json={"issues": DINNER})
     assert (answer.status_code, "room's opener" in answer.text) == (403, True)
 
 
@@ -177,6 +179,14 @@ def test_room_rate_limit_sets_retry_after(signed_in: SignedIn) -> None:
     answers = [eager.post("/rooms", json=alone) for _ in range(limit + 10)]
     assert {each.status_code for each in answers[:limit]} == {422}
     assert any(each.status_code == 429 and each.headers["retry-after"] for each in answers)
+
+
+@pytest.mark.usefixtures("club")
+def test_a_preview_needs_the_project_or_is_for_oneself_alone(signed_in: SignedIn) -> None:
+    eve, alone = signed_in(EVE).http, {"question": "Tea or coffee?", "participants": [EVE]}
+    assert "coffee" in eve.post("/rooms/preview", json=alone).json()["understanding"]["text"]
+    for change in ({"project": CLUB, "expected": 2}, {"participants": [ANA]}):
+        assert assert_problem(eve.post("/rooms/preview", json=alone | change), 403)["code"] == "FORBIDDEN"
 
 
 def test_servers_telegram_account_is_restricted_to_the_owner(signed_in: SignedIn, club: dict[str, str]) -> None:
@@ -195,9 +205,9 @@ def test_former_member_loses_streams_and_is_not_polled(signed_in: SignedIn, club
     ana.http.delete(membership).raise_for_status()
 
     probe = {"issues": [{"name": "Sweets", "options": make_options("Liquorice", "Fudge")}]}
-    assert_problem(ben.http.put(f"/rooms/{decided}/understanding", json=probe), 403)
+    assert_problem(ben.http.patch(f"/rooms/{decided}", json=probe), 403)
     assert_accepted(ben.http.post(f"/rooms/{decided}/recount"))
-    assert_accepted(ben.http.put(f"/rooms/{waiting}/understanding", json={}))
+    assert_accepted(ben.http.patch(f"/rooms/{waiting}", json={"confirmed": True}))
 
     wait_for(lambda: ben.room(decided)["count"] == 2, "the room is counted again")
     assert {each["person"] for each in ben.room(decided)["ballots"]} <= {BEN}

@@ -83,6 +83,8 @@ def test_validation_errors_name_the_field(client: ApiClient) -> None:
         ("PUT", "/people/known", {"name": ""}, "name"),
         ("PUT", "/people/known", {"name": "Known", "timezone": "Mars/Olympus"}, "timezone"),
         ("PUT", "/people/known", {"name": "Known", "shoe_size": 44}, "shoe_size"),
+        ("PATCH", "/rooms/r", {"expected": 3, "cancelled": True}, "exactly one"),
+        ("PUT", "/rooms/r/votes/known", {"option": "Tea", "ideas": {"drink": "Coffee"}}, "or else"),
         ("PUT", "/projects/p", {"title": "P", "members": []}, "members"),
         ("POST", "/twin/known/chat", chat | {"message": ""}, "message"),
         ("POST", "/twin/known/chat", chat | {"message": "x" * 8_001}, "message"),
@@ -90,8 +92,8 @@ def test_validation_errors_name_the_field(client: ApiClient) -> None:
         ("POST", "/recommendations/generate", {"person": "known", "context": ""}, "context"),
     ):
         assert field in assert_problem(client.http.request(method, path, json=body), 422)["detail"]
-    assert_problem(client.http.post("/twin/known/chat", content=b"{not json"), 422)
-    assert_problem(client.http.patch("/people/known"), 405)
+    assert assert_problem(client.http.post("/twin/known/chat", content=b"{not json"), 422)["code"] == "INVALID_INPUT"
+    assert assert_problem(client.http.patch("/people/known"), 405)["code"] == "METHOD_NOT_ALLOWED"
 
 
 def test_message_with_unstorable_characters_is_answered(client: ApiClient) -> None:

@@ -54,7 +54,7 @@ def test_a_vote_on_several_issues_is_explained_as_it_was_marked(client: ApiClien
     room = client.open_room("chat-marks", "Which food and film?", people, issues=issues)["room_id"]
     client.wait_for_verdict(room)
     answers = {"food": {"pi": "yes", "su": "if_need_be"}, "film": {"al": "no", "up": "yes"}}
-    client.http.put(f"/rooms/{room}/ballots/{people[0]}", json={"answers": answers}).raise_for_status()
+    client.http.put(f"/rooms/{room}/votes/{people[0]}", json={"answers": answers}).raise_for_status()
     wait_for(lambda: "Up" in (client.room(room)["winner"] or "") and client.room(room)["count"] > 1, "it is counted")
     ballot = use(client, people[0], "explain_decision", room=room)["answer"].partition("your own input:")[2]
     for line in ('Pizza": 5 of 5', 'Sushi": 3 of 5', 'Alien": 0 of 5', 'satay": ruled out (Allergic to peanut'):

@@ -126,7 +126,7 @@ def test_open_room_finishes_without_an_erased_person(owner: ApiClient, isolated:
 
     assert_erases(owner, isolated, f"/people/{people[2]}", "wendelin", "Bucephalus")
 
-    assert_accepted(owner.http.put(f"/rooms/{room}/understanding", json={}))
+    assert_accepted(owner.http.patch(f"/rooms/{room}", json={"confirmed": True}))
     assert owner.wait_for_verdict(room)["winner"] == "Golf" and search_files(isolated.state, "wendelin") == {}
     assert_problem(owner.http.post(f"/rooms/{room}/recount"), 409)
 

@@ -223,7 +223,7 @@ def test_llm_mediator_ends_a_deadlock(client: ApiClient, endpoint: ModelEndpoint
 def test_ungrounded_question_parse_falls_back_to_offline(client: ApiClient) -> None:
     def preview(question: str) -> tuple[str, str]:
         asked = {"project": "dinner", "question": question, "participants": ["ana-dinner", "ben-dinner"]}
-        result = client.http.post("/rooms/preview", json=asked).json()
+        result = client.http.post("/rooms/preview", json=asked).json()["understanding"]
         return result["read_by"], result["text"]
 
     chatty = "Some say sushi, others swear by the curry, peanuts and all."

@@ -138,7 +138,7 @@ async def test_a_removed_planner_loses_its_webhooks_and_open_streams(
             assert exchange(connection, {"message": QUESTION})[0]["status"] == 403
         assert [each.id for each in club.ana.api.get_project(club.id).webhooks] == [kept.id]
         club.ana.api.remove_webhook(club.id, kept.id)
-        assert_accepted(client.http.put(f"/rooms/{club.room}/understanding", json={}))
+        assert_accepted(client.http.patch(f"/rooms/{club.room}", json={"confirmed": True}))
         assert "403" in await waiting
     with pytest.raises(Problem, match="403"):  # the stream ends, and the client asks again
         list(events)

@@ -92,15 +92,15 @@ def test_people_answer_for_what_twins_cannot_check(client: ApiClient, family: st
     plan = {"project": family, "title": "Corsica", "text": "Transfer to Corsica, hiking, £900 in total"}
     room = api.submit_plan(**plan, idempotency_key="1").room_id
     assert api.submit_plan(**plan, idempotency_key="1").room_id == room
-    assert api.get_plan(room, wait_s=50).status == "awaiting_people"
+    assert api.get_room(room, wait_s=50).review.status == "awaiting_people"
     [question] = api.list_room_questions(room, mark)
     api.answer_room(room, mark, question=question.id, answer="yes")
-    assert api.get_plan(room, wait_s=50).status == "accepted"
+    assert api.get_room(room, wait_s=50).review.status == "accepted"
 
     revision = api.submit_plan(**plan, items=[{"label": "Campsite"}], revises=room).room_id
-    assert api.get_plan(revision, wait_s=50).status == "accepted"  # Mark is not asked again
+    assert api.get_room(revision, wait_s=50).review.status == "accepted"  # Mark is not asked again
     api.cast_vote(revision, mark, option="no")
-    assert api.get_plan(revision, wait_s=50, person=mark).responses[1].response == "reject"
+    assert api.get_room(revision, wait_s=50, person=mark).review.responses[1].response == "reject"
     other = client.create_project(f"other-{family}", *list_members(family))
     with pytest.raises(Problem, match="404"):
         api.submit_plan(**plan | {"project": other}, revises=room)
@@ -124,7 +124,7 @@ async def test_the_loop_over_mcp(server: RunningServer, client: ApiClient, famil
         review = await call_tool(mcp, "get_plan", room_id=room, wait_s=50)
         assert review["status"] == "needs_revision" and brief["context"][0]["text"] in review["explanation"]
         assert "action" in await call_expecting_error(mcp, "record_action", room_id=room, action="accepted")
-        assert client.api.list_actions(room) == []
+        assert client.api.get_room(room).actions == []
         asked = {"project": family, "participants": members, "question": "Pizza or sushi?"}
         assert "sushi" in (await call_tool(mcp, "preview_room", **asked))["text"]
         answer = await call_tool(mcp, "ask_twin", person=mark, question="What kind of holiday would you like?")
@@ -142,7 +142,7 @@ async def test_a_repeated_a2a_message_acts_once(http: httpx.AsyncClient, client:
     booked, dropped = (write("record_action", room_id=room, status=each) for each in ("done", "cancelled"))
     for each in (booked, dropped, booked):
         await send(agent, each)
-    assert [each.status for each in client.api.list_actions(room)] == ["done", "cancelled"]
+    assert [each.status for each in client.api.get_room(room).actions] == ["done", "cancelled"]
     dropped.message_id = booked.message_id
     with pytest.raises(errors.InvalidParamsError, match="409"):
         await send(agent, dropped)
@@ -198,7 +198,7 @@ async def test_rooms_are_a2a_tasks(
 def test_only_an_accepted_plan_is_context_for_later_rooms(client: ApiClient, family: str) -> None:
     for title, text in (("Crete", CRETE), ("Nice", NICE)):
         room = client.api.submit_plan(project=family, title=title, text=text, deadline_s=900).room_id
-        client.api.get_plan(room, wait_s=50)
+        client.api.get_room(room, wait_s=50)
         assert client.room(room)["config"]["deadline_s"] == 900
     # Offline, a verdict is cited only if its result is a word of an option.
     hotels = [{"name": "hotel", "options": make_options("No Frills Crete", "Yes Hotel Nice")}]

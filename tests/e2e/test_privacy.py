@@ -235,7 +235,8 @@ def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline:
     with create_club(offline, "I love sushi.\n\nI hate pizza.\n\nI am allergic to peanuts.\n") as club:
         club.allow(open_ballot=True, entries={club.find_entry("sushi"): "named"})
         room = club.decide("Sushi", "Pizza", "Peanut curry")
-        own = {each["label"]: each for each in club.read_own(f"rooms/{room}/reasons")}
+        ballot = club.ana.http.get(f"/rooms/{room}/ballots/{club.uid('ana')}?reasons=true").json()
+        own = {each["label"]: each for each in ballot["stances"]}
         assert "I hate pizza." in [each["evidence"]["quote"] for each in own["Pizza"]["reasons"]]
         assert (own["Pizza"]["disclosed"], own["Sushi"]["disclosed"]) == ([], ["likes sushi"])
         (logged,) = club.read_own("disclosures")
@@ -302,8 +303,11 @@ def test_opener_can_cancel_a_room_permanently(offline: RunningServer) -> None:
         people = [club.uid("ana"), club.uid("ben")]
         waiting = club.ben.open_room(club.project, "Sushi or pizza?", people, autonomy="ask_first")["room_id"]
         for room in (waiting, club.decide("Sushi", "Pizza")):
-            assert_problem(club.ana.http.post(f"/rooms/{room}/cancel"), 403)
-            first, again = (club.ben.http.post(f"/rooms/{room}/cancel").raise_for_status().json() for _ in range(2))
+            assert_problem(club.ana.http.patch(f"/rooms/{room}", json={"cancelled": True}), 403)
+            first, again = (
+                club.ben.http.patch(f"/rooms/{room}", json={"cancelled": True}).raise_for_status().json()
+                for _ in range(2)
+            )
             assert first == again and "cancelled" in club.read_room(club.ben, room)
             state = club.ana.room(room)
             assert (state["verdict"]["outcome"], state["winner"]) == ("cancelled", None)

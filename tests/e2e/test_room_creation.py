@@ -22,5 +22,5 @@ def test_typed_input_and_unused_parts_are_stored_once(client: ApiClient) -> None
     assert understanding["rules"] == {"max_tasks_each": 1, "min_tasks_each": None, "other_options_welcome": True}
     assert understanding["unused"] == ["It must allow dogs"]
     room = f"/rooms/{opened['room_id']}"
-    assert client.http.put(f"{room}/understanding", json={}).json()["unused"] == []
+    assert client.http.patch(room, json={"confirmed": True}).json()["unused"] == []
     assert client.http.get(room).json()["understanding"]["unused"] == []

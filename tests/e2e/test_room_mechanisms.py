@@ -43,8 +43,11 @@ def test_bargaining_reaches_a_compromise(bargain: dict[str, Any]) -> None:
 def test_veto_evidence_is_visible_only_to_its_owner(
     client: ApiClient, people: list[str], bargain: dict[str, Any]
 ) -> None:
-    ana, ben = (client.http.get(f"/people/{uid}/rooms/{bargain['room_id']}/certificate").json() for uid in people)
-    [evidence] = [each["evidence"] for each in ana["own_vetoes"]]
+    room = f"/rooms/{bargain['room_id']}"
+    ana, ben = (client.http.get(f"{room}/ballots/{uid}?reasons=true").json() for uid in people)
+    certificate = client.http.get(room, params={"person": people[1]}).json()["verdict"]["certificate"]
+    [evidence] = [each["evidence"] for each in ana["vetoes"]]
     assert (evidence["source_file"], evidence["quote"]) == ("food.md", "I am allergic to peanuts.")
-    assert [each["veto"]["reason"] for each in ben["certificate"]["vetoes"]] == ["a dealbreaker about food"]
-    assert not any(word in str([ben, bargain]) for word in ("allergic", "food.md"))
+    assert [each["veto"]["reason"] for each in certificate["vetoes"]] == ["a dealbreaker about food"]
+    assert not any(word in str([ben["vetoes"], certificate, bargain]) for word in ("allergic", "food.md"))
+    assert "allergic" not in str(ben)

@@ -32,7 +32,7 @@ def test_parsed_option_attributes_are_checked_against_constraints(client: ApiCli
     assert (state["winner"], state["talk"]) == ("Pottery · Thursday 16 July", [])
     assert "Climbing (outdoors, from €55)" in state["understanding"]["text"]
     body = {"project": "workshop", "question": question, "participants": people}
-    assert client.http.post("/rooms/preview", json=body).json() == state["understanding"]
+    assert client.http.post("/rooms/preview", json=body).json()["understanding"] == state["understanding"]
 
 
 def test_room_waits_for_correction_and_approval(client: ApiClient) -> None:
@@ -40,7 +40,7 @@ def test_room_waits_for_correction_and_approval(client: ApiClient) -> None:
     room = client.open_room("careful", DINNER, people, confirm=True, autonomy={ana: "ask_first"})["room_id"]
     assert wait_for_phase(client, room, "understanding")["options"] == []
     issues = [{"name": "dinner", "options": make_options("Soup", "Tacos")}]
-    corrected = client.http.put(f"/rooms/{room}/understanding", json={"issues": issues}).json()
+    corrected = client.http.patch(f"/rooms/{room}", json={"issues": issues}).json()
     assert corrected["text"] == "dinner: one of Soup; Tacos"
     waiting = wait_for_phase(client, room, "waiting")
     assert (waiting["waiting"]["people"], waiting["ballots"]) == ([ana], [])

@@ -1,6 +1,6 @@
 // Ask first, invite afterwards: a question, a look at how it was understood, then a room with a link.
 
-import { get, path, post, put } from "../lib/api.js";
+import { get, patch, path, post, put } from "../lib/api.js";
 import { fill, h, navigate, randomId } from "../lib/dom.js";
 import { renderFallbacks } from "../lib/fallbacks.js";
 import { actions, button, field, form, input, quietButton, submitButton } from "../lib/widgets.js";
@@ -68,7 +68,7 @@ export async function askView({ me, id }) {
     );
   /** @param {string} question */
   const showReview = async (question) => {
-    const draft = await post("/people/{uid}/question-drafts", { uid: me.uid, body: { question } });
+    const draft = await post("/rooms/preview", { body: { question, participants: [me.uid] } });
     const heading = h("h1", { tabindex: -1 }, question);
     fill(
       view,
@@ -91,7 +91,7 @@ export async function askView({ me, id }) {
  * @param {Session} me
  * @param {string} given
  * @param {string} question
- * @param {Api.QuestionDraftOut} draft
+ * @param {Api.PreviewOut} draft
  * @param {Action} goBack
  */
 function renderReview(me, given, question, { title, understanding }, goBack) {
@@ -128,7 +128,7 @@ function renderReview(me, given, question, { title, understanding }, goBack) {
       understanding: { unused },
     } = await post("/rooms", { body: request, headers: { "idempotency-key": attempt } });
     if (unused.length && unused.every((part) => understanding.unused.includes(part)))
-      await put("/rooms/{id}/understanding", { id: room, body: {} });
+      await patch("/rooms/{id}", { id: room, body: { confirmed: true } });
     await post("/projects/{id}/links", { id: project, body: { room } });
     navigate(path`#/rooms/${room}`);
   };

@@ -38,7 +38,7 @@ function renderInvitation(
     const answers = !ballot.isEmpty() && ballot.read();
     uid ??= await register(data.get("name"));
     await put("/projects/{id}/members/{uid}", { id: project, uid, body: { token } });
-    if (answers) await put("/rooms/{id}/ballots/{uid}", { id: room, uid, body: answers });
+    if (answers) await put("/rooms/{id}/votes/{uid}", { id: room, uid, body: answers });
     toast(answers ? "Your answer is in." : `You have joined ${title}.`);
     enter();
   };

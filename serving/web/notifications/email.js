@@ -1,6 +1,6 @@
 // A person's e-mail address and switches, and the views that links in e-mails open.
 
-import { del, get, patch, post, put } from "../lib/api.js";
+import { get, patch, post } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import { checkbox, field, form, input, quietButton, submitButton, toast } from "../lib/widgets.js";
 

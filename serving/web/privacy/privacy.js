@@ -1,6 +1,6 @@
 // Privacy in one project: the settings, each entry's own level, and what the twin has disclosed.
 
-import { Problem, get, patch, path, put } from "../lib/api.js";
+import { Problem, get, patch, path } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { checkbox, form, input, section, select, submitButton, tag, toast } from "../lib/widgets.js";
 import { formatNames } from "../lib/people.js";

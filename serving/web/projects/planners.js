@@ -1,7 +1,7 @@
 // The planners that a project has admitted: programs or people who may open and read its rooms.
 
-import { del, get, poll, put } from "../lib/api.js";
-import { h, redraw } from "../lib/dom.js";
+import { del, put } from "../lib/api.js";
+import { h } from "../lib/dom.js";
 import { actions, field, input, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
 
 /** @param {Api.ProjectDetails} project @param {Action} load */

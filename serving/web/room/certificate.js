@@ -176,11 +176,11 @@ function renderVetoes({ me, room_id, name, labels, participants }, { vetoes, str
     h(
       ".corrections",
       quietButton("Evidence for my vetoes", async () => {
-        const { own_vetoes } = await get("/people/{uid}/rooms/{id}/certificate", { uid: me.uid, id: room_id });
+        const ballot = await get("/rooms/{id}/ballots/{uid}", { id: room_id, uid: me.uid, reasons: true });
         fill(
           own,
           h("small", "Only you see this."),
-          renderQuotes(me, own_vetoes.map(({ evidence }) => evidence).filter(Boolean)),
+          renderQuotes(me, ballot.vetoes.map(({ evidence }) => evidence).filter(Boolean)),
         );
         own.querySelector("button")?.focus();
       }),

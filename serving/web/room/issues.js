@@ -1,6 +1,6 @@
 // The editor for a room's issues, used to open a room and to correct it.
 
-import { put } from "../lib/api.js";
+import { patch } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, field, input, openFormDialog, quietButton, select } from "../lib/widgets.js";
 import { splitItems } from "../lib/format.js";
@@ -101,7 +101,7 @@ function openCorrectionDialog({ room_id, understanding }) {
   const editor = createIssueEditor(understanding.issues.map(toIssueRequest));
   openFormDialog(
     "What did you mean?",
-    () => put("/rooms/{id}/understanding", { id: room_id, body: { issues: editor.issues() } }),
+    () => patch("/rooms/{id}", { id: room_id, body: { issues: editor.issues() } }),
     editor.element,
     actions(h("button.primary", "Decide this"), quietButton("Add another issue", editor.add)),
   );

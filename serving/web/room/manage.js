@@ -1,6 +1,6 @@
 // Cancelling and deleting a room, for whoever opened it.
 
-import { del, post } from "../lib/api.js";
+import { del, patch } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, openFormDialog, quietButton, section, toast } from "../lib/widgets.js";
 
@@ -16,7 +16,7 @@ export function manageButtons(state, remove) {
   const confirm = (title, consequence, label, action) =>
     openFormDialog(title, action, h("p", consequence), actions(h("button.primary.bad", label)));
   const cancel = async () => {
-    await post("/rooms/{id}/cancel", { id: state.room_id });
+    await patch("/rooms/{id}", { id: state.room_id, body: { cancelled: true } });
     toast("The room is being cancelled.");
     dispatchEvent(new Event("room-changed"));
   };

@@ -1,7 +1,7 @@
 // A room's people: who has answered, the invitation link, one's own ballot, and what to do next.
 
 import { renderInvitationLink } from "../invitations/share.js";
-import { del, get, path, put } from "../lib/api.js";
+import { del, get, patch, path, put } from "../lib/api.js";
 import { fill, h, redraw } from "../lib/dom.js";
 import { formatNumber } from "../lib/format.js";
 import {
@@ -98,7 +98,7 @@ export function createParticipation() {
   /** @type {Room} */
   let current;
   const vote = async () => {
-    await put("/rooms/{id}/ballots/{uid}", { id: current.room_id, uid: current.me.uid, body: ballot.read() });
+    await put("/rooms/{id}/votes/{uid}", { id: current.room_id, uid: current.me.uid, body: ballot.read() });
     ballot.clearIdeas();
     toast("Your answer is in.");
     announceChange();
@@ -150,8 +150,8 @@ export function createParticipation() {
     const sections =
       hasBallot(state) &&
       (verdict || state.waiting) &&
-      (await get("/rooms/{id}/ballots/{uid}", { id: room_id, uid: me.uid }));
-    if (state !== current) return;
+      (await get("/rooms/{id}/ballots/{uid}", { id: room_id, uid: me.uid })).sections;
+if (state !== current) return;
     if (sections) redraw(rows, sections, () => ballot.render(sections, config.proposal.timezone));
   };
   return { element: h(".stack.participation", seat, cards.link, cards.ballot, nextSteps, cards.people), update };
@@ -218,7 +218,7 @@ function renderPeople(state) {
     openFormDialog(
       "Group size",
       (data) =>
-        put("/rooms/{id}/expected", { id: room_id, body: { expected: Number(data.get("expected")) } }).then(
+        patch("/rooms/{id}", { id: room_id, body: { expected: Number(data.get("expected")) } }).then(
           announceChange,
         ),
       groupSizeField(config.expected),

@@ -34,7 +34,8 @@ export function renderOwnReasons({ me, room_id, project }) {
   /** @param {{ target: HTMLDetailsElement }} options */
   const ontoggle = async ({ target }) => {
     if (!target.open) return;
-    const stances = (await get("/people/{uid}/rooms/{id}/reasons", { uid: me.uid, id: room_id })).filter(
+    const ballot = await get("/rooms/{id}/ballots/{uid}", { id: room_id, uid: me.uid, reasons: true });
+const stances = ballot.stances.filter(
       ({ reasons }) => reasons.length,
     );
     fill(

@@ -1,7 +1,7 @@
 // The live room view. Events only trigger a refresh; the state always comes from `GET /rooms/{id}`.
 
 import { renderPersonSwitcher } from "../account/welcome.js";
-import { get, path, post, put, streamEvents } from "../lib/api.js";
+import { get, patch, path, post, streamEvents } from "../lib/api.js";
 import { fill, h, navigate, redraw, sleep } from "../lib/dom.js";
 import { renderFallbacks } from "../lib/fallbacks.js";
 import { actions, button, toast } from "../lib/widgets.js";
@@ -157,7 +157,6 @@ async function loadState(me, id, before) {
   const { cost, ...state } = await get("/rooms/{id}", { id, person }); // asking for one's questions may add to the cost
   const fingerprint = JSON.stringify(state);
   if (fingerprint === before?.fingerprint) return before;
-  const done = state.verdict ? await get("/rooms/{id}/actions", { id }) : [];
   const isParticipant = state.participants.includes(me.uid);
   return {
     ...state,
@@ -166,7 +165,7 @@ async function loadState(me, id, before) {
     labels: labelOptions(state),
     me,
     isParticipant,
-    action: done.at(-1),
+    action: state.actions.at(-1),
     name: (uid) => state.names[uid] ?? uid,
   };
 }
@@ -282,7 +281,7 @@ function renderProgress(state) {
     actions(
       toConfirm &&
         canManage(state) &&
-        button("Yes, continue", () => put("/rooms/{id}/understanding", { id: room_id, body: {} }), {
+        button("Yes, continue", () => patch("/rooms/{id}", { id: room_id, body: { confirmed: true } }), {
           class: "primary",
         }),
       !state.verdict && voteButton(state),

@@ -1,6 +1,6 @@
 // A room's verdict and the actions available on it.
 
-import { download, put } from "../lib/api.js";
+import { download, patch } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { renderFallbacks } from "../lib/fallbacks.js";
 import { actions, button, personBadge, tag } from "../lib/widgets.js";
@@ -110,11 +110,11 @@ export function renderVerdict(state) {
       !state.config.expected && voteButton(state),
       pending.some(({ kind }) => kind === "unused") &&
         canManage(state) &&
-        button("Decide without that part", () => put("/rooms/{id}/understanding", { id: state.room_id, body: {} })),
+        button("Decide without that part", () => patch("/rooms/{id}", { id: state.room_id, body: { confirmed: true } })),
       pending.some(({ kind }) => kind === "context") &&
         canManage(state) &&
         button("It fits the project’s context", () =>
-          put("/rooms/{id}/understanding", { id: state.room_id, body: {} }),
+          patch("/rooms/{id}", { id: state.room_id, body: { confirmed: true } }),
         ),
       acceptButton(state),
       correctButton(state),

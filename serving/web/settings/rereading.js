@@ -1,6 +1,6 @@
 // The offer to read offline imports again with the LLM, and its progress.
 
-import { del, get, poll, post } from "../lib/api.js";
+import { get, poll, put } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { formatNumber, pluralise } from "../lib/format.js";
 import { actions, button } from "../lib/widgets.js";

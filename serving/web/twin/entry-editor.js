@@ -1,6 +1,6 @@
 // Create or edit a profile entry. The form of each type is built from its JSON schema.
 
-import { getSchemas, post, put } from "../lib/api.js";
+import { getSchemas, post } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { buildForm, dateTime, nameReference, record } from "../lib/schema-form.js";
 import { field, openFormDialog, select, submitButton, toast } from "../lib/widgets.js";

@@ -1,6 +1,6 @@
 // The form for waking and working hours. Each is an availability entry with a `routine`.
 
-import { Problem, patch, post, put } from "../lib/api.js";
+import { Problem, patch, post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, checkbox, field, input, openFormDialog, select, submitButton, toast } from "../lib/widgets.js";
 import { WEEKDAYS } from "../lib/schema-form.js";

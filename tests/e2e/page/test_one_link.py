@@ -259,10 +259,10 @@ def test_cookie_needs_the_csrf_header_and_ends_at_sign_out(
 ) -> None:
     link, phone, thief = to_body(make_sign_in_link(shared, ana.uid)), visit(), visit()
     assert "Max-Age=15552000; httponly; samesite=lax" in phone.post("/auth/session", json=link).headers["set-cookie"]
-    assert_problem(phone.post(f"{ana.room}/cancel", headers={"Origin": "https://evil.example"}), 403)
+    assert_problem(phone.patch(ana.room, json={"cancelled": True}, headers={"Origin": "https://evil.example"}), 403)
     thief.cookies = phone.cookies
     del thief.headers["X-Requested-With"]
-    assert_problem(thief.post(f"{ana.room}/cancel"), 403)
+    assert_problem(thief.patch(ana.room, json={"cancelled": True}), 403)
     phone.delete("/auth/session?others=true").raise_for_status()
     assert [each.get("/me").status_code for each in (ana.http, thief)] == [401, 200]
     phone.delete("/auth/session").raise_for_status()

@@ -1,0 +1,45 @@
+"""The documentation agrees with the OpenAPI document."""
+
+import re
+from typing import Any
+
+import pytest
+
+from parley.errors import ErrorCode
+from parley.settings import REPOSITORY, Settings
+from serving.app import create_app
+from serving.schemas.problems import CODE_BY_STATUS
+
+REFERENCE = (REPOSITORY / "docs/reference/api.md").read_text()
+
+
+@pytest.fixture(scope="module")
+def operations() -> dict[str, Any]:
+    paths = create_app(Settings()).openapi()["paths"]
+    return {f"{method.upper()} {path}": each for path in paths for method, each in paths[path].items()}
+
+
+def test_the_reference_teaches_exactly_the_core(operations: dict[str, Any]) -> None:
+    core = {address for address, each in operations.items() if "core" in each["tags"]}
+    assert set(re.findall(r"^\| `([A-Z]+ /\S+)`", REFERENCE, re.MULTILINE)) == core
+
+
+def test_the_reference_lists_every_error_code() -> None:
+    rows = re.findall(r"^\| (\d+) \| `(\w+)`", REFERENCE, re.MULTILINE)
+    assert {int(status): code for status, code in rows} == CODE_BY_STATUS
+    assert all(f"`{code}`" in REFERENCE for code in ErrorCode)
+
+
+def test_lists_are_paged_by_limit_and_offset(operations: dict[str, Any]) -> None:
+    for address, each in operations.items():
+        names = {parameter["name"] for parameter in each.get("parameters", ())}
+        paging = names & {"limit", "offset", "before", "after", "last", "cursor", "page"}
+        assert paging in (set(), {"limit", "offset"}), address
+
+
+def test_pages_and_descriptions_name_only_operations_that_exist(operations: dict[str, Any]) -> None:
+    known = re.compile("|".join(re.sub(r"\{\w+\}", "[^/]+", address) for address in operations))
+    texts = [page.read_text() for page in (REPOSITORY / "docs").rglob("*.md")]
+    texts += [each["description"] for each in operations.values()]
+    named = re.findall(r"\b(?:GET|POST|PUT|PATCH|DELETE) /[\w/{}.-]*[\w}]", "\n".join(texts))
+    assert {address for address in named if not known.fullmatch(address)} == set()

@@ -1,0 +1,64 @@
+"""The TypeScript example runs, and the page's type check finds mistakes."""
+
+import os
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from parley.settings import REPOSITORY
+from tests.e2e.server import ApiClient, RunningServer
+
+TSC = "node_modules/typescript/bin/tsc"
+pytestmark = pytest.mark.lacking(
+    "" if (REPOSITORY / TSC).exists() or os.environ.get("CI") else "The TypeScript checks need npm: make test"
+)
+
+VIEW = """import { get, post, put, streamEvents } from "./lib/api.js";
+const [id, uid, body] = ["room", "ana", { message: "Hello" }];
+(await get("/rooms/{id}", { id })).verdict.outcome;
+put("/rooms/{id}/votes/{uid}", { id, uid, body: { option: "Pizza" } });
+get("/room/{id}", { id }); // wrong path
+post("/rooms/{id}", { id }); // wrong method
+get("/rooms/{id}"); // wrong without its parameter
+get("/rooms/{id}", { id, wait: 5 }); // wrong query
+put("/rooms/{id}/votes/{uid}", { id, uid, body: { choice: "Pizza" } }); // wrong field of the body
+put("/rooms/{id}/votes/{uid}", { id, uid, body: { option: 1 } }); // wrong type
+post("/rooms", { body: { question: "Why?" } }); // wrong without a project
+(await get("/rooms/{id}", { id })).verdict.result; // wrong field of the response
+for await (const { data } of streamEvents("post", "/twin/{uid}/chat", { uid, body })) data.words; // wrong frame
+export const typed = (/** @type {Room} */ room) => room.subject; // wrong field of a parameter
+export const untyped = (room) => room.subject; // wrong without a type
+"""
+
+
+def run_node(folder: Path, *arguments: str, stdin: str = "") -> subprocess.CompletedProcess[str]:
+    return subprocess.run(["node", *arguments], cwd=folder, input=stdin, stdout=subprocess.PIPE, text=True)
+
+
+@pytest.fixture(scope="module")
+def checkout(client: ApiClient, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A copy of the JavaScript, with types generated from the running server."""
+    folder = tmp_path_factory.mktemp("typescript")
+    for name in ("serving/web", "examples/typescript"):
+        shutil.copytree(REPOSITORY / name, folder / name)
+    shutil.copy(REPOSITORY / "package.json", folder)
+    (folder / "node_modules").symlink_to(REPOSITORY / "node_modules")
+    document = client.http.get("/openapi.json").text
+    run_node(folder, "examples/typescript/generate-types.js", stdin=document).check_returncode()
+    return folder
+
+
+def test_the_example_decides_dinner(checkout: Path, server: RunningServer) -> None:
+    assert run_node(checkout, TSC, "-p", "examples/typescript").stdout == ""
+    answer, _, winner = run_node(checkout, "out/typescript/dinner.js", server.url).stdout.partition("Winner: ")
+    assert "pizza" in answer and winner.lower() == "pizza\n"
+
+
+def test_the_type_check_finds_each_mistake_in_a_view(checkout: Path) -> None:
+    (checkout / "serving/web/view.js").write_text(VIEW)
+    errors = run_node(checkout, TSC, "-p", "serving/web").stdout
+    wrong = {str(number) for number, line in enumerate(VIEW.splitlines(), 1) if "// wrong" in line}
+    assert set(re.findall(r"/view\.js\((\d+),", errors)) == wrong
