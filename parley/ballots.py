@@ -81,7 +81,7 @@ class BaseStance(Value):
 
     def add_unknown_constraints(self, ids: Iterable[str]) -> Self:
         """Return a copy in which these constraints are unknown too."""
-        return self.model_copy(update={"unknown_constraints": tuple(sorted({*self.unknown_constraints, *ids}))})
+        return self.replace(unknown_constraints=tuple(sorted({*self.unknown_constraints, *ids})))
 
     @property
     def is_opinion(self) -> bool:
