@@ -81,7 +81,7 @@ async def remove_planner(replica: Replica, access: Access, id: Uid, planner: Pla
     await PlannerStore(replica.adapters.postgres).remove(id, planner)
 
 
-@operation(ANY_PERSON)
+@operation(ANY_PERSON)  # The store checks under a lock that the ID is unused or the caller's.
 async def put_project(replica: Replica, access: Access, id: Uid, body: ProjectIn) -> ProjectOut:
     """Create a project, or update its title and members.
 
