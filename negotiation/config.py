@@ -83,7 +83,7 @@ def build_room_config(
         parsed or parse_question(parse_request), max(len(request.participants), request.expected or 0)
     )
     _check_issues(parsed.issues, parse_request, request)
-    request = request.model_copy(update={"optional": tuple(sorted({*request.optional, *parsed.optional}))})
+    request = request.replace(optional=tuple(sorted({*request.optional, *parsed.optional})))
     config = RoomConfig(
         proposal=_make_proposal(request, environment, parse_request, parsed),
         **request.model_dump(include=set(RoomTerms.model_fields)),
@@ -108,7 +108,7 @@ def build_room_config(
     )
     if request.seed is not None:
         return config
-    return config.model_copy(update={"seed": int(config.hash[:12], 16)})
+    return config.replace(seed=int(config.hash[:12], 16))
 
 
 def _make_proposal(
@@ -135,7 +135,7 @@ def _make_proposal(
 
 
 def _merge_rules(parsed: RoomRules, given: RoomRules | None) -> RoomRules:
-    rules = parsed.model_copy(update=given.model_dump(exclude_unset=True, exclude_none=True) if given else None)
+    rules = parsed.replace(**given.model_dump(exclude_unset=True, exclude_none=True)) if given else parsed
     if rules.max_tasks_each and (rules.min_tasks_each or 0) > rules.max_tasks_each:
         raise RequestError("min_tasks_each is more than max_tasks_each", what_to_do="change one of them in `rules`")
     return rules
@@ -180,7 +180,7 @@ async def parse_correction(
 def _apply_mode(issues: Sequence[IssueRequest], terms: RoomTerms) -> tuple[IssueRequest, ...]:
     """Give issues that have only a name the kind implied by the mode."""
     kind = _ISSUE_KIND_BY_MODE.get(terms.mode)
-    return tuple(each if each.kind or each.options else each.model_copy(update={"kind": kind}) for each in issues)
+    return tuple(each if each.kind or each.options else each.replace(kind=kind) for each in issues)
 
 
 def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest, terms: RoomTerms) -> None:

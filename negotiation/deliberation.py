@@ -117,8 +117,7 @@ class Deliberation:
         moves, rejected = list[Move](), Counter(speech.rejected)
         for move in speech.moves[: max(MAX_MOVES_PER_TURN, len(restate))]:
             try:
-                checked = self._check(move, speaker, view, [*earlier, *moves], restate)
-                moves.append(checked.model_copy(update={"version": view.version}))
+                moves.append(self._check(move, speaker, view, [*earlier, *moves], restate))
             except MoveRejected as error:
                 rejected[error.reason] += 1
         turn = TurnTaken(
@@ -131,7 +130,7 @@ class Deliberation:
             rejected=dict(rejected),
         )
         await self.journal.write(*(MoveMade(move=move) for move in moves), turn)
-        return speech.model_copy(update={"moves": tuple(moves)})
+        return speech.replace(moves=tuple(moves))
 
     @property
     def _record(self) -> RoundRecord:
@@ -219,7 +218,7 @@ class Deliberation:
             except VoteError as cause:
                 log.warning("the mediator made no draft: %s", cause)
                 speech = Speech()
-        return speech.model_copy(update={"cost": sum(costs, speech.cost)})
+        return speech.replace(cost=sum(costs, speech.cost))
 
     def _check(
         self, move: Move, speaker: str, view: DebateView, earlier: Sequence[Move], restate: Sequence[Move]
@@ -293,4 +292,4 @@ class Bargaining(Deliberation):
             raise MoveRejected("move_invalid")
         is_secret = any(each.secret for each in self.standing.ballots.values())
         bare = Move(speaker=speaker, kind=move.kind, option=move.option, secret=is_secret)
-        return bare.model_copy(update={"text": describe_move(bare, self.proposal, view.options)})
+        return bare.replace(text=describe_move(bare, self.proposal, view.options))

@@ -114,7 +114,7 @@ class _FormerMember:
         inferred = infer_ballot(self.person, opinions, options)
         last = self._earlier.sealed_ballots[self.person]
         stances = tuple(last.find_stance(each.option) or each for each in inferred.stances)
-        return last.model_copy(update={"stances": stances})
+        return last.replace(stances=stances)
 
     async def speak(self, turn: Turn) -> Speech:
         """Their facts, needs and promises lapse. A candidate of theirs stays only if the room chose it."""
@@ -239,7 +239,7 @@ class VotingRound:
         async def ask(participant: Participant, person: str) -> CandidatesProposed:
             earlier = (each for who, each in self._record.candidates.items() if in_turn and who in first)
             labels = {each.label for one in earlier for own in one.candidates.values() for each in own}
-            asked = proposal.model_copy(update={"proposed": tuple(sorted(labels))})
+            asked = proposal.replace(proposed=sorted(labels))
             position = await call_twin(person, participant.propose_candidates(asked), deadline)
             proposed = SealedCandidates(
                 person=person,
@@ -268,7 +268,7 @@ class VotingRound:
 
     def _add_terms(self, proposal: Proposal) -> Proposal:
         """Tell the twins how much the room shows, and to whom."""
-        return proposal.model_copy(update={"disclosure": self._config.disclosure, "opened_by": self._config.opened_by})
+        return proposal.replace(disclosure=self._config.disclosure, opened_by=self._config.opened_by)
 
     async def _collect_positions(self, proposal: Proposal) -> Mapping[str, SealedPosition]:
         """Return everybody's stances on the candidates, by person."""

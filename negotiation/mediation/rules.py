@@ -53,48 +53,58 @@ class MoveRules:
         speaker, secret = (self.ballot.person, self.ballot.secret) if self.ballot else (MEDIATOR, False)
         if move.speaker != speaker or not all(map(is_evidence_id, move.evidence)):
             raise MoveRejected("move_invalid")
-        checked = Move(speaker=speaker, kind=move.kind, evidence=move.evidence, secret=secret)
-        checked = checked.model_copy(update=self._check_content(move, earlier))
+        checked = self._check_content(move, earlier)
         if any(each.key == checked.key for each in earlier):
             raise MoveRejected("move_repeated")
-        return self._word(checked)
+        text, cited = self._word(checked)
+        evidence = tuple(dict.fromkeys([*move.evidence, *cited]))
+        return checked.replace(text=text, evidence=evidence, secret=secret, version=self.proposal.version)
 
-    def _check_content(self, move: Move, earlier: Sequence[Move]) -> dict[str, object]:
+    def _check_content(self, move: Move, earlier: Sequence[Move]) -> Move:
         if move.kind in ("propose", "amend", "offer") and move.choices and not move.term:
             amended = move.option if move.kind == "amend" and self._find_option(move.option) else None
-            return {"choices": self._check_choices(move, earlier), "option": amended}
+            return Move(
+                speaker=move.speaker, kind=move.kind, choices=self._check_choices(move, earlier), option=amended
+            )
         if self.ballot is None or (move.term and self.proposal.find_target(move.term) is None):
             raise MoveRejected("move_invalid")
-        match move.kind, move.term and move.term.model_copy(update={"person": move.speaker}):
+        match move.kind, move.term and move.term.replace(person=move.speaker):
             case "inform" | "answer", Claim() as claim if claim.fact:
-                return {"claim": claim}
+                return Move(speaker=move.speaker, kind=move.kind, claim=claim)
             case "ask", Need() as need:
-                return {"need": need}
+                return Move(speaker=move.speaker, kind=move.kind, need=need)
             case "offer", Commitment() as commitment:
-                return {"commitment": self._check_commitment(commitment, earlier)}
+                return Move(
+                    speaker=move.speaker, kind=move.kind, commitment=self._check_commitment(commitment, earlier)
+                )
             case "ask" | "object" | "accept", None:
                 return self._check_opinion(move, self.ballot)
             case _:
                 raise MoveRejected("move_invalid")
 
-    def _check_opinion(self, move: Move, ballot: SealedBallot) -> dict[str, object]:
+    def _check_opinion(self, move: Move, ballot: SealedBallot) -> Move:
         if ballot.secret:
             raise MoveRejected("move_not_disclosable")
         listed = {each.id for issue in self.proposal.issues for each in issue.candidates}
         candidates = tuple(id for id in move.candidates if id in listed)
         if move.kind == "ask" and candidates:
-            return {"candidates": candidates}
+            return Move(speaker=move.speaker, kind=move.kind, candidates=candidates)
         disliked = (
             {x.option for x in list_stances(self.position) if x.score < NO_OPINION} if self.position else set[str]()
         )
         if move.kind == "object" and move.option is None and candidates and disliked.issuperset(candidates):
-            return {"candidates": candidates}
+            return Move(speaker=move.speaker, kind=move.kind, candidates=candidates)
         stance = ballot.find_stance(move.option or "")
         if stance is None or (move.kind == "object") != (stance.veto is not None or stance.score < NO_OPINION):
             raise MoveRejected("move_against_ballot")
         if move.kind == "accept" and not self.may_decide:
             raise MoveRejected("move_without_mandate")
-        return {"option": move.option, "candidates": candidates if move.kind == "object" else ()}
+        return Move(
+            speaker=move.speaker,
+            kind=move.kind,
+            option=move.option,
+            candidates=candidates if move.kind == "object" else (),
+        )
 
     def _check_commitment(self, commitment: Commitment, earlier: Sequence[Move]) -> Commitment:
         need = next((each.need for each in earlier if each.need and each.need.key == commitment.need), None)
@@ -104,10 +114,10 @@ class MoveRules:
             raise MoveRejected("move_repeated")
         if (answer := self.approvals.find_answer(commitment, commitment.person)) is False:
             raise MoveRejected("move_without_mandate")
+        if answer:
+            return commitment.replace(status="approved")
         is_delegated = commitment.status == "delegated" and self.may_decide
-        return commitment.model_copy(
-            update={"status": "approved" if answer else "delegated" if is_delegated else "pending"}
-        )
+        return commitment.replace(status="delegated" if is_delegated else "pending")
 
     def _check_choices(self, move: Move, earlier: Sequence[Move]) -> tuple[Choice, ...]:
         if not self.may_decide:
@@ -148,7 +158,7 @@ class MoveRules:
         ):
             raise MoveRejected("move_options_closed")
         stated = OptionAttributes(**candidate.attributes.model_dump(exclude={"free_from", "diets", "access"}))
-        bare = candidate.model_copy(update={"facts": (), "ceiling": None, "attributes": stated})
+        bare = candidate.replace(facts=(), ceiling=None, attributes=stated)
         new = (
             bare
             if issue.subject_kind == "time" and stated.recurrence
@@ -183,12 +193,12 @@ class MoveRules:
             return next((each for each in list_stances(self.position) if each.option in move.candidates), None)
         return self.ballot.find_stance(move.option or "") if self.ballot and not move.choices else None
 
-    def _word(self, move: Move) -> Move:
-        """A speaker's own words are never kept: they could pass for a fact, a promise or the person's consent."""
+    def _word(self, move: Move) -> tuple[str, list[str]]:
+        """Return a move's text, and the evidence IDs of the reason that it gives.
+
+        A speaker's own words are never kept: they could pass for a fact, a promise or the person's consent.
+        """
         stance = self._find_stance(move)
         grounds = stance.grounds[:1] if stance and not stance.veto else ()
         reason = "".join(f"{self.proposal.get_name(move.speaker)} {each.text}." for each in grounds)
-        evidence = tuple(dict.fromkeys([*move.evidence, *(each.evidence_id for each in grounds)]))
-        return move.model_copy(
-            update={"text": describe_move(move, self.proposal, self.options, reason), "evidence": evidence}
-        )
+        return describe_move(move, self.proposal, self.options, reason), [each.evidence_id for each in grounds]

@@ -26,7 +26,7 @@ class Approvals:
     def settle_claims(self, moves: Sequence[Move]) -> list[Move]:
         """Return the moves with the status that each claim has in the light of other claims and people's answers."""
         claims = [move.claim for move in moves if move.claim]
-        return [x.model_copy(update={"claim": self._settle(x.claim, claims)}) if x.claim else x for x in moves]
+        return [x.replace(claim=self._settle(x.claim, claims)) if x.claim else x for x in moves]
 
     def _settle(self, claim: Claim, claims: Sequence[Claim]) -> Claim:
         """Count witnesses, the claimant among them. A contested claim needs more for it than against it."""
@@ -36,9 +36,7 @@ class Approvals:
         views = [view for person, view in witnesses.items() if person != claim.person]
         if not views:
             return claim
-        return claim.model_copy(
-            update={"status": "confirmed" if views.count(True) >= views.count(False) else "disputed"}
-        )
+        return claim.replace(status="confirmed" if views.count(True) >= views.count(False) else "disputed")
 
 
 def _compare(claim: Claim, other: Claim) -> bool | None:

@@ -69,20 +69,13 @@ class Mandate:
         if self.is_unrestricted and not self.has_input:
             return original
         opinions = Opinions(proposal, {self._person: original})
-        stances = tuple(
-            IssueStance(
-                issue=issue.name,
-                stances=tuple(
-                    self._allow_absence(self._resolve_stance(issue, each, opinions), issue, proposal)
-                    for each in issue.candidates
-                ),
-            )
-            for issue in proposal.issues
-            if issue.concerns(self._person)
-        )
-        return original.model_copy(
-            update={"stances": stances, "proposals": original.proposals if self.is_unrestricted else ()}
-        )
+        stances = []
+        for issue in proposal.issues:
+            if issue.concerns(self._person):
+                resolved = (self._resolve_stance(issue, each, opinions) for each in issue.candidates)
+                own = tuple(self._allow_absence(each, issue, proposal) for each in resolved)
+                stances.append(IssueStance(issue=issue.name, stances=own))
+        return original.replace(stances=stances, proposals=original.proposals if self.is_unrestricted else ())
 
     def apply_to_ballot(self, original: SealedBallot, opinions: Opinions, options: Sequence[Option]) -> SealedBallot:
         """Return the twin's ballot with the person's own input and the autonomy level applied.
@@ -105,7 +98,7 @@ class Mandate:
         """An optional person's own "no" to a time only means that they will not come."""
         is_own = stance.veto is not None and stance.veto.reason == OWN_VOTE_REASON
         stays_away = is_own and issue.decides_time and proposal.may_miss(self._person, issue)
-        return stance.model_copy(update={"veto": None}) if stays_away else stance
+        return stance.replace(veto=None) if stays_away else stance
 
     def _outlasts_vote(self, stance: SealedStance) -> bool:
         """Whether a veto is a booking, or may be newer than the person's own vote. It stands until they answer."""
@@ -146,7 +139,7 @@ class Mandate:
                 return self._apply_autonomy(self._apply_marks(stance, (issue.name, name)))
         passed_over = self._own.has_chosen_in(issue.name)
         if passed_over and not issue.picks_several and stance.score > NO_OPINION:
-            stance = stance.model_copy(update={"score": NO_OPINION, "reasons": ()})
+            stance = stance.replace(score=NO_OPINION, reasons=())
         return self._apply_autonomy(stance)
 
     def _apply_marks(self, stance: SealedStance, target: Target) -> SealedStance:
@@ -164,7 +157,7 @@ class Mandate:
         """Neutralise a score or mark it as predicted. Vetoes and unknown constraints are always kept."""
         if self._ignores_scores and stance.veto is None:
             return _make_neutral_stance(stance.option).add_unknown_constraints(stance.unknown_constraints)
-        return stance.model_copy(update={"predicted": True}) if self._is_predicted else stance
+        return stance.replace(predicted=True) if self._is_predicted else stance
 
 
 def build_mandates(people: Iterable[str], terms: RoomTerms, submissions: Submissions) -> dict[str, Mandate]:
@@ -176,8 +169,10 @@ def _make_neutral_stance(option: str) -> SealedStance:
     return SealedStance(option=option, score=NO_OPINION, confidence=0)
 
 
-def _make_own_stance(option: str, score: float, evidence: str) -> SealedStance:
-    return SealedStance(option=option, score=score, confidence=1, reasons=(OWN_VOTE_REASON,), evidence=(evidence,))
+def _make_own_stance(option: str, score: float, evidence: str, veto: Veto | None = None) -> SealedStance:
+    return SealedStance(
+        option=option, score=score, confidence=1, reasons=(OWN_VOTE_REASON,), evidence=(evidence,), veto=veto
+    )
 
 
 def _keep_constraints(twin_stance: SealedStance, own: SealedStance) -> SealedStance:
@@ -186,10 +181,12 @@ def _keep_constraints(twin_stance: SealedStance, own: SealedStance) -> SealedSta
 
 def _clear(stance: SealedStance, cleared: set[str], score: float) -> SealedStance:
     """Settle the constraints that the person answered "yes" about. `score` replaces a disputed veto among them."""
-    if stance.veto and stance.is_disputed and stance.veto.evidence_id in cleared:
-        stance = stance.model_copy(update={"veto": None, "score": score, "reasons": ()})
+    if cleared.isdisjoint(stance.unknown_constraints):
+        return stance
     unknown = tuple(id for id in stance.unknown_constraints if id not in cleared)
-    return stance.model_copy(update={"unknown_constraints": unknown})
+    if stance.veto and stance.is_disputed and stance.veto.evidence_id in cleared:
+        return stance.replace(unknown_constraints=unknown, veto=None, score=score, reasons=())
+    return stance.replace(unknown_constraints=unknown)
 
 
 def _apply_mark(stance: SealedStance, own: OwnMark) -> SealedStance:
@@ -197,7 +194,7 @@ def _apply_mark(stance: SealedStance, own: OwnMark) -> SealedStance:
     mark, evidence = own.mark, own.evidence_id
     if mark.says == "impossible":
         veto = Veto(kind="dealbreaker", evidence_id=evidence, reason=OWN_VOTE_REASON)
-        return _make_own_stance(stance.option, 0, evidence).model_copy(update={"veto": veto})
+        return _make_own_stance(stance.option, 0, evidence, veto)
     if mark.says != "fine":
         return _apply_score(stance, mark.score, evidence)
     if stance.veto:
@@ -212,11 +209,7 @@ def _apply_score(stance: SealedStance, score: float, evidence: str) -> SealedSta
     own = _make_own_stance(stance.option, score, evidence)
     if score > NO_OPINION:
         return own
-    return (
-        stance.model_copy(update={"score": 0})
-        if stance.veto
-        else own.add_unknown_constraints(stance.unknown_constraints)
-    )
+    return stance.replace(score=0) if stance.veto else own.add_unknown_constraints(stance.unknown_constraints)
 
 
 def infer_ballot(

@@ -39,7 +39,7 @@ def _apply_joins(config: RoomConfig, joins: Sequence[Joined]) -> RoomConfig:
         if join.optional:
             optional.add(join.person)
     vetoes = "any" if config.veto_policy == "any" else config.vetoes  # growing large must not weaken a veto
-    joined = config.model_copy(update={"names": names, "electorate": (*electorate,), "vetoes": vetoes})
+    joined = config.replace(names=names, electorate=(*electorate,), vetoes=vetoes)
     return _set_participants(joined, people, optional)
 
 
@@ -100,10 +100,9 @@ def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) 
     before, names = config.proposal, {person: config.names.get(person, person) for person in sorted(people)}
     issues = tuple(each.regroup(before.participants, names) for each in before.issues)
     hours = {person: limit for person, limit in before.hours.items() if person in people}
-    proposal = before.model_copy(update={"participants": (*names,), "names": names, "issues": issues, "hours": hours})
-    voters = sum(map(config.is_elector, people))
+    may_miss = tuple(sorted(optional))
+    proposal = before.replace(participants=tuple(names), names=names, issues=issues, hours=hours, optional=may_miss)
+    voters = set(filter(config.is_elector, people))
     is_majority = config.quorum == config.find_majority(before.participants) and not config.has_fixed_quorum
-    config = config.model_copy(update={"optional": tuple(sorted(optional))})
-    proposal = proposal.model_copy(update={"optional": config.optional})
-    quorum = config.find_majority(people) if is_majority else min(config.quorum, voters)
-    return config.model_copy(update={"proposal": proposal, "quorum": quorum})
+    quorum = len(voters - optional) // 2 + 1 if is_majority else min(config.quorum, len(voters))
+    return config.replace(proposal=proposal, optional=may_miss, quorum=quorum)

@@ -112,7 +112,7 @@ def _find_marked(mark: Mark, issues: Sequence[Issue]) -> Issue | None:
     for issue in issues:
         if issue.name == mark.issue:
             candidates = tuple(each for each in issue.candidates if each.id == mark.candidate)
-            return issue.model_copy(update={"candidates": candidates})
+            return issue.with_candidates(candidates)
     return None
 
 

@@ -31,6 +31,7 @@ _NOT_HASHED = (
     "debate_tokens",
     "concurrent_twins",
     "paired_draws",
+    "redacted_from",
 )
 MAX_PARTICIPANTS = MAX_MEMBERS
 
@@ -58,7 +59,6 @@ class RoomTerms(Value):
     optional: tuple[PersonId, ...] = Field(
         default=(),
         description="Who need not attend. A time at which they are busy scores 0, but is not ruled out",
-        exclude_if=lambda people: not people,
     )
     autonomy: Autonomy | Mapping[PersonId, Autonomy] = Field(
         default="decide",
@@ -78,14 +78,12 @@ class RoomTerms(Value):
         description="any: one veto rules an option out. share: it takes more than `veto_share` of the participants. "
         f"fewest: only the options with the fewest vetoes can win. Default: `any` for up to {MAX_SMALL_ROOM} people "
         "and for tasks; otherwise `fewest` for times and `share` for the rest",
-        exclude_if=lambda policy: policy is None,
     )
     veto_share: float | None = Field(
         default=None,
         ge=0,
         le=0.5,
         description=f"The share of participants that may be overruled. Implies `share`. Default: {VETO_SHARE}",
-        exclude_if=lambda share: share is None,
     )
     may_split: bool = Field(default=False, description="Allow subgroups if no option suits everybody")
     expected: int | None = Field(
@@ -94,7 +92,6 @@ class RoomTerms(Value):
         le=MAX_PARTICIPANTS,
         description="The size of the group, with those who have yet to join. Nothing is decided until more than half "
         "of them have answered, in person or through their twin",
-        exclude_if=lambda expected: expected is None,
     )
 
     @property
@@ -145,18 +142,18 @@ class RoomConfig(RoomTerms):
     model: str | None = None
     names: Mapping[str, str] = Field(default_factory=dict)  # display names by person ID
     read_by: ReadBy = "planner"
-    title: str = Field(default="", exclude_if=lambda title: not title)
+    title: str = ""
     open_to_members: bool = False
     has_fixed_quorum: bool = False
-    paired_draws: bool = Field(default=False, exclude_if=lambda paired: not paired)
+    paired_draws: bool = False
     debate_tokens: int = Field(default=DEBATE_TOKENS, ge=1)
-    concurrent_twins: int = Field(default=CONCURRENT_TWINS, ge=1, exclude_if=lambda count: count == CONCURRENT_TWINS)
+    concurrent_twins: int = Field(default=CONCURRENT_TWINS, ge=1)
     unused: tuple[str, ...] = ()
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
     opened_by: str | None = None  # the person who was signed in
-    opener: str | None = Field(default=None, exclude_if=lambda opener: opener is None)  # else a hash of the program
-    redacted_from: str | None = Field(default=None, exclude_if=lambda hash: hash is None)  # the original hash
+    opener: str | None = None  # else a hash of the program
+    redacted_from: str | None = None  # the original hash
 
     @property
     def has_erased_people(self) -> bool:
@@ -205,9 +202,9 @@ class RoomConfig(RoomTerms):
 
     def apply_review(self, issues: tuple[Issue, ...]) -> "RoomConfig":
         """Return a copy with the planner's corrected `issues` (none to confirm) and no `unused` parts."""
-        proposal = self.proposal.model_copy(update={"issues": issues or self.proposal.issues})
+        proposal = self.proposal.with_issues(issues or self.proposal.issues)
         read_by = "planner" if issues else self.read_by
-        return self.model_copy(update={"proposal": proposal, "read_by": read_by, "unused": ()})
+        return self.replace(proposal=proposal, read_by=read_by, unused=())
 
     @property
     def hash(self) -> str:
@@ -225,12 +222,12 @@ class RoomConfig(RoomTerms):
             },
         )
         terms["proposal"]["context"] = sorted(terms["proposal"]["context"])
-        defaults = RoomTerms().model_dump(mode="json").items()  # Omitted, so that older rooms keep their hash.
+        defaults = RoomTerms().model_dump(mode="json").items()  # Omitted, so that a new term changes no hash.
         return _sha256(dict(term for term in terms.items() if term not in defaults))
 
     def make_rng(self, purpose: str) -> Random:
         """Return a random generator seeded by the hash and `purpose`, so that anybody can repeat its draws."""
-        config = self.model_copy(update={"rule": "star"}) if self.paired_draws else self
+        config = self.replace(rule="star") if self.paired_draws else self
         return Random(f"{config.hash}/{purpose}")
 
 

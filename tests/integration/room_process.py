@@ -63,7 +63,7 @@ class KillingJournal(PostgresJournal):
     ) -> list[Episode]:
         written = await super().append(drafts, transaction_id, fence=fence)
         for draft in drafts:
-            if self.fatal_step == self._prefix + describe_step(draft.event):
+            if self.fatal_step in (describe_step(draft.event), self._prefix + describe_step(draft.event)):
                 die()
             if isinstance(draft.event, ProposalAmended):
                 self._prefix = "second "

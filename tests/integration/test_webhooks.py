@@ -13,8 +13,10 @@ from memory.journal.registry import Person, Project, Registry
 from memory.postgres import Postgres
 from memory.subscriptions.webhooks import WebhookStore
 from parley import settings
+from parley.journal import Draft
 from parley.resilience.backoff import Backoff
 from serving.workers.webhook_sender import WebhookSender
+from tests.fakes.events import AT
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 from tests.fakes.web_site import redirect
@@ -35,7 +37,8 @@ class WebhookHarness:
         request = {"project": project or self.project, "issues": [issue("food", "halloumi", "ham")]}
         room = RoomHarness(make_config(["ana"], request, room=uuid4().hex))
         await room.room(ScriptedTwin("ana", {"halloumi": 5})).run()
-        await self._journal.append(await room.events(), "t")
+        drafts = [Draft(stream=x.stream, key=x.key, occurred_at=AT, event=x.event) for x in await room.events()]
+        await self._journal.append(drafts, "t")
 
     async def send(self, networks: str = "127.0.0.0/8") -> list[tuple[int, int, int]]:
         """Until nothing is due. Returns (delivered, waiting, given up) of the project's webhooks."""

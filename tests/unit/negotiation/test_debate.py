@@ -23,6 +23,7 @@ from parley.cost import Cost, report_cost
 from parley.debate import MEDIATOR, Speech, Turn
 from parley.disclosure import DisclosureSettings
 from parley.events.room import DebateEnded
+from parley.identity import derive_id, twin_address
 from parley.journal import select
 from parley.options import Candidate, Choice
 from parley.profile.conditions import Conditional, Offer
@@ -192,7 +193,7 @@ async def test_claim_newer_than_the_room_counts_only_once_confirmed() -> None:
 @pytest.mark.parametrize("cited", ["invented", CLOSED.model_copy(update={"subject": "Zoo"}), *likes(lake=0.6)])
 async def test_false_claim_changes_nothing(cited: Any) -> None:
     twins = museum_fans(*([] if cited == "invented" else [cited]))
-    id = cited if cited == "invented" else str(build_profile_draft("cara", cited.key, cited).id)
+    id = cited if cited == "invented" else str(derive_id("episode", twin_address("cara"), cited.key))
     claim = Claim(issue="outing", candidate="Museum", evidence_id=id, fact=CLOSED, status="confirmed")
 
     async def lie(turn: Turn) -> Speech:
