@@ -25,6 +25,7 @@ from negotiation.tally.bargain import BargainingTable, is_legal_move, prepare_ba
 from parley.ballots import Move, ProposalVersion, SealedBallot, SealedPosition
 from parley.cost import Cost, collect_costs
 from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected, Speech, Turn
+from parley.disclosure import anonymise_move
 from parley.errors import VoteError
 from parley.events.room import DebateEnded, MoveMade, ProposalAmended, TurnTaken
 from parley.moves import describe_move
@@ -184,7 +185,7 @@ class Deliberation:
             proposal=add_candidates(self.proposal, moves) if is_restating else self.proposal,
             options=self.standing.options,
             leader=self.standing.leader,
-            moves=tuple(move.anonymise() if move.secret and move.speaker != speaker else move for move in moves),
+            moves=tuple(anonymise_move(move) if move.secret and move.speaker != speaker else move for move in moves),
             extendable=tuple(each.name for each in list_amendable(asked) if is_open or each in asked.open_issues),
             version=self._record.version,
             is_amended=bool(self._list_changes()),

@@ -6,20 +6,20 @@ from typing import Literal
 
 from pydantic import Field
 
-from negotiation.publication import PublishedRound
 from negotiation.state import RoomHistory, RoundRecord
+from negotiation.view import RoundView
 from parley.ballots import Objection, ObjectionKind, SealedBallot, SealedStance
 from parley.context import describe_checks
 from parley.options import NO_OPINION
+from parley.public.base import Public
+from parley.public.verdicts import PublicVerdict
 from parley.questions.plan import Plan
-from parley.records import Value
-from parley.verdicts import Verdict
 
 ResponseKind = Literal["accept", "accept_if", "reject", "unknown", "secret"]
 PlanStatus = Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"]
 
 
-class PublishedObjection(Value):
+class PublicObjection(Public):
     """What speaks against one item. `reason` and `change` are empty unless the person lets their twin name them."""
 
     item: str = Field(description="The item's ID.")
@@ -29,12 +29,12 @@ class PublishedObjection(Value):
     change: str = Field(default="", description="The smallest change that removes this objection.")
 
 
-class TwinResponse(Value):
+class TwinResponse(Public):
     """One twin's response. `accept_if`: it accepts once each objection's `change` is made."""
 
     person: str
     response: ResponseKind
-    objections: tuple[PublishedObjection, ...] = ()
+    objections: tuple[PublicObjection, ...] = ()
     asked: bool = Field(default=False, description="The person has a question to answer.")
 
 
@@ -45,33 +45,34 @@ class PlanReview(Plan):
     title: str
     status: PlanStatus = "in_review"
     responses: tuple[TwinResponse, ...] = ()
-    blocked: tuple[PublishedObjection, ...] = Field(
+    blocked: tuple[PublicObjection, ...] = Field(
         default=(), description="The items that stop the plan for people with secret ballots."
     )
     explanation: str = Field(default="", description="The room's verdict, which cites the project's context.")
 
 
-def build_review(history: RoomHistory, record: RoundRecord, published: PublishedRound) -> PlanReview | None:
+def build_review(history: RoomHistory, record: RoundRecord, published: RoundView) -> PlanReview | None:
     """Return the review of a round's plan, or None if the room is not about a plan."""
     proposal = history.get_config(record).proposal
     if (plan := proposal.plan) is None:
         return None
-    review = PlanReview(**dict(plan), room_id=proposal.room, title=proposal.issues[0].name)
+    room, title = proposal.room, proposal.issues[0].name
     if record.verdict is None:
-        return review.model_copy(update={"status": "awaiting_people" if record.waiting else "in_review"})
+        status = "awaiting_people" if record.waiting else "in_review"
+        return PlanReview(**dict(plan), room_id=room, title=title, status=status)
     verdict = published.publish_verdict(record.verdict)
     positions = {person: x for each in history.rounds[: record.number] for person, x in each.positions.items()}
-    ballots, yes = (
-        record.sealed_ballots,
-        next((x.id for x in record.options if x.label == "yes"), ""),
-    )
+    ballots = record.sealed_ballots
+    yes = next((option.id for option in record.options if option.label == "yes"), "")
     asked = {each.person for each in verdict.questions}
     responses, secret = list[TwinResponse](), list[tuple[str, ObjectionKind]]()
     for person in proposal.participants if ballots else ():
         ballot, position = ballots.get(person), positions.get(person)
         stance = ballot.find_stance(yes) if ballot else None
-        objections = [x for x in published.disclose(position).objections if _stands(x, stance)] if position else []
-        if ballot and not published.is_visible(person):
+        objections = (
+            [x for x in published.reseal_position(position).objections if _stands(x, stance)] if position else []
+        )
+        if ballot and not published.visibility.shows(person):
             secret.extend({(each.candidate, each.kind) for each in _list_decisive(stance, objections)})
             responses.append(TwinResponse(person=person, response="secret"))
             continue
@@ -85,18 +86,19 @@ def build_review(history: RoomHistory, record: RoundRecord, published: Published
         )
     status = _find_status(verdict, responses)
     is_unexplained = status == "needs_revision" and all(x.response not in ("accept_if", "reject") for x in responses)
-    return review.model_copy(
-        update={
-            "status": status if history.is_settled else "in_review",
-            "responses": tuple(responses),
-            "blocked": _publish_secret(Counter(secret), plan, is_unexplained=is_unexplained),
-            "explanation": _explain(verdict),
-        }
+    return PlanReview(
+        **dict(plan),
+        room_id=room,
+        title=title,
+        status=status if history.is_settled else "in_review",
+        responses=tuple(responses),
+        blocked=_publish_secret(Counter(secret), plan, is_unexplained=is_unexplained),
+        explanation=_explain(verdict),
     )
 
 
-def _explain(verdict: Verdict) -> str:
-    summary = (verdict.summary.decision, *verdict.summary.why) if verdict.summary else ()
+def _explain(verdict: PublicVerdict) -> str:
+    summary = (verdict.summary.decision, *verdict.summary.why)
     return " ".join(dict.fromkeys([*summary, *describe_checks(verdict.context)]))
 
 
@@ -116,13 +118,13 @@ def _list_decisive(stance: SealedStance | None, objections: Sequence[Objection])
 
 def _publish_secret(
     counts: Counter[tuple[str, ObjectionKind]], plan: Plan, *, is_unexplained: bool
-) -> tuple[PublishedObjection, ...]:
+) -> tuple[PublicObjection, ...]:
     """Return the impossible items. If nothing else says why the plan failed, return the one that most people dislike.
 
     That is what the winner of a secret vote on "Which item should go?" would reveal.
     """
     found = [
-        PublishedObjection(item=item.id, label=item.label, kind=kind)
+        PublicObjection(item=item.id, label=item.label, kind=kind)
         for item in plan.items
         for id, kind in sorted(counts)
         if id == item.id
@@ -145,10 +147,10 @@ def _classify(
     return "accept" if stance and stance.is_opinion and not stance.unknown_constraints else "unknown"
 
 
-def _publish(objections: Sequence[Objection], plan: Plan) -> tuple[PublishedObjection, ...]:
+def _publish(objections: Sequence[Objection], plan: Plan) -> tuple[PublicObjection, ...]:
     """Unnamed objections to one item become one, so that they cannot be counted."""
     published = (
-        PublishedObjection(item=item.id, label=item.label, kind=each.kind, reason=each.reason, change=each.suggestion)
+        PublicObjection(item=item.id, label=item.label, kind=each.kind, reason=each.reason, change=each.suggestion)
         for item in plan.items
         for each in objections
         if each.candidate == item.id
@@ -156,7 +158,7 @@ def _publish(objections: Sequence[Objection], plan: Plan) -> tuple[PublishedObje
     return tuple(dict.fromkeys(published))
 
 
-def _find_status(verdict: Verdict, responses: Sequence[TwinResponse]) -> PlanStatus:
+def _find_status(verdict: PublicVerdict, responses: Sequence[TwinResponse]) -> PlanStatus:
     """Use only what the reader sees anyway, so that the status reveals no secret ballot."""
     if verdict.outcome in ("cancelled", "failed", "no_quorum"):
         return "cancelled" if verdict.outcome == "cancelled" else "failed"

@@ -20,7 +20,7 @@ from negotiation.mediation.interface import Mediator
 from negotiation.mediation.offline import OfflineMediator
 from negotiation.outcomes.acceptance import keep_accepted
 from negotiation.outcomes.bookings import book_verdict
-from negotiation.outcomes.changes import can_recount_incrementally, describe_recount
+from negotiation.outcomes.changes import can_recount_incrementally
 from negotiation.outcomes.memories import build_verdict_memories
 from negotiation.round import VotingRound
 from negotiation.tally.certificate import build_blank_certificate
@@ -176,22 +176,16 @@ class Room:
         """Write the verdict and each twin's memory of it in one transaction."""
         history = self._journal.history
         verdict = keep_accepted(history, verdict, self._participants)
-        proposal = history.get_config(history.current).proposal
-        if history.completed_rounds:
-            changed = describe_recount(
-                history, history.completed_rounds[-1], history.current, verdict, proposal.participants
-            )
-            verdict = verdict.model_copy(update={"changed": changed})
         await self._write(verdict, *build_verdict_memories(history, verdict, self._participants))
 
     async def _write(self, verdict: Verdict, *memories: Draft) -> None:
         """Write the verdict with its bookings. If another room took the time first, start a new round instead."""
         history = self._journal.history
-        verdict = verdict.replace(count=history.current.number)
         members = self._participants or history.get_config().proposal.participants  # a FailingRoom has no twins
         bookings = book_verdict(history, verdict, members)
         try:
-            await self._journal.write(VerdictReached(verdict=verdict), related=[*bookings, *memories])
+            reached = VerdictReached(count=history.current.number, verdict=verdict)
+            await self._journal.write(reached, related=[*bookings, *memories])
         except BookingConflict as conflict:
             await self._journal.write(Submitted(submission=BookingRefused()))
             raise RoundSuperseded from conflict

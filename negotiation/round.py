@@ -26,22 +26,13 @@ from negotiation.mediation.standing import Standing
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import build_pool
 from negotiation.outcomes.changes import can_recount_incrementally
-from negotiation.outcomes.conclusion import build_verdict
+from negotiation.outcomes.conclusion import RoundReport, build_verdict
 from negotiation.outcomes.questions import build_approval_question
-from negotiation.outcomes.terms import ask_about_terms
 from negotiation.parsing.offline.completion import complete_proposal
-from negotiation.people.approvals import Approvals
 from negotiation.people.mandate import build_mandates, infer_ballot
 from negotiation.state import RoundRecord
 from negotiation.tally.inputs import TallyInput
-from negotiation.validation import (
-    list_labels,
-    redact_ballot,
-    redact_position,
-    validate_ballot,
-    validate_candidates,
-    validate_position,
-)
+from negotiation.validation import admit_position, admit_stance, list_labels, validate_ballot, validate_candidates
 from negotiation.vetoes import list_overruled_options, overrule_positions
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition, TwinPhase
 from parley.batching import BATCH_SIZE
@@ -61,7 +52,7 @@ from parley.events.room import (
 )
 from parley.options import Option, make_option
 from parley.ports import Participant
-from parley.proposals import MAX_SMALL_ROOM, Proposal, format_option
+from parley.proposals import MAX_SMALL_ROOM, Proposal
 from parley.rooms.groups import Grouping
 from parley.rooms.pool import Pool
 from parley.verdicts import Verdict
@@ -279,8 +270,7 @@ class VotingRound:
 
         async def ask(participant: Participant, person: str) -> PositionTaken:
             position = await call_twin(person, participant.take_position(proposal), deadline)
-            known = validate_position(position, person, proposal)
-            return PositionTaken(position=redact_position(known, self._config.disclosure, names))
+            return PositionTaken(position=admit_position(position, person, proposal, names))
 
         await self._collect("positions", self._record.positions, ask)
         submitters = (person for person, mandate in self._mandates.items() if mandate.has_input)
@@ -324,14 +314,17 @@ class VotingRound:
                 if person not in positions or not self._has_voted(person):
                     raise
                 ballot = infer_ballot(person, opinions, pool.options, self._journal.history.ballot_records)
-            secret = ballot.secret or (person in positions and positions[person].secret)
-            stances = positions[person].stances if person in positions else ()
-            ballot = self._mandates[person].apply_to_ballot(
-                ballot.model_copy(update={"own": False}), opinions, pool.options
+            position = positions.get(person) or SealedPosition(person=person)
+            counted = self._mandates[person].apply_to_ballot(ballot, opinions, pool.options)
+            stored = SealedBallot(
+                person=person,
+                stances=tuple(admit_stance(each, self._config.disclosure, names) for each in counted.stances),
+                predicted=counted.predicted,
+                own=counted.own,
+                members=tuple(each for each in position.stances if each.issue in sets),
+                secret=ballot.secret or position.secret,
             )
-            members = tuple(each for each in stances if each.issue in sets)
-            ballot = ballot.model_copy(update={"members": members, "secret": secret})
-            return BallotCast(ballot=redact_ballot(ballot, self._config.disclosure, names))
+            return BallotCast(ballot=stored)
 
         await self._collect("ballots", self._record.sealed_ballots, ask)
 
@@ -343,24 +336,11 @@ class VotingRound:
     async def _tally(self, inputs: TallyInput) -> Verdict:
         if self._record.tally:
             return self._record.tally
-        verdict = build_verdict(self._context.complete(inputs), self._submissions)
-        verdict = self._report_llm_use(self._report_debate(verdict))
+        verdict = build_verdict(self._context.complete(inputs), self._submissions, self._build_report())
         await self._journal.write(VotesTallied(verdict=verdict))
         return verdict
 
-    def _report_debate(self, verdict: Verdict) -> Verdict:
-        """Add the result of the first ballot if the debate changed it, and the questions about terms."""
-        if not self._record.moves:
-            return verdict
-        listed = self._journal.history.merge_candidates(self._record)
-        if versions := self._record.versions:
-            first, last = versions[0].previous_leader, verdict.winner and format_option(verdict.winner, listed.issues)
-            verdict = verdict.model_copy(update={"before_debate": None if first == last else first or ""})
-        asked = ask_about_terms(verdict, listed, Approvals(self._submissions.values()))
-        return verdict.model_copy(update={"questions": (*verdict.questions, *asked)})
-
-    def _report_llm_use(self, verdict: Verdict) -> Verdict:
-        """Add the fallbacks and rejections of parsing the question and of every twin."""
+    def _build_report(self) -> RoundReport:
         positions = _sort_by_person(self._record.positions)
         for record in self._record.earlier:
             positions += record.positions.values()
@@ -368,7 +348,8 @@ class VotingRound:
         reported = [each.fallback for each in (*_sort_by_person(self._record.candidates), *answers) if each.fallback]
         fallbacks = dict.fromkeys([*self._config.fallbacks, *reported])
         rejected = sum((Counter(each.rejected) for each in answers), Counter(self._config.rejected))
-        return verdict.model_copy(update={"fallbacks": tuple(fallbacks), "rejected": dict(rejected)})
+        listed = self._journal.history.merge_candidates(self._record)
+        return RoundReport(listed, self._record.versions, tuple(fallbacks), dict(rejected))
 
     async def _collect(
         self,

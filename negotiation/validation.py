@@ -1,7 +1,7 @@
-"""Validate and redact what twins send to a room.
+"""Build what a room stores from what twins send.
 
-Nothing is repaired in anybody's favour: an invalid ballot is an absence.
-Redaction applies the room's disclosure tier on top of the person's own settings, and removes quotations.
+Nothing is repaired in anybody's favour: an invalid ballot is an absence. The room applies its own disclosure tier on
+top of each person's settings, and stores no quotations.
 """
 
 import re
@@ -20,8 +20,16 @@ _GENERIC_VETO = {"dealbreaker": UNNAMED_REASON, "calendar": "not free then"}
 _GENERIC_UNKNOWN = ("whether it is possible",)  # enough for the room to ask the person
 
 
-def validate_position(position: SealedPosition, person: str, proposal: Proposal) -> SealedPosition:
-    """Drop stances on unknown candidates, and stances and vetoes with malformed evidence IDs.
+def admit_position(
+    position: SealedPosition, person: str, proposal: Proposal, labels: Collection[str]
+) -> SealedPosition:
+    """Return the position to store, without stances on unknown candidates or with malformed evidence IDs.
+
+    Args:
+        position: What the twin sent.
+        person: Whose twin was asked.
+        proposal: What it was asked, with the room's disclosure tier.
+        labels: The texts that may be quoted.
 
     Raises:
         VoteError: The position is not `person`'s.
@@ -29,32 +37,38 @@ def validate_position(position: SealedPosition, person: str, proposal: Proposal)
     if position.person != person:
         raise VoteError(f"{person} answered in the name of {position.person}")
     issues = {issue.name: issue for issue in proposal.issues if issue.concerns(person)}
-    stances = tuple(
-        IssueStance(issue=each.issue, stances=_keep_known_stances(each.stances, issues[each.issue]))
-        for each in {of_issue.issue: of_issue for of_issue in position.stances}.values()
-        if each.issue in issues
+    admitted: dict[str, IssueStance] = {}
+    for sent in position.stances:
+        if sent.issue in issues:
+            known = _keep_known_stances(sent.stances, issues[sent.issue])
+            stances = tuple(admit_stance(each, proposal.disclosure, labels) for each in known)
+            admitted[sent.issue] = IssueStance(issue=sent.issue, stances=stances)
+    return SealedPosition(
+        person=person,
+        stances=tuple(admitted.values()),
+        proposals=position.proposals,
+        importance=position.importance,
+        hours=position.hours,
+        reservation=position.reservation,
+        objections=position.objections,
+        max_tasks=position.max_tasks,
+        importing=position.importing,
+        fallback=position.fallback,
+        rejected=position.rejected,
+        has_news=position.has_news,
+        booking_version=position.booking_version,
+        secret=position.secret,
     )
-    return position.model_copy(update={"stances": stances})
 
 
-def _keep_known_stances(stances: Iterable[SealedStance], issue: Issue) -> tuple[SealedStance, ...]:
+def _keep_known_stances(stances: Iterable[SealedStance], issue: Issue) -> Iterable[SealedStance]:
     known = {candidate.id for candidate in issue.candidates}
-    unique = {
-        stance.option: stance
-        for stance in stances
-        if stance.option in known and all(map(is_evidence_id, _list_cited(stance)))
-    }
-    return tuple(_drop_unfounded_veto(stance) for stance in unique.values())
+    valid = (each for each in stances if each.option in known and all(map(is_evidence_id, _list_cited(each))))
+    return {stance.option: stance for stance in valid}.values()
 
 
 def _list_cited(stance: SealedStance) -> tuple[str, ...]:
     return (*stance.evidence, *stance.unknown_constraints, *stance.joint_constraints)
-
-
-def _drop_unfounded_veto(stance: SealedStance) -> SealedStance:
-    if stance.veto is not None and not is_evidence_id(stance.veto.evidence_id):
-        return stance.model_copy(update={"veto": None})
-    return stance
 
 
 def is_evidence_id(text: str) -> bool:
@@ -77,7 +91,7 @@ def validate_candidates(
 
 
 def validate_ballot(ballot: SealedBallot, person: str, options: Sequence[Option]) -> SealedBallot:
-    """Check a ballot and return it with its stances sorted by option ID.
+    """Check a ballot, and return the fields that a twin may set, with its stances sorted by option ID.
 
     Raises:
         VoteError: It has the wrong person, lacks exactly one stance per option, or has a malformed evidence ID
@@ -101,7 +115,7 @@ def validate_ballot(ballot: SealedBallot, person: str, options: Sequence[Option]
         if stance.cost is not None and not 0 <= stance.cost < float("inf"):
             raise VoteError("a cost that is negative or not finite")
     ordered = tuple(sorted(ballot.stances, key=lambda stance: stance.option))
-    return ballot.model_copy(update={"stances": ordered})
+    return SealedBallot(person=person, stances=ordered, predicted=ballot.predicted, secret=ballot.secret)
 
 
 def sanitize_line(text: str, names: Collection[str] = ()) -> str | None:
@@ -112,54 +126,44 @@ def sanitize_line(text: str, names: Collection[str] = ()) -> str | None:
     return line
 
 
-def redact_veto(veto: Veto, names: Collection[str] = ()) -> Veto:
-    """Replace a veto's reason with a generic one if it is too long or quotes text not in `names`."""
-    return veto.model_copy(update={"reason": sanitize_line(veto.reason, names) or _GENERIC_VETO[veto.kind]})
-
-
-def redact_stance(stance: SealedStance, tier: DisclosureTier, names: Collection[str] = ()) -> SealedStance:
-    """Remove the text of a stance that the room may not store. Scores and evidence IDs are kept.
+def admit_stance(stance: SealedStance, tier: DisclosureTier, labels: Collection[str] = ()) -> SealedStance:
+    """Return a stance with only the text that the room may store. A veto without an evidence ID is dropped.
 
     Args:
         stance: The stance as the twin sent it.
         tier: `reasons` keeps short lines without quotations; other tiers keep only generic text.
-        names: Labels that may appear in quotation marks.
+        labels: The texts that may be quoted.
     """
-    if not (stance.reasons or stance.grounds or stance.unknowns or stance.veto or stance.struck):
-        return stance
-
-    def lines(texts: tuple[str, ...]) -> tuple[str, ...]:
-        return tuple(line for text in texts if (line := sanitize_line(text, names)) is not None)
-
-    def veto(original: Veto | None) -> Veto | None:
-        return original and redact_veto(
-            original if tier == "reasons" else original.model_copy(update={"reason": ""}), names
-        )
-
-    reasons = lines(stance.reasons) if tier == "reasons" else ()
-    return stance.model_copy(
-        update={
-            "reasons": reasons,
-            "grounds": tuple(each for each in stance.grounds if each.text in reasons),
-            "unknowns": lines(stance.unknowns) if tier == "reasons" else _GENERIC_UNKNOWN[: len(stance.unknowns)],
-            "veto": veto(stance.veto),
-            "struck": veto(stance.struck),
-        }
+    reasons, unknowns = (), _GENERIC_UNKNOWN[: len(stance.unknowns)]
+    if tier == "reasons":
+        reasons, unknowns = _keep_lines(stance.reasons, labels), _keep_lines(stance.unknowns, labels)
+    veto = stance.veto if stance.veto and is_evidence_id(stance.veto.evidence_id) else None
+    return SealedStance(
+        option=stance.option,
+        score=stance.score,
+        confidence=stance.confidence,
+        reasons=reasons,
+        grounds=tuple(each for each in stance.grounds if each.text in reasons),
+        evidence=stance.evidence,
+        unknowns=unknowns,
+        veto=veto and _admit_veto(veto, tier, labels),
+        cost=stance.cost,
+        predicted=stance.predicted,
+        unknown_constraints=stance.unknown_constraints,
+        joint_constraints=stance.joint_constraints,
+        has_clash=stance.has_clash,
+        struck=stance.struck and _admit_veto(stance.struck, tier, labels),
     )
 
 
-def redact_ballot(ballot: SealedBallot, tier: DisclosureTier, names: Collection[str] = ()) -> SealedBallot:
-    """Remove reasons that `tier` forbids or that quote text not in `names` from a ballot's stances."""
-    return ballot.model_copy(update={"stances": tuple(redact_stance(stance, tier, names) for stance in ballot.stances)})
+def _admit_veto(veto: Veto, tier: DisclosureTier, labels: Collection[str]) -> Veto:
+    line = sanitize_line(veto.reason, labels) if tier == "reasons" else None
+    reason = line or _GENERIC_VETO[veto.kind]
+    return Veto(kind=veto.kind, evidence_id=veto.evidence_id, reason=reason, late=veto.late, booked=veto.booked)
 
 
-def redact_position(position: SealedPosition, tier: DisclosureTier, names: Collection[str] = ()) -> SealedPosition:
-    """Remove reasons that `tier` forbids or that quote text not in `names` from a position's stances."""
-    stances = tuple(
-        IssueStance(issue=each.issue, stances=tuple(redact_stance(stance, tier, names) for stance in each.stances))
-        for each in position.stances
-    )
-    return position.model_copy(update={"stances": stances})
+def _keep_lines(texts: Iterable[str], labels: Collection[str]) -> tuple[str, ...]:
+    return tuple(filter(None, (sanitize_line(text, labels) for text in texts)))
 
 
 def _has_quotation(text: str, names: Collection[str]) -> bool:

@@ -10,6 +10,7 @@ from negotiation.options.opinions import Opinions
 from parley.ballots import IssueStance, SealedBallot, SealedPosition, SealedStance
 from parley.options import Option
 from parley.proposals import Proposal
+from parley.public.verdicts import PublicVetoRule
 from parley.rooms.config import RoomConfig
 from parley.verdicts import VetoRule
 
@@ -72,7 +73,7 @@ def overrule_ballot(ballot: SealedBallot, options: Collection[str]) -> SealedBal
     return ballot.model_copy(update={"stances": _overrule(ballot.stances, options)})
 
 
-def describe_veto_rule(rule: VetoRule) -> str:
+def describe_veto_rule(rule: VetoRule | PublicVetoRule) -> str:
     """Say in one sentence what a veto meant, and how many people the result overrules."""
     meaning = {
         "any": "any veto rules an option out",
@@ -81,7 +82,8 @@ def describe_veto_rule(rule: VetoRule) -> str:
     }[rule.policy if rule.limit else "any"]
     if not rule.overruled:
         return f"In this room, {meaning}."
-    people = "1 person" if rule.overruled == 1 else f"{'up to ' if rule.is_rounded else ''}{rule.overruled} people"
+    bound = "up to " if isinstance(rule, PublicVetoRule) and rule.is_rounded else ""
+    people = "1 person" if rule.overruled == 1 else f"{bound}{rule.overruled} people"
     return f"It is not possible for {people}: in this room, {meaning}."
 
 

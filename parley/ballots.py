@@ -11,7 +11,7 @@ from parley.fallback import Fallback
 from parley.identity import PersonId
 from parley.options import NO_OPINION, Candidate, Choice, Option, derive_option_id
 from parley.records import Value
-from parley.terms import Claim, Commitment, Need, Term
+from parley.terms import Claim, Commitment, Need
 
 MAX_REASONS = 4
 
@@ -328,11 +328,6 @@ class Move(Value):
         if self.term:
             return self.term.key, self.commitment and self.commitment.need
         return (self.package,) if self.choices else (self.speaker, self.kind, self.candidates or self.option)
-
-    def anonymise(self) -> "Move":
-        """Return the move without the name of its speaker."""
-        terms = {name: each.model_copy(update={"person": ""}) for name, each in self if isinstance(each, Term)}
-        return self.model_copy(update={"speaker": "", "evidence": (), **terms})
 
 
 class ProposalVersion(Value):

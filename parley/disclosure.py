@@ -1,18 +1,28 @@
-"""What a person lets their twin reveal in rooms, and `disclose`, the one function that enforces it.
+"""What a person lets their twin reveal in rooms, and the functions that enforce it.
 
-A twin applies `disclose` to everything that it sends to a room. The server applies it again, with the permissions of
-that moment, to everything that somebody reads of a room.
+A twin seals everything that it sends to a room. The server seals it again, with the permissions of that moment, before
+anybody reads it. Records are built field by field, so a field that is not listed here never leaves its twin.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from decimal import Decimal
-from typing import Literal, cast
+from typing import Literal
 
 from pydantic import AwareDatetime, Field
 
-from parley.ballots import BaseStance, Ground, IssueStance, Objection, SealedBallot, SealedPosition, SealedStance, Veto
+from parley.ballots import (
+    BaseStance,
+    Ground,
+    Move,
+    Objection,
+    SealedBallot,
+    SealedPosition,
+    SealedStance,
+    Veto,
+)
 from parley.profile.base import DisclosureCategory
 from parley.records import Value
+from parley.terms import Term
 
 DisclosureLevel = Literal["named", "counts", "unused"]
 """`named`: the twin may give the entry as a reason and propose from it. `counts`: it affects scores and vetoes, but is
@@ -120,28 +130,6 @@ class Permissions(Value):
         return self.open_ballot and evidence_id in self.named
 
 
-def disclose[T: SealedPosition | SealedBallot | SealedStance](item: T, permissions: Permissions) -> T:
-    """Remove text that the permissions do not cover; mark the item secret unless the ballot is open.
-
-    Scores, vetoes and evidence IDs stay, so the result of a room does not depend on permissions.
-    A reason without evidence is removed too. Applying the same permissions again changes nothing.
-    """
-    if isinstance(item, SealedStance):
-        return cast(T, seal_stance(item, permissions))
-    secret = item.secret or not permissions.open_ballot
-    permissions = Permissions() if secret else permissions
-    if isinstance(item, SealedPosition):
-        objections = tuple(
-            each if each.evidence_id in permissions.named else each.model_copy(update={"reason": "", "suggestion": ""})
-            for each in item.objections
-        )
-        issues = _disclose_issues(item.stances, permissions)
-        return item.model_copy(update={"secret": secret, "stances": issues, "objections": objections})
-    stances = tuple(seal_stance(each, permissions) for each in item.stances)
-    members = _disclose_issues(item.members, permissions)
-    return item.model_copy(update={"secret": secret, "stances": stances, "members": members})
-
-
 def list_stances(item: SealedPosition | SealedBallot) -> Iterator[SealedStance]:
     """Yield the stances on whole options, then those on candidates."""
     if isinstance(item, SealedBallot):
@@ -172,11 +160,9 @@ def collect_named(stances: Iterable[SealedStance]) -> frozenset[str]:
     return frozenset(ids)
 
 
-def _disclose_issues(issues: Sequence[IssueStance], permissions: Permissions) -> tuple[IssueStance, ...]:
-    return tuple(
-        IssueStance(issue=each.issue, stances=tuple(seal_stance(one, permissions) for one in each.stances))
-        for each in issues
-    )
+def seal_stances(stances: Iterable[BaseStance], permissions: Permissions) -> tuple[SealedStance, ...]:
+    """Apply `seal_stance` to several stances."""
+    return tuple(seal_stance(stance, permissions) for stance in stances)
 
 
 def seal_stance(stance: BaseStance, permissions: Permissions) -> SealedStance:
@@ -223,3 +209,27 @@ def seal_objection(objection: Objection, permissions: Permissions) -> Objection:
         reason=objection.reason if is_named else "",
         suggestion=objection.suggestion if is_named else "",
     )
+
+
+def anonymise_move(move: Move) -> Move:
+    """Return what the other twins and the mediator learn of a secret move: its content, but not who made it."""
+    claim, need, promise = move.claim, move.need, move.commitment
+    return Move(
+        speaker="",
+        kind=move.kind,
+        option=move.option,
+        text=move.text,
+        candidates=move.candidates,
+        against=move.against,
+        choices=move.choices,
+        claim=claim and _anonymise_term(claim, fact=claim.fact, status=claim.status),
+        need=need and _anonymise_term(need, kind=need.kind, text=need.text),
+        commitment=promise and _anonymise_term(promise, need=promise.need, text=promise.text, status=promise.status),
+        version=move.version,
+        secret=move.secret,
+    )
+
+
+def _anonymise_term[T: Term](term: T, **content: object) -> T:
+    target = {"issue": term.issue, "candidate": term.candidate, "evidence_id": term.evidence_id}
+    return term.model_validate(target | content)

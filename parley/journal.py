@@ -116,6 +116,18 @@ class Episode(Draft[E], Generic[E]):
     recorded_at: AwareDatetime
     transaction_id: str
 
+    def with_event(self, event: JournalEvent) -> "Episode":
+        """Return a record with the same place in the journal, but another event."""
+        return Episode(
+            stream=self.stream,
+            key=self.key,
+            occurred_at=self.occurred_at,
+            event=event,
+            version=self.version,
+            recorded_at=self.recorded_at,
+            transaction_id=self.transaction_id,
+        )
+
     def narrow[Expected: JournalEvent](self, expected: type[Expected]) -> "Episode[Expected]":
         """Return this episode with the type of its event. Raises ValueError if it has another."""
         (narrowed,) = select([self], expected)

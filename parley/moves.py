@@ -80,17 +80,24 @@ def redact_fact(fact: Knowledge, candidate: Candidate) -> Knowledge | None:
     return Knowledge(subject=candidate.label, available=False, intervals=fact.intervals, recurrences=fact.recurrences)
 
 
-def describe_move(move: Move, proposal: Proposal, options: Iterable[Option], reason: str = "") -> str:
+def redact_promise(text: str) -> str:
+    """Return what may be said of a commitment whose entry may not be named: only a standard phrase."""
+    return text if text in HELP_PHRASES.values() else HELP_PHRASES["other"]
+
+
+def describe_move(
+    move: Move, proposal: Proposal, options: Iterable[Option], reason: str = "", *, is_named: bool = True
+) -> str:
     """Write the sentence that expresses a debate move, from its typed fields.
 
     Args:
         proposal: The room's question, which supplies the candidates' labels.
         options: The complete answers under debate, in which `move.option` is looked up.
         reason: A sentence that follows an objection or an acceptance.
+        is_named: The words of its claim or commitment may be used.
     """
     if term := move.term:
-        candidate = proposal.find_target(term)
-        text = _describe_term(move, escape_label(candidate.label) if candidate else "an option", proposal.timezone)
+        text = _describe_term(move, proposal.find_target(term), proposal.timezone, is_named=is_named)
     else:
         option = next((each for each in options if each.id == move.option), None)
         listed = (each for issue in proposal.issues for each in issue.candidates)
@@ -131,12 +138,17 @@ def _name_option(move: Move, option: Option | None, proposal: Proposal) -> str:
     return " · ".join(parts)
 
 
-def _describe_term(move: Move, label: str, timezone: str) -> str:
+def _describe_term(move: Move, candidate: Candidate | None, timezone: str, *, is_named: bool) -> str:
+    label = escape_label(candidate.label) if candidate else "an option"
     if move.commitment:
-        return f"If we choose {label}, I can {move.commitment.text.rstrip('.')}."
+        promise = move.commitment.text if is_named else redact_promise(move.commitment.text)
+        return f"If we choose {label}, I can {promise.rstrip('.')}."
     if move.need:
         condition = move.need.text.rstrip(".") or f"somebody can {HELP_PHRASES[move.need.kind]}"
         return f"{label} works for me only if {condition}."
-    if move.claim and move.claim.fact:
-        return f"{label}: {move.claim.fact.describe_details(timezone).rstrip('.')}."
+    fact = move.claim and move.claim.fact
+    if fact and not is_named:
+        fact = candidate and redact_fact(fact, candidate)
+    if fact:
+        return f"{label}: {fact.describe_details(timezone).rstrip('.')}."
     return f"I know something that affects {label}."

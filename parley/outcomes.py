@@ -18,7 +18,10 @@ different options. `all_vetoed`: no option is feasible. `failed`: the room stopp
 
 
 class Turnout(Value):
-    """How many of the `expected` people have `answered`, in person or through a twin that has an opinion."""
+    """How many of the `expected` people have `answered`, in person or through a twin that has an opinion.
+
+    Every reader sees all of it.
+    """
 
     answered: int
     expected: int
@@ -42,14 +45,16 @@ class PendingCheck(Value):
 
     `constraint`: the winner may violate a hard constraint of `person`. `import`: their files are still being read.
     `absent`: their twin did not answer. `unused`: a part of the question was not understood; it has no `person`.
-    Nor has a `constraint` of somebody whose ballot is secret.
     `context`: the project's context may rule out the winner; see `Verdict.context`.
     `claim`: a report about the winner is not settled. `commitment`: help that it needs has not been approved.
-    `unchecked`: their twin could not judge all of a plan. It has no `person` for a secret ballot either.
+    `unchecked`: their twin could not judge all of a plan.
     """
 
     kind: PendingReason
     person: PersonId | None = None
+
+
+QuestionKind = Literal["opinion", "unknown", "approval", "proposal", "claim", "commitment", "change"]
 
 
 class QuestionPart(Value):
@@ -76,7 +81,7 @@ class Question(Value):
 
     id: str
     person: PersonId
-    kind: Literal["opinion", "unknown", "approval", "proposal", "claim", "commitment", "change"]
+    kind: QuestionKind
     text: str
     answers: tuple[str, ...] = ()
     issue: str = ""
@@ -117,26 +122,3 @@ class Subgroup(Value):
     people: tuple[PersonId, ...]
     option: str
     label: str
-
-
-class TaskShare(Value):
-    """One person's part of a task split. `hours` is None unless the effort of all their tasks is known."""
-
-    person: str
-    name: str
-    tasks: tuple[str, ...]
-    hours: float | None = None
-
-
-class VerdictSummary(Value):
-    """What to show of a verdict first.
-
-    Attributes:
-        decision: One sentence with the result and how firm it is.
-        why: At most two sentences. What makes the verdict provisional comes first.
-        tasks: Who does what, if tasks were assigned.
-    """
-
-    decision: str
-    why: tuple[str, ...] = ()
-    tasks: tuple[TaskShare, ...] = ()

@@ -9,6 +9,10 @@ from parley.profile.conditions import HelpKind
 from parley.profile.facts import Knowledge
 from parley.records import Value
 
+ClaimStatus = Literal["supported", "confirmed", "unconfirmed", "disputed"]
+COUNTED_CLAIMS: tuple[ClaimStatus, ...] = ("supported", "confirmed")
+CommitmentStatus = Literal["pending", "approved", "delegated"]
+
 
 class Term(Value):
     """Something that one person's twin says about one candidate.
@@ -46,12 +50,12 @@ class Claim(Term):
     """
 
     fact: Knowledge | None = None
-    status: Literal["supported", "confirmed", "unconfirmed", "disputed"] = "unconfirmed"
+    status: ClaimStatus = "unconfirmed"
 
     @property
     def counts(self) -> bool:
         """Whether ballots take the claim into account."""
-        return self.status in ("supported", "confirmed")
+        return self.status in COUNTED_CLAIMS
 
 
 class Need(Term):
@@ -72,4 +76,4 @@ class Commitment(Term):
 
     need: str
     text: str = Field(default="", max_length=300)
-    status: Literal["pending", "approved", "delegated"] = "pending"
+    status: CommitmentStatus = "pending"

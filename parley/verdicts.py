@@ -9,7 +9,7 @@ from parley.context import ContextCheck
 from parley.fallback import Fallback
 from parley.identity import PersonId
 from parley.options import Option
-from parley.outcomes import Member, Outcome, PendingCheck, Question, Remedy, Subgroup, Turnout, VerdictSummary
+from parley.outcomes import Member, Outcome, PendingCheck, Question, Remedy, Subgroup, Turnout
 from parley.records import Value
 from parley.terms import Claim, Commitment
 
@@ -71,13 +71,11 @@ class VetoRule(Value):
     Attributes:
         limit: More vetoes than this rule an option out.
         overruled: The number of people who vetoed the winner.
-        is_rounded: `overruled` is rounded up to a multiple of ten or to `limit`, because some ballots are secret.
     """
 
     policy: VetoPolicy
     limit: int
     overruled: int = 0
-    is_rounded: bool = False
 
 
 class Certificate(Value):
@@ -87,10 +85,10 @@ class Certificate(Value):
 
     Attributes:
         contested: The voting rules select different winners.
-        margin: The lead over the runner-up, in votes, approvals or cost. None with secret ballots.
+        margin: The lead over the runner-up, in votes, approvals or cost.
         quorum: The number of ballots required.
         present: The number of ballots cast.
-        pareto: The winner is Pareto optimal. None without a winner, or with secret ballots.
+        pareto: The winner is Pareto optimal. None without a winner.
         dominated_by: An option that nobody scores lower than the winner and somebody scores higher.
         seed: The room's random seed.
         tied: The options in a random tie-break. Empty if there was none.
@@ -105,7 +103,7 @@ class Certificate(Value):
     rule: Rule
     winners: Winners
     contested: bool
-    margin: float | None
+    margin: float
     vetoes: tuple[VetoRecord, ...]
     absences: tuple[Absence, ...]
     quorum: int
@@ -128,16 +126,11 @@ class RoundResult(Value):
     """What one round of a room found, from all ballots.
 
     Attributes:
-        summary: The decision and why, in short. It is written for each reader, and never stored.
         turnout: Set if the room expects a number of people, or if fewer than half had an opinion on its winner.
         provisional: The winner may be impossible for somebody who has not confirmed it.
         pending: Why the verdict is provisional.
         members: The result for each item of a `subset` issue.
-        count: The round number, from 1.
-        changed: What differs from the previous round, and why.
         rejected: The number of discarded LLM results, by reason.
-        secret_ballots: The number of ballots hidden from the reader.
-        ruled_out: What those ballots veto.
         context: The project context that ruled out options, or bears on the winner.
         claims: What twins reported about the candidates.
         commitments: The help on which the winner depends.
@@ -148,7 +141,6 @@ class RoundResult(Value):
 
     outcome: Outcome
     winner: Option | None
-    summary: VerdictSummary | None = Field(default=None, exclude_if=lambda summary: summary is None)
     certificate: Certificate
     turnout: Turnout | None = None
     provisional: bool = False
@@ -158,17 +150,18 @@ class RoundResult(Value):
     members: tuple[Member, ...] = ()
     remedy: Remedy | None = None
     subgroups: tuple[Subgroup, ...] = ()
-    count: int = 1
-    changed: str = ""
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
-    secret_ballots: int = 0
-    ruled_out: tuple[str, ...] = ()
     context: tuple[ContextCheck, ...] = ()
     claims: tuple[Claim, ...] = ()
     commitments: tuple[Commitment, ...] = ()
     before_debate: str | None = None
     alternative: str | None = None
+
+    @property
+    def vetoed(self) -> set[str]:
+        """The labels of everything that a ballot vetoes."""
+        return {each.label for each in self.certificate.vetoes}
 
 
 class Verdict(RoundResult):

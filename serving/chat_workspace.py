@@ -61,12 +61,13 @@ class ChatWorkspace:
         outcome = " ".join([summary.decision, *summary.why]) if summary else "There is no result yet."
         if state.phase == "recount":
             outcome += " It is being counted again."
-        ballots = [each for each in state.ballots if each.person == person][-1:]
-        options = {state.labels[each.option]: each for ballot in ballots for each in ballot.stances}
+        record = view.history.rounds[state.count - 1]
+        ballot = record.sealed_ballots.get(person) if record.is_unsealed else None
+        options = {state.labels[each.option]: each for each in ballot.stances} if ballot else {}
         return OwnBallotReport(
             _cite_room(f"“{state.question}”\n{outcome}", view),
             _split_by_issue(options, view.history, person),
-            voted_in_person=any(each.own for each in ballots),
+            voted_in_person=ballot is not None and ballot.own,
         )
 
     async def list_waiting(self, person: str) -> Sequence[ToolResult]:

@@ -1,6 +1,6 @@
 """Generate parley/client/models.py and operations.py from the OpenAPI document (`make client`).
 
-Unlike a general-purpose generator, this reuses domain types such as `parley.ballots.Verdict` with their methods, and
+Unlike a general-purpose generator, this reuses domain types such as `parley.options.Option` with their methods, and
 declares each route once for both clients. Methods are named after the route functions.
 """
 
@@ -24,6 +24,7 @@ type Schema = dict[str, Any]
 _SCALARS = {"string": "str", "integer": "int", "number": "float", "boolean": "bool", "null": "None"}
 _FORMATS = {"date-time": "datetime", "date": "date", "binary": "File"}
 _JSON, _FORM, _EVENTS = "application/json", "multipart/form-data", "text/event-stream"
+_REUSED_MODULES = re.compile(r"parley\.(\w+|public\.(ballots|moves|verdicts))")
 _HEAD = '''# Generated from the OpenAPI document by `make client`: do not edit.
 """{title}"""
 from __future__ import annotations
@@ -177,14 +178,14 @@ class ClientGenerator:
 
 
 def _render_module(title: str, body: str) -> str:
-    shared = sorted(set(re.findall(r"\b(parley\.\w+)\.[A-Z]", body)))
+    shared = sorted(set(re.findall(r"\b(parley\.(?:public\.)?\w+)\.[A-Z]", body)))
     return _HEAD.format(title=title) + "".join(f"import {each}\n" for each in shared) + body
 
 
 def _find_domain_type(schema: Schema) -> type | None:
     """Return the model in the `parley` package that has this schema's name and fields, if any."""
     for name, module in sorted(sys.modules.items()):  # noqa: TID251  read only
-        found = vars(module).get(schema.get("title", "")) if re.fullmatch(r"parley\.\w+", name) else None
+        found = vars(module).get(schema.get("title", "")) if _REUSED_MODULES.fullmatch(name) else None
         if not (isinstance(found, type) and found.__module__ == name and issubclass(found, BaseModel)):
             continue
         if {*found.model_fields, *found.model_computed_fields} == set(schema.get("properties", ())):

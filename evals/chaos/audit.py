@@ -8,10 +8,10 @@ from itertools import count, takewhile
 from zipfile import ZipFile
 
 from evals.chaos.people import PEOPLE, PROJECT, AcceptedRequests
-from parley.ballots import SealedBallot
 from parley.client import Client
 from parley.events.imports import ChunkImported
 from parley.journal import Episode, select_events
+from parley.public.ballots import PublicBallot
 
 _PAGE_SIZE = 100
 
@@ -78,7 +78,7 @@ def _list_markers(api: Client, person: str) -> list[str]:
     return [word for passage in passages for word in re.findall(r"zq\d+x", passage.text)]
 
 
-def _read_own_ballots(api: Client, room: str, person: str) -> list[SealedBallot]:
+def _read_own_ballots(api: Client, room: str, person: str) -> list[PublicBallot]:
     """Even an open ballot is hidden from others if it rests on something sensitive."""
     return [each for each in api.get_room(room, person=person).ballots if each.person == person]
 

@@ -6,7 +6,7 @@ from statistics import pstdev
 from string import ascii_uppercase
 
 from parley.proposals import Proposal
-from parley.records import Value
+from parley.public.base import Public
 from parley.rooms.groups import Cluster, GroupTally
 
 MIN_SECRET_BALLOTS = 10
@@ -16,14 +16,14 @@ _MAX_LISTED = 5
 _MIN_DIVIDING_GAP = 30  # percentage points
 
 
-class MapPoint(Value):
+class MapPoint(Public):
     """A point on the opinion map, in steps of 0.1. The centre of the outermost group is 1 from the origin."""
 
     x: float
     y: float
 
 
-class OpinionGroup(Value):
+class OpinionGroup(Public):
     """People who vote alike. Its members and representatives are never listed.
 
     Attributes:
@@ -41,7 +41,7 @@ class OpinionGroup(Value):
     you: MapPoint | None
 
 
-class GroupSupport(Value):
+class GroupSupport(Public):
     """The percentages of a group's votes for and against, in steps of 10.
 
     10 stands for anything less too, and 90 for anything more, because unanimity would reveal every ballot.
@@ -51,7 +51,7 @@ class GroupSupport(Value):
     disagree: int
 
 
-class CandidateSupport(Value):
+class CandidateSupport(Public):
     """How the groups voted on one candidate. `support` is in the order of the map's `groups`."""
 
     issue: str
@@ -60,7 +60,7 @@ class CandidateSupport(Value):
     support: tuple[GroupSupport, ...]
 
 
-class OpinionMap(Value):
+class OpinionMap(Public):
     """The opinion groups of a large room.
 
     Attributes:

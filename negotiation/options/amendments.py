@@ -7,6 +7,7 @@ from negotiation.options.opinions import Opinions
 from parley.ballots import Move
 from parley.context_checks import keeps_context
 from parley.debate import DISLIKED_BELOW
+from parley.disclosure import anonymise_move
 from parley.moves import rules_out
 from parley.options import NO_OPINION, Candidate, Option
 from parley.proposals import MAX_SMALL_ROOM, Proposal
@@ -39,7 +40,7 @@ def add_terms(proposal: Proposal, changes: Sequence[Move]) -> Proposal:
     """Attach the claims that count and the commitments, and remove the candidates that are not available."""
     if not changes:
         return proposal
-    changes = [move.anonymise() if move.secret else move for move in changes]
+    changes = [anonymise_move(move) if move.secret else move for move in changes]
     claims = tuple(each for each in {x.claim.key: x.claim for x in changes if x.claim}.values() if each.counts)
     closed = {x.target for x in claims if (found := proposal.find_target(x)) and rules_out(x.fact, [found], proposal)}
     issues = (

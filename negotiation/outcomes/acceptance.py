@@ -49,7 +49,6 @@ def keep_accepted(history: RoomHistory, counted: Verdict, members: Collection[st
         alternative=format_result(config, counted),
         certificate=_count_overruled(history, accepted, counted.certificate),
         without_opinion=counted.without_opinion,
-        count=counted.count,
         fallbacks=counted.fallbacks,
         rejected=counted.rejected,
         context=counted.context,

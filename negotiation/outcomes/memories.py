@@ -20,8 +20,8 @@ def build_verdict_memories(history: RoomHistory, verdict: Verdict, members: Coll
     """
     config, earlier = history.get_config(history.current), history.completed_rounds
     proposal, changes = config.proposal, _list_changes(history, verdict)
-    stated = verdict.model_copy(update={"turnout": None}) if config.is_large else verdict  # it changes with each vote
-    text = f"We were asked: {quote_text(proposal.question)} {state_outcome(history.get_config(), stated)}"
+    outcome = state_outcome(history.get_config(), verdict, with_turnout=not config.is_large)
+    text = f"We were asked: {quote_text(proposal.question)} {outcome}"
     event = VerdictRemembered(project=proposal.project, room=proposal.room, text=text)
     item = f"verdict:{proposal.room}"
 

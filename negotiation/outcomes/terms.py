@@ -10,7 +10,6 @@ from parley.options import Option
 from parley.outcomes import PendingCheck, Question
 from parley.proposals import Proposal
 from parley.terms import Claim, Commitment
-from parley.verdicts import Verdict
 
 
 class SettledTerms(NamedTuple):
@@ -37,22 +36,25 @@ def _is_open_warning(claim: Claim, proposal: Proposal) -> bool:
     return not is_counted and claim.fact is not None and claim.fact.available is not True
 
 
-def ask_about_terms(verdict: Verdict, listed: Proposal, approvals: Approvals) -> Iterator[Question]:
+def ask_about_terms(
+    terms: SettledTerms, listed: Proposal, approvals: Approvals, *, changed_result: bool
+) -> Iterator[Question]:
     """Ask for approval of commitments, and about claims that are unsettled or may have changed the result.
 
     A question holds none of a claim's words, so that their author can still withdraw them.
 
     Args:
-        verdict: The verdict with its terms.
+        terms: The round's claims and commitments.
         listed: The proposal with every candidate that it has had.
         approvals: The answers so far.
+        changed_result: The debate changed the round's result.
     """
-    for promise in (each for each in verdict.commitments if each.status == "pending"):
+    for promise in (each for each in terms.commitments if each.status == "pending"):
         text = f"Will you {promise.text} if the group chooses {{}}? If you agree, the others will see your promise."
         yield from _ask(promise, [promise.person], text, listed)
-    for claim in verdict.claims:
+    for claim in terms.claims:
         is_closure = claim.fact is not None and claim.fact.available is False
-        is_decisive = is_closure and claim.status == "supported" and verdict.before_debate is not None
+        is_decisive = is_closure and claim.status == "supported" and changed_result
         if is_decisive or not claim.counts:
             others = [x for x in listed.participants if x != claim.person and approvals.find_answer(claim, x) is None]
             text = "Is it true that {} is not available?" if is_closure else "Is another twin's report on {} true?"

@@ -85,7 +85,7 @@ class AuditedParticipant:
         reservation = position.reservation
         if reservation is not None and not await self._load_evidence(reservation.evidence_id):
             reservation = None
-        return position.model_copy(update={"stances": stances, "reservation": reservation})
+        return position.replace(stances=stances, reservation=reservation)
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Return the twin's ballot with unsupported vetoes struck.
@@ -98,7 +98,7 @@ class AuditedParticipant:
         parts = {option.id: option.choices for option in options}
         stances = [await self._audit_stance(each, parts.get(each.option, ()), proposal) for each in ballot.stances]
         members = await self._audit_issues(ballot.members, proposal)
-        return ballot.model_copy(update={"stances": tuple(stances), "members": members})
+        return ballot.replace(stances=tuple(stances), members=members)
 
     async def speak(self, turn: Turn) -> Speech:
         """Return the twin's moves without the claims, needs and commitments that its journal does not support."""
@@ -109,7 +109,7 @@ class AuditedParticipant:
                 moves.append(await self._audit_move(move, turn.proposal, [*turn.moves, *moves]))
             except MoveRejected as error:
                 rejected[error.reason] += 1
-        return speech.model_copy(update={"moves": tuple(moves), "rejected": dict(rejected)})
+        return speech.replace(moves=tuple(moves), rejected=dict(rejected))
 
     async def _audit_move(self, move: Move, proposal: Proposal, earlier: Sequence[Move]) -> Move:
         if (term := move.term) is None:
@@ -118,9 +118,9 @@ class AuditedParticipant:
         if found is None or not isinstance(entry := found.entry, Statement) or (move.need and not entry.value.is_hard):
             raise MoveRejected("move_without_evidence")
         if isinstance(term, Claim):
-            return move.model_copy(update={"claim": _audit_claim(term, entry, found.known_since, proposal)})
+            return move.replace(claim=_audit_claim(term, entry, found.known_since, proposal))
         if isinstance(term, Commitment):
-            return move.model_copy(update={"commitment": _audit_commitment(term, entry, earlier)})
+            return move.replace(commitment=_audit_commitment(term, entry, earlier))
         return move
 
     async def _audit_issues(self, issues: Sequence[IssueStance], proposal: Proposal) -> tuple[IssueStance, ...]:
@@ -149,10 +149,10 @@ class AuditedParticipant:
         holds = evidence is not None and await self._may_conflict(veto.evidence_id, evidence, against, proposal)
         booked = evidence is not None and isinstance(evidence.entry, Booking)
         late = holds and not booked and evidence is not None and evidence.known_since > proposal.asked_at
-        veto = veto.model_copy(update={"late": late, "booked": booked})
+        veto = veto.replace(late=late, booked=booked)
         if holds and not (late and self._terms.late_vetoes == "strike"):
-            return stance.model_copy(update={"veto": veto})
-        return stance.model_copy(update={"veto": None, "struck": veto}).add_unknown_constraints(
+            return stance.replace(veto=veto)
+        return stance.replace(veto=None, struck=veto).add_unknown_constraints(
             filter(is_evidence_id, [veto.evidence_id])
         )
 
@@ -200,7 +200,7 @@ def _audit_claim(claim: Claim, entry: Statement, known_since: datetime, proposal
     if not entry.holds_during(candidate.start or proposal.asked_at, candidate.end or _END_OF_TIME):
         raise MoveRejected("move_without_evidence")
     is_supported = known_since <= proposal.asked_at and names_candidate(fact.subject, candidate)
-    return claim.model_copy(update={"status": "supported" if is_supported else "unconfirmed"})
+    return claim.replace(status="supported" if is_supported else "unconfirmed")
 
 
 def _audit_commitment(commitment: Commitment, entry: Statement, earlier: Sequence[Move]) -> Commitment:
@@ -208,7 +208,7 @@ def _audit_commitment(commitment: Commitment, entry: Statement, earlier: Sequenc
     made = sum(move.commitment is not None and move.commitment.key == commitment.key for move in earlier)
     if offer and offer.capacity and made >= offer.capacity:
         raise MoveRejected("move_without_mandate")
-    return commitment if offer and offer.delegated else commitment.model_copy(update={"status": "pending"})
+    return commitment if offer and offer.delegated else commitment.replace(status="pending")
 
 
 def _is_about(fingerprint: str, choice: Choice, proposal: Proposal) -> bool:

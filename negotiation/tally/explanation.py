@@ -8,11 +8,13 @@ from negotiation.options.opinions import Opinions
 from negotiation.tally.inputs import TallyInput
 from negotiation.vetoes import describe_veto_rule
 from negotiation.voting.registry import describe_win
-from parley.ballots import SealedBallot
+from parley.ballots import Move, SealedBallot
 from parley.context import describe_checks
 from parley.options import NO_OPINION, Option
 from parley.outcomes import Outcome, PendingReason, Subgroup
 from parley.proposals import format_option
+from parley.public.moves import PublicMove
+from parley.public.verdicts import PublicResult, PublicSubgroup, PublicVetoRecord
 from parley.rooms.config import RoomConfig
 from parley.verdicts import RoundResult, VetoRecord
 
@@ -43,40 +45,43 @@ PENDING_SENTENCES: dict[PendingReason, str] = {
 }
 
 
-def format_result(config: RoomConfig, verdict: RoundResult) -> str:
+def format_result(config: RoomConfig, verdict: RoundResult | PublicResult) -> str:
     """Return the label of the winner, those of the subgroups with their people, or ""."""
     if verdict.winner:
         return format_option(verdict.winner, config.proposal.issues)
     return format_subgroups(config, verdict.subgroups)
 
 
-def format_subgroups(config: RoomConfig, subgroups: Sequence[Subgroup]) -> str:
+def format_subgroups(config: RoomConfig, subgroups: Sequence[Subgroup | PublicSubgroup]) -> str:
     """Return a phrase such as "pizza for Ana and Ben; sushi for Cy"."""
     return "; ".join(f"{each.label} for {config.format_names(each.people)}" for each in subgroups)
 
 
-def describe_alternative(config: RoomConfig, verdict: RoundResult) -> str:
+def describe_alternative(config: RoomConfig, verdict: RoundResult | PublicResult) -> str:
     """Say that an accepted decision stands against the latest count."""
     result, needed = verdict.alternative or "no result", "most" if config.is_large else "all"
     return f"A recount gives {result}, but an accepted decision changes only if {needed} required people agree."
 
 
-def state_outcome(config: RoomConfig, verdict: RoundResult, *, with_tasks: bool = True) -> str:
+def state_outcome(
+    config: RoomConfig, verdict: RoundResult | PublicResult, *, with_tasks: bool = True, with_turnout: bool = True
+) -> str:
     """Return one sentence with the result and how firm it is. Every member of the project may read it.
 
-    Without `with_tasks`, several tasks are only counted, for a reader who gets them as a table.
+    Without `with_tasks`, several tasks are only counted, for a reader who gets them as a table. Without
+    `with_turnout`, the sentence does not change with each vote.
     """
     result = format_result(config, verdict)
     if verdict.winner and not with_tasks and len(tasks := {task.name for task in config.proposal.tasks}) > 1:
         others = (each.label for each in verdict.winner.choices if each.issue not in tasks)
         result = " · ".join([*others, f"a split of {len(tasks)} tasks"])
     headline = "Provisional" if verdict.provisional else HEADLINES[verdict.outcome]
-    if verdict.turnout and verdict.turnout.is_low and not verdict.provisional:
+    if with_turnout and verdict.turnout and verdict.turnout.is_low and not verdict.provisional:
         headline = verdict.turnout.describe() + ("; leading so far" if result else "")
     return f"{headline}: {result}." if result else f"{headline}."
 
 
-def explain_published(inputs: TallyInput, verdict: RoundResult) -> str:
+def explain_published(inputs: TallyInput, verdict: PublicResult) -> str:
     """Explain a verdict to a reader who cannot see every ballot. `inputs` must hold only the visible ones."""
     sentences = [state_outcome(inputs.config, verdict), *describe_pending(inputs.config, verdict)]
     if verdict.alternative is not None:
@@ -103,7 +108,7 @@ def explain_published(inputs: TallyInput, verdict: RoundResult) -> str:
     return " ".join(sentences)
 
 
-def describe_pending(config: RoomConfig, verdict: RoundResult) -> list[str]:
+def describe_pending(config: RoomConfig, verdict: RoundResult | PublicResult) -> list[str]:
     """Return a sentence for each reason that makes the verdict provisional."""
     sentences = [
         sentence.format(config.format_names(people))
@@ -205,14 +210,14 @@ def _describe_method(inputs: TallyInput, verdict: RoundResult) -> str:
         return "It was the only option without a veto." if vetoed else "It was the only option."
     if inputs.config.mode != "bargain" or len(inputs.ballots) != 2:
         return describe_win(inputs.config.rule)
-    return describe_bargain(inputs, verdict)
+    return describe_bargain(inputs, inputs.moves, verdict.winner)
 
 
-def describe_bargain(inputs: TallyInput, verdict: RoundResult) -> str:
+def describe_bargain(inputs: TallyInput, moves: Sequence[Move | PublicMove], winner: Option | None) -> str:
     """Say how the alternating offers of two people ended."""
-    offers = _pluralise(sum(move.kind == "offer" for move in inputs.moves), "offer")
-    for move in inputs.moves:
-        if move.kind == "accept" and verdict.winner and move.option == verdict.winner.id:
+    offers = _pluralise(sum(move.kind == "offer" for move in moves), "offer")
+    for move in moves:
+        if move.kind == "accept" and winner and move.option == winner.id:
             return f"{inputs.get_name(move.speaker)} accepted it after {offers}."
     return "No offer was accepted, so it is the midpoint between the two ballots."
 
@@ -304,10 +309,10 @@ def _explain_no_quorum(inputs: TallyInput, verdict: RoundResult) -> list[str]:
     ]
 
 
-def _describe_vetoes(inputs: TallyInput, verdict: RoundResult) -> list[str]:
+def _describe_vetoes(inputs: TallyInput, verdict: RoundResult | PublicResult) -> list[str]:
     """Who rules out what, and why: a sentence a person and reason, about candidates rather than whole options."""
     if inputs.config.is_large:
-        labels = {*verdict.ruled_out, *(each.label for each in verdict.certificate.vetoes)}
+        labels = verdict.vetoed
         return [f"Ruled out by vetoes: {_join_labels({label: label for label in labels})}."] if labels else []
     grouped: defaultdict[str, defaultdict[str, dict[str, str]]] = defaultdict(lambda: defaultdict(dict))
     opinions = Opinions(inputs.proposal, inputs.positions)
@@ -319,7 +324,9 @@ def _describe_vetoes(inputs: TallyInput, verdict: RoundResult) -> list[str]:
     ]
 
 
-def _list_vetoed_parts(inputs: TallyInput, opinions: Opinions, record: VetoRecord) -> list[tuple[str, str, str]]:
+def _list_vetoed_parts(
+    inputs: TallyInput, opinions: Opinions, record: VetoRecord | PublicVetoRecord
+) -> list[tuple[str, str, str]]:
     """(id, label, reason) of the candidates that make the person veto the option; of the option if none does alone."""
     option = next((each for each in inputs.options if each.id == record.option), None)
     named = [

@@ -20,10 +20,13 @@ from parley.context import ContextStatus, describe_checks
 from parley.debate import MEDIATOR
 from parley.disclosure import OWN_VOTE_REASON
 from parley.options import NO_OPINION, Choice, Option, make_option
-from parley.outcomes import Outcome, TaskShare, VerdictSummary
+from parley.outcomes import Outcome
+from parley.profile.facts import Knowledge
 from parley.proposals import format_option
+from parley.public.moves import PublicMove
+from parley.public.verdicts import PublicResult, TaskShare, VerdictSummary
+from parley.terms import COUNTED_CLAIMS
 from parley.text.quotation import quote_text
-from parley.verdicts import Verdict
 
 _MAX_SENTENCES = 2
 _MAX_LISTED = 3
@@ -37,10 +40,10 @@ _NEXT_STEPS: dict[Outcome, str] = {
 }
 
 
-def summarise_verdict(inputs: TallyInput, verdict: Verdict) -> VerdictSummary:
-    """Summarise a verdict for one reader. Both arguments must hold only what that reader may see."""
+def summarise_verdict(inputs: TallyInput, verdict: PublicResult, moves: Sequence[PublicMove]) -> VerdictSummary:
+    """Summarise a verdict for one reader. The arguments must hold only what that reader may see."""
     winner, vetoes = verdict.winner, verdict.certificate.veto_rule
-    reasons = _explain_winner(inputs, verdict, winner) if winner else _explain_no_winner(inputs, verdict)
+    reasons = _explain_winner(inputs, verdict, winner, moves) if winner else _explain_no_winner(inputs, verdict)
     if verdict.alternative is not None:
         reasons = [describe_alternative(inputs.config, verdict)]
     sentences = filter(
@@ -60,17 +63,19 @@ def summarise_verdict(inputs: TallyInput, verdict: Verdict) -> VerdictSummary:
     )
 
 
-def _explain_winner(inputs: TallyInput, verdict: Verdict, winner: Option) -> Iterator[str]:
+def _explain_winner(
+    inputs: TallyInput, verdict: PublicResult, winner: Option, moves: Sequence[PublicMove]
+) -> Iterator[str]:
     """Yield sentences, the most informative first. One that does not apply is empty."""
-    if inputs.proposal.plan and "yes" in {*verdict.ruled_out, *(each.label for each in verdict.certificate.vetoes)}:
+    if inputs.proposal.plan and "yes" in verdict.vetoed:
         yield "The plan is not possible for everybody as it stands."
         return
     if verdict.before_debate is not None:
         yield _describe_claim(inputs, verdict, winner)
     yield _describe_commitments(inputs, verdict)
     if verdict.before_debate is not None:
-        yield _describe_origin(inputs, winner)
-    yield _describe_vote(inputs, verdict, winner)
+        yield _describe_origin(inputs, winner, moves)
+    yield _describe_vote(inputs, verdict, winner, moves)
     yield _cite_context(verdict, "not_applied")
     yield _describe_support(inputs, winner)
     yield _describe_ruled_out(inputs, verdict)
@@ -79,7 +84,7 @@ def _explain_winner(inputs: TallyInput, verdict: Verdict, winner: Option) -> Ite
         yield "A twin that has a private idea asks its person, in this room, before proposing it."
 
 
-def _explain_no_winner(inputs: TallyInput, verdict: Verdict) -> Iterator[str]:
+def _explain_no_winner(inputs: TallyInput, verdict: PublicResult) -> Iterator[str]:
     if verdict.outcome == "all_vetoed" and not inputs.options and inputs.proposal.tasks:
         yield "The tasks do not fit into what people can take on."
     elif verdict.outcome in ("all_vetoed", "no_candidates"):
@@ -91,27 +96,31 @@ def _explain_no_winner(inputs: TallyInput, verdict: Verdict) -> Iterator[str]:
     yield verdict.remedy.text if verdict.remedy else _NEXT_STEPS.get(verdict.outcome, "")
 
 
-def _cite_context(verdict: Verdict, status: ContextStatus) -> str:
+def _cite_context(verdict: PublicResult, status: ContextStatus) -> str:
     return next(iter(describe_checks(each for each in verdict.context if each.status == status)), "")
 
 
-def _describe_claim(inputs: TallyInput, verdict: Verdict, winner: Option | None) -> str:
+def _describe_claim(inputs: TallyInput, verdict: PublicResult, winner: Option | None) -> str:
     """Attribute one claim that counted, preferably about what led before the debate, or else about the winner."""
-    claims = [(each, each.fact) for each in verdict.claims if each.counts and each.fact]
+    claims = [(each, each.fact) for each in verdict.claims if each.status in COUNTED_CLAIMS and each.fact]
     if not claims:
         return ""
     before, won = (verdict.before_debate or "").casefold(), winner.parts if winner else ()
     claim, fact = max(
         claims,
-        key=lambda pair: (pair[1].subject.casefold() in before, pair[0].target in won, pair[1].available is False),
+        key=lambda pair: (
+            pair[1].subject.casefold() in before,
+            (pair[0].issue, pair[0].candidate) in won,
+            pair[1].available is False,
+        ),
     )
-    report = quote_text(fact.describe_details(inputs.proposal.timezone).rstrip("."))
+    report = quote_text(Knowledge(**dict(fact)).describe_details(inputs.proposal.timezone).rstrip("."))
     return f"{_name(inputs, claim.person)} reported on {fact.subject}: {report}."
 
 
-def _describe_origin(inputs: TallyInput, winner: Option) -> str:
+def _describe_origin(inputs: TallyInput, winner: Option, moves: Sequence[PublicMove]) -> str:
     """Say who first put the winner, or a part of it, forward in the debate."""
-    for move in inputs.moves:
+    for move in moves:
         if move.choices and (proposed := make_option(move.choices)).parts <= winner.parts:
             what = "this option" if proposed.id == winner.id else format_option(proposed, inputs.proposal.issues)
             who = "The mediator" if move.speaker == MEDIATOR else f"{_name(inputs, move.speaker)}'s twin"
@@ -119,7 +128,7 @@ def _describe_origin(inputs: TallyInput, winner: Option) -> str:
     return ""
 
 
-def _describe_commitments(inputs: TallyInput, verdict: Verdict) -> str:
+def _describe_commitments(inputs: TallyInput, verdict: PublicResult) -> str:
     given = (each for each in verdict.commitments if each.status != "pending")
     promises = dict.fromkeys(f"{_name(inputs, each.person)} will {each.text.rstrip('.')}" for each in given)
     return f"{_join([*promises])}, which makes this possible." if promises else ""
@@ -129,7 +138,7 @@ def _name(inputs: TallyInput, person: str) -> str:
     return inputs.get_name(person) if person else "Somebody"
 
 
-def _describe_vote(inputs: TallyInput, verdict: Verdict, winner: Option) -> str:
+def _describe_vote(inputs: TallyInput, verdict: PublicResult, winner: Option, moves: Sequence[PublicMove]) -> str:
     if verdict.certificate.turn_taking:
         return TURN_TAKING
     if verdict.outcome == "tied":
@@ -138,12 +147,12 @@ def _describe_vote(inputs: TallyInput, verdict: Verdict, winner: Option) -> str:
         return "The plan needs changes."
     if inputs.proposal.counting_note:
         return inputs.proposal.counting_note
-    ruled_out = {*verdict.ruled_out, *(each.label for each in verdict.certificate.vetoes)}
+    ruled_out = verdict.vetoed
     if all(id == winner.id or label in ruled_out for id, label in inputs.labels.items()):
         is_unopposed = ruled_out and not inputs.config.veto_limit
         return "It is the only option that nobody ruled out." if is_unopposed else "It was the only option left."
     if inputs.config.mode == "bargain":
-        return describe_bargain(inputs, verdict) if inputs.moves else "It is the result of the twins' bargaining."
+        return describe_bargain(inputs, moves, winner) if moves else "It is the result of the twins' bargaining."
     if inputs.config.rule == "least_cost":
         return "It disturbs people's calendars the least."
     if verdict.secret_ballots or inputs.config.is_large:
@@ -181,11 +190,11 @@ def _describe_support(inputs: TallyInput, winner: Option) -> str:
     return f"{_join(clauses)}." if clauses else ""
 
 
-def _describe_ruled_out(inputs: TallyInput, verdict: Verdict) -> str:
+def _describe_ruled_out(inputs: TallyInput, verdict: PublicResult) -> str:
     """Whole plans are too long for a summary, so vetoes are listed only for a single choice."""
     if labels := [each.label for each in inputs.config.proposal.list_over_budget()]:
         return f"Over budget: {_join(labels)}."
-    labels = sorted({*verdict.ruled_out, *(each.label for each in verdict.certificate.vetoes)})
+    labels = sorted(verdict.vetoed)
     is_single = len(inputs.proposal.issues) == 1 and not inputs.proposal.tasks
     return f"Not possible for somebody: {_join(labels)}." if labels and is_single else ""
 

@@ -10,16 +10,17 @@ from pydantic import Field
 
 import parley.answers
 import parley.attributes
-import parley.ballots
 import parley.context
 import parley.cost
 import parley.disclosure
 import parley.fallback
 import parley.options
 import parley.outcomes
+import parley.public.ballots
+import parley.public.moves
+import parley.public.verdicts
 import parley.records
 import parley.schedule
-import parley.verdicts
 from parley.client.calls import Model
 
 
@@ -876,7 +877,7 @@ class MoveOut(Model):
 
     count: int
     at: datetime
-    move: parley.ballots.Move
+    move: parley.public.moves.PublicMove
     led_to: int | None
 
 
@@ -997,20 +998,6 @@ class OptionRequest(Model):
     """Takes precedence over the label and the facts."""
 
 
-class OptionTotal(Model):
-    """All ballots on one option.
-
-    Attributes:     option: The option's ID.     ruled_out: Vetoes block it.     mean_score: From 0 to 5, in
-    multiples of `step` from 2.5. None if it is ruled out or too few ballots are secret.     step: The precision
-    of `mean_score`; 0 if it is exact.
-    """
-
-    option: str
-    ruled_out: bool
-    mean_score: float | None = None
-    step: float = 0
-
-
 class OwnBallot(Model):
     """One person's ballot. Nobody else can read it."""
 
@@ -1124,7 +1111,7 @@ class PlanReview(Model):
     title: str
     status: Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"] = "in_review"
     responses: list[TwinResponse] = Field(default_factory=list)
-    blocked: list[PublishedObjection] = Field(default_factory=list)
+    blocked: list[PublicObjection] = Field(default_factory=list)
     """The items that stop the plan for people with secret ballots."""
     explanation: str = ""
     """The room's verdict, which cites the project's context."""
@@ -1361,16 +1348,81 @@ class ProposalStatus(Model):
     winner: str | None
 
 
-class PublishedObjection(Model):
+class PublicConfig(Model):
+    """The terms with which a room was opened, and what the server added to them."""
+
+    proposal: PublicProposal
+    title: str
+    names: dict[str, str]
+    opened_by: str | None
+    open_to_members: bool
+    mode: Literal["poll", "deliberate", "schedule", "assign", "bargain"]
+    rule: str
+    seed: int
+    quorum: int
+    has_fixed_quorum: bool
+    expected: int | None
+    electorate: list[str]
+    optional: list[str]
+    vetoes: Literal["any", "share", "fewest"] | None
+    veto_share: float | None
+    late_vetoes: str
+    may_split: bool
+    disclosure: Literal["reasons", "scores", "totals"]
+    autonomy: Literal["advise", "ask_first", "decide"] | dict[str, Literal["advise", "ask_first", "decide"]]
+    on_unknown: str
+    confirm: bool
+    wait_s: float
+    answer_s: float
+    deadline_s: float
+    speeches: int
+    debate_tokens: int
+    model: str | None
+    read_by: Literal["planner", "rules", "model"]
+    unused: list[str]
+    fallbacks: list[parley.fallback.Fallback]
+    rejected: dict[str, int]
+    redacted_from: str | None
+
+
+class PublicObjection(Model):
     """What speaks against one item. `reason` and `change` are empty unless the person lets their twin name them."""
 
     item: str
     """The item's ID."""
     label: str
     kind: Literal["violated", "unknown", "unavailable", "dislike"]
-    reason: str = ""
-    change: str = ""
+    reason: str
+    change: str
     """The smallest change that removes this objection."""
+
+
+class PublicProposal(Model):
+    """The question as it was asked. `names` and the opener's limits on `hours` are by person ID."""
+
+    id: str
+    room: str
+    project: str
+    question: str
+    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
+    participants: list[str]
+    optional: list[str]
+    asked_at: datetime
+    timezone: str
+    context: list[str]
+    project_context: parley.context.ProjectContext
+    names: dict[str, str]
+    hours: dict[str, float]
+    bargaining: bool
+    rules: parley.attributes.RoomRules
+
+
+class PublicWaiting(Model):
+    """What a room is waiting for: the planner's confirmation, or the votes or answers of `people`."""
+
+    what: Literal["understanding", "votes", "answers"]
+    people: list[str]
+    until: datetime
 
 
 class RatingOut(Model):
@@ -1491,22 +1543,22 @@ class RoomState(Model):
     voted: list[str] = Field(default_factory=list)
     """Who has voted in person."""
     issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
-    config: dict[str, Any]
+    config: PublicConfig
     config_hash: str
     options: list[parley.options.Option]
-    ballots: list[parley.ballots.SealedBallot]
+    ballots: list[parley.public.ballots.PublicBallot]
     """Your own ballot and the open ones, once all are cast."""
     ballots_cast: int = 0
     """The number of ballots so far, including secret ones."""
-    totals: list[OptionTotal] = Field(default_factory=list)
+    totals: list[parley.public.ballots.OptionTotal] = Field(default_factory=list)
     """Totals over all ballots, including secret ones."""
     opinion_map: OpinionMap | None = None
     """The opinion groups of more than 24 voters."""
-    absences: list[parley.ballots.Absence]
-    versions: list[parley.ballots.ProposalVersion] = Field(default_factory=list)
+    absences: list[parley.public.ballots.PublicAbsence]
+    versions: list[parley.public.moves.PublicVersion] = Field(default_factory=list)
     """How the debate changed the proposal, oldest first"""
-    talk: list[parley.ballots.Move]
-    verdict: parley.verdicts.Verdict | None
+    talk: list[parley.public.moves.PublicMove]
+    verdict: parley.public.verdicts.PublicVerdict | None
     winner: str | None
     """The winning option's label, or null if there is none."""
     labels: dict[str, str]
@@ -1516,7 +1568,7 @@ class RoomState(Model):
     understanding: Understanding
     count: int
     """The number of the round shown, which is that of the latest verdict."""
-    waiting: Waiting | None
+    waiting: PublicWaiting | None
     history: list[RoundSummary]
     actions: list[ActionOut]
     """What was done about the decision, oldest first."""
@@ -1785,8 +1837,8 @@ class TwinResponse(Model):
 
     person: str
     response: Literal["accept", "accept_if", "reject", "unknown", "secret"]
-    objections: list[PublishedObjection] = Field(default_factory=list)
-    asked: bool = False
+    objections: list[PublicObjection]
+    asked: bool
     """The person has a question to answer."""
 
 
@@ -1849,14 +1901,6 @@ class VoteOut(Model):
     scores: dict[str, float]
     valid_from: datetime
     invalid_at: datetime | None
-
-
-class Waiting(Model):
-    """What a room is waiting for: the planner's confirmation, or the votes or answers of `people`."""
-
-    what: Literal["understanding", "votes", "answers"]
-    people: list[str]
-    until: datetime
 
 
 class Webhook(Model):

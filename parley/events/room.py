@@ -178,9 +178,10 @@ class RoundFailed(Event):
 
 
 class VerdictReached(Event):
-    """The round's result takes effect."""
+    """The result of round `count` takes effect."""
 
     kind: Literal["verdict"] = "verdict"
+    count: int = 1
     verdict: Verdict
 
 

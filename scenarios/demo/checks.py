@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence, Sized
 
-from parley.ballots import SealedBallot
+from parley.public.ballots import PublicBallot
 from scenarios.demo.run_record import DemoCheck, GraphVote, RunRecord
 from scenarios.demo.story import Expectation, Story
 
@@ -88,14 +88,14 @@ def _check_participation(record: RunRecord) -> DemoCheck:
     return DemoCheck(promise="everyone voted or is recorded as absent", kept=not missing, seen=details)
 
 
-def _check_graph_votes(description: str, votes: Sequence[GraphVote], ballots: Mapping[str, SealedBallot]) -> DemoCheck:
+def _check_graph_votes(description: str, votes: Sequence[GraphVote], ballots: Mapping[str, PublicBallot]) -> DemoCheck:
     difference = compare_votes(votes, ballots)
     return DemoCheck(
         promise=description, kept=not difference, seen="; ".join(difference) or _format_count(votes, "vote")
     )
 
 
-def compare_votes(votes: Sequence[GraphVote], ballots: Mapping[str, SealedBallot]) -> list[str]:
+def compare_votes(votes: Sequence[GraphVote], ballots: Mapping[str, PublicBallot]) -> list[str]:
     """Describe each difference between the graph's votes and the journal's ballots (by person)."""
     problems: list[str] = []
     by_person = {vote.person: vote for vote in votes}

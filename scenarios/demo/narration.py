@@ -10,8 +10,8 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, SpinnerColumn
 from rich.table import Column, Table
 from rich.text import Text
 
-from parley.ballots import Move, ProposalVersion
-from parley.outcomes import TaskShare
+from parley.public.moves import PublicMove, PublicVersion
+from parley.public.verdicts import TaskShare
 from scenarios.demo.run_record import DemoCheck, Interview, RunRecord, name_action, name_speaker
 from scenarios.demo.story import Story
 
@@ -77,7 +77,7 @@ class Narrator:
         if reply.missing_sources:
             self.print_line(f"  unavailable sources: {', '.join(reply.missing_sources)}", "red")
 
-    def print_move(self, move: Move) -> None:
+    def print_move(self, move: PublicMove) -> None:
         """Print a debate move."""
         name = name_speaker(move, {person.id: person.name for person in self._story.people})
         speaker = _plain(name, f"bold {self._colours.get(move.speaker, '')}")
@@ -85,7 +85,7 @@ class Narrator:
         row.add_row(Text.assemble(speaker, (f" {name_action(move)}", "dim")), _plain(move.text))
         self._console.print(row)
 
-    def print_version(self, version: ProposalVersion) -> None:
+    def print_version(self, version: PublicVersion) -> None:
         """Announce the ballot on a new version of the proposal."""
         self.print_line(f"The proposal has changed: sealed ballot {version.number}.", "dim")
 

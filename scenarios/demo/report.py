@@ -8,10 +8,10 @@ from zoneinfo import ZoneInfo
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template
 
-from parley.ballots import SealedBallot, SealedStance
 from parley.options import Option
+from parley.public.ballots import PublicBallot, PublicStance
+from parley.public.verdicts import PublicVetoRecord
 from parley.records import Value
-from parley.verdicts import VetoRecord
 from scenarios.demo.run_record import GraphVote, RunRecord, name_action, name_speaker
 
 MAX_SCORE = 5.0
@@ -146,11 +146,11 @@ def _build_row(record: RunRecord, option: Option, winner: str | None) -> OptionR
     )
 
 
-def _find_stance(ballots: dict[str, SealedBallot], person: str, option: str) -> SealedStance | None:
+def _find_stance(ballots: dict[str, PublicBallot], person: str, option: str) -> PublicStance | None:
     return ballots[person].find_stance(option) if person in ballots else None
 
 
-def _build_cell(seat: Avatar, sealed: SealedStance | None, final: SealedStance | None) -> ScoreCell:
+def _build_cell(seat: Avatar, sealed: PublicStance | None, final: PublicStance | None) -> ScoreCell:
     return ScoreCell(
         seat=seat,
         sealed=sealed.score if sealed else None,
@@ -164,7 +164,7 @@ def _build_cell(seat: Avatar, sealed: SealedStance | None, final: SealedStance |
 def group_vetoes(record: RunRecord) -> list[VetoGroup]:
     """Group the certificate's vetoes by person and reason."""
     verdict = record.room.verdict
-    grouped: dict[tuple[str, str], list[VetoRecord]] = {}
+    grouped: dict[tuple[str, str], list[PublicVetoRecord]] = {}
     for veto in verdict.certificate.vetoes if verdict else ():
         grouped.setdefault((veto.person, veto.veto.reason), []).append(veto)
     return [

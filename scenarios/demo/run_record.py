@@ -1,15 +1,17 @@
 """The record of a demo run, which is saved as run.json and rendered as the report."""
 
 from collections.abc import Mapping
-from typing import Any, Self
+from typing import Self
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from parley.ballots import Move, ProposalVersion, SealedBallot
 from parley.debate import MEDIATOR
 from parley.options import Option
+from parley.public.ballots import PublicBallot
+from parley.public.moves import PublicMove, PublicVersion
+from parley.public.rooms import PublicConfig
+from parley.public.verdicts import PublicVerdict
 from parley.records import Value
-from parley.verdicts import Verdict
 from serving.schemas.rooms import RoomStep
 
 
@@ -60,17 +62,17 @@ class RecordedRoom(ResponseSubset):
     proposal_id: str
     phase: str
     question: str
-    config: dict[str, Any] = Field(default_factory=dict)
+    config: PublicConfig | None = None
     options: tuple[Option, ...] = ()
-    ballots: tuple[SealedBallot, ...] = ()
-    talk: tuple[Move, ...] = ()
-    versions: tuple[ProposalVersion, ...] = ()
-    verdict: Verdict | None = None
+    ballots: tuple[PublicBallot, ...] = ()
+    talk: tuple[PublicMove, ...] = ()
+    versions: tuple[PublicVersion, ...] = ()
+    verdict: PublicVerdict | None = None
     winner: str | None = None
     timeline: list[RoomStep] = Field(default_factory=list)
 
     @property
-    def final_ballots(self) -> dict[str, SealedBallot]:
+    def final_ballots(self) -> dict[str, PublicBallot]:
         """Each person's latest ballot."""
         return {ballot.person: ballot for ballot in self.ballots}
 
@@ -145,7 +147,7 @@ class RunRecord(Value):
     interviews: tuple[Interview, ...] = ()
     room: RecordedRoom
     poll: RecordedRoom | None = None
-    first_ballots: dict[str, SealedBallot]
+    first_ballots: dict[str, PublicBallot]
     sealed: VoteSnapshot
     now: VoteSnapshot
     checks: tuple[DemoCheck, ...] = ()
@@ -156,11 +158,11 @@ class RunRecord(Value):
         return self.people.get(person, person)
 
 
-def name_speaker(move: Move, names: Mapping[str, str]) -> str:
+def name_speaker(move: PublicMove, names: Mapping[str, str]) -> str:
     """Return who made a move, given the display names by person ID."""
     return "Mediator" if move.speaker == MEDIATOR else names.get(move.speaker, "Somebody")
 
 
-def name_action(move: Move) -> str:
+def name_action(move: PublicMove) -> str:
     """Return the verb that follows the speaker's name."""
     return "reports" if move.kind == "inform" else f"{move.kind}s"

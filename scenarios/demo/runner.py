@@ -9,9 +9,9 @@ from pydantic import ValidationError
 from rich.console import Console
 from rich.text import Text
 
-from parley.ballots import Move, ProposalVersion
 from parley.client import Client, ClientError, Timeouts
 from parley.client.sse import ServerEvent
+from parley.public.moves import PublicMove, PublicVersion
 from scenarios.consent import opt_in
 from scenarios.demo.checks import compare_votes, run_checks
 from scenarios.demo.narration import Narrator, strip_control_characters
@@ -206,9 +206,9 @@ class _StoryRun:
 
     def _print_event(self, event: ServerEvent) -> None:
         if event.kind == "move":
-            self.narrator.print_move(Move.model_validate(event.json, extra="ignore"))
+            self.narrator.print_move(PublicMove.model_validate(event.json, extra="ignore"))
         elif event.kind == "version":
-            self.narrator.print_version(ProposalVersion.model_validate(event.json, extra="ignore"))
+            self.narrator.print_version(PublicVersion.model_validate(event.json, extra="ignore"))
 
     def _wait_for_votes(self, room: RecordedRoom) -> VoteSnapshot:
         """Return the current votes once the graph has caught up with the journal, or after a timeout."""

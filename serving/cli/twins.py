@@ -190,7 +190,7 @@ def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Ta
         return
     if explain or (summary := verdict.summary) is None:
         yield verdict.explanation
-        names = room.config["names"] | {MEDIATOR: "Mediator"}
+        names = room.config.names | {MEDIATOR: "Mediator"}
         yield from (f"{names.get(move.speaker, 'Somebody')}: {move.text}" for move in room.talk)
     else:
         yield summary.decision

@@ -14,13 +14,13 @@ from pydantic import BaseModel, Field, ValidationError
 
 from memory.journal.project_context import ProjectNote
 from memory.journal.registry import Project
-from negotiation.publication import OptionTotal
 from negotiation.review import PlanReview
 from negotiation.understanding import Understanding
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId
-from parley.rooms.waiting import Waiting
-from parley.verdicts import Verdict
+from parley.public.ballots import OptionTotal
+from parley.public.rooms import PublicWaiting
+from parley.public.verdicts import PublicVerdict
 from serving.auth.access import Access
 from serving.replica import Replica
 from serving.schemas.base import Schema
@@ -211,9 +211,9 @@ class RoomReport(BaseModel):
     participants: list[PersonId]
     optional: list[PersonId]
     phase: str
-    waiting: Waiting | None
+    waiting: PublicWaiting | None
     winner: str | None
-    verdict: Verdict | None
+    verdict: PublicVerdict | None
     review: PlanReview | None
     labels: dict[str, str]
     totals: list[OptionTotal]

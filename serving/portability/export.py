@@ -13,7 +13,7 @@ from actors.directory import TwinHandle
 from actors.twin import Twin
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.files.originals import OriginalStore
-from negotiation.publication import Reader
+from negotiation.visibility import Reader
 from parley.identity import room_address, twin_address
 from parley.journal import Episode, select
 from serving.composition import Adapters

@@ -1,28 +1,29 @@
 """Schemas for rooms, submissions and proposals."""
 
 from datetime import datetime
-from typing import Annotated, Any, Literal, Self
+from typing import Annotated, Literal, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
 from negotiation.groups.opinion_map import OpinionMap
 from negotiation.people.ballot_form import BallotAnswer
-from negotiation.publication import OptionTotal
 from negotiation.review import PlanReview
 from negotiation.understanding import Understanding
 from parley.attributes import RoomRules
-from parley.ballots import Absence, Move, ProposalVersion, SealedBallot
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, RoomId, Title
 from parley.options import Option
 from parley.outcomes import Outcome, Turnout
 from parley.proposals import DisclosureTier
+from parley.public.ballots import OptionTotal, PublicAbsence, PublicBallot
+from parley.public.moves import PublicMove, PublicVersion
+from parley.public.rooms import PublicConfig, PublicWaiting
+from parley.public.verdicts import PublicVerdict
 from parley.questions import Issue
 from parley.questions.request import IssueRequest
 from parley.rooms.config import MAX_PARTICIPANTS, RoomTerms
-from parley.rooms.waiting import Waiting
-from parley.verdicts import Rule, Verdict
+from parley.verdicts import Rule
 from serving.schemas.base import FreeText, Schema
 
 
@@ -149,23 +150,23 @@ class RoomState(Schema):
     optional: list[str] = Field(default=[], description="The participants who need not attend.")
     voted: list[str] = Field(default=[], description="Who has voted in person.")
     issues: list[Issue]
-    config: dict[str, Any]
+    config: PublicConfig
     config_hash: str
     options: list[Option]
-    ballots: list[SealedBallot] = Field(description="Your own ballot and the open ones, once all are cast.")
+    ballots: list[PublicBallot] = Field(description="Your own ballot and the open ones, once all are cast.")
     ballots_cast: int = Field(default=0, description="The number of ballots so far, including secret ones.")
     totals: list[OptionTotal] = Field([], description="Totals over all ballots, including secret ones.")
     opinion_map: OpinionMap | None = Field(default=None, description="The opinion groups of more than 24 voters.")
-    absences: list[Absence]
-    versions: list[ProposalVersion] = Field(default=[], description="How the debate changed the proposal, oldest first")
-    talk: list[Move]
-    verdict: Verdict | None
+    absences: list[PublicAbsence]
+    versions: list[PublicVersion] = Field(default=[], description="How the debate changed the proposal, oldest first")
+    talk: list[PublicMove]
+    verdict: PublicVerdict | None
     winner: str | None = Field(description="The winning option's label, or null if there is none.")
     labels: dict[str, str] = Field(description="Labels by option ID.")
     timeline: list[RoomStep] = Field(description="When things happened, oldest first.")
     understanding: Understanding
     count: int = Field(description="The number of the round shown, which is that of the latest verdict.")
-    waiting: Waiting | None
+    waiting: PublicWaiting | None
     history: list[RoundSummary]
     actions: list[ActionOut] = Field(description="What was done about the decision, oldest first.")
     review: PlanReview | None = Field(None, description="Each twin's response, if the room is about a plan.")
@@ -211,7 +212,7 @@ class MoveOut(Schema):
 
     count: int
     at: datetime
-    move: Move
+    move: PublicMove
     led_to: int | None
 
 

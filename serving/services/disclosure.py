@@ -75,7 +75,7 @@ async def list_own_stances(view: RoomView, uid: str, replica: Replica) -> list[O
     record = next((each for each in reversed(history.rounds) if uid in each.positions), None)
     if record is None:
         return []
-    position = view.get_round(record).disclose(record.positions[uid])
+    position = view.get_round(record).reseal_position(record.positions[uid])
     stances = {(each.issue, stance.option): stance for each in position.stances for stance in each.stances}
     evidence = await load_evidence(
         replica.adapters.journal, twin_address(uid), sorted(collect_evidence(stances.values()))

@@ -5,8 +5,8 @@ from datetime import timedelta
 from memory.accounts.links import InvitationLink
 from memory.journal.membership import MembershipStore
 from negotiation.people.participation import check_can_join
-from negotiation.publication import Reader
 from negotiation.state import RoomHistory
+from negotiation.visibility import Reader
 from parley.errors import RequestError
 from parley.identity import MAX_MEMBERS
 from parley.settings import Settings
@@ -15,14 +15,7 @@ from serving.auth.rules import PUBLIC, if_present, is_invited, is_member, is_sel
 from serving.replica import Replica
 from serving.runtime.record import find_base_url
 from serving.schemas.base import Uid
-from serving.schemas.invitations import (
-    InvitationOut,
-    JoinIn,
-    LinkIn,
-    LinkOut,
-    LinkTokenIn,
-    draw_qr_code,
-)
+from serving.schemas.invitations import InvitationOut, JoinIn, LinkIn, LinkOut, LinkTokenIn, draw_qr_code
 from serving.services.operation import operation
 from serving.services.participants import fill_ballot
 from serving.services.room_submissions import seat_member

@@ -71,7 +71,7 @@ async def get_proposal_status(
     options = (option for record in view.history.ballot_records for option in record.options)
     labels = {option.id: format_option(option, state.issues) for option in options}
     ballots = select(view.episodes, BallotCast)
-    visible = {str(each.id) for each in ballots if view.find_round(each).is_visible(each.event.ballot.person)}
+    visible = {str(each.id) for each in ballots if view.find_round(each).visibility.shows(each.event.ballot.person)}
     votes = [_present_vote(fact, labels) for fact in facts if fact.slot == pid and fact.evidence_id in visible]
     return ProposalStatus(
         proposal_id=pid,

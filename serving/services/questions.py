@@ -5,8 +5,8 @@ from actors.prediction.questions import MAX_QUESTIONS, Question
 from actors.twin import Twin
 from actors.voting.recommendation import build_proposal
 from ingestion.events.normalise import ChatTurnInput
-from negotiation.publication import Reader
 from negotiation.state import RoundRecord
+from negotiation.visibility import Reader
 from parley.errors import RequestError
 from parley.events.chat import MessageSent
 from parley.events.twin import ChoiceMade, Recommended

@@ -14,6 +14,7 @@ from negotiation.people.participation import check_can_join
 from negotiation.people.submissions import NO, YES, BallotPaper
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.understanding import Understanding, describe_understanding
+from negotiation.withdrawal import withdraw_proposals
 from parley.candidates import derive_candidate_id
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
@@ -51,7 +52,6 @@ from serving.services.projects import require_member
 from serving.services.rooms import load_own_room, load_room_events
 from serving.views.profile_view import load_evidence
 from serving.views.room_view import RoomView
-from serving.views.withdrawal import withdraw_proposals
 
 MAX_SUBMISSIONS = 50
 """The limit per kind, person and room."""

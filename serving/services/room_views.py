@@ -6,7 +6,7 @@ These views leave out even the open ballots of other people, so they may be quot
 from collections.abc import AsyncGenerator, Sequence
 
 from memory.journal.listings import Listings
-from negotiation.publication import Reader
+from negotiation.visibility import Reader
 from serving.auth.access import Access
 from serving.auth.rules import in_project, in_room, is_self
 from serving.projection.recounts import read_stream

@@ -12,9 +12,9 @@ from actors.chat.tool_schemas import OpenRoom
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import build_opening
 from negotiation.people.ballot_form import BallotForm
-from negotiation.publication import Reader
 from negotiation.state import RoomHistory
 from negotiation.understanding import describe_understanding
+from negotiation.visibility import Reader
 from parley.errors import RequestError
 from parley.events.room import RoomOpened, VerdictReached, WaitStarted
 from parley.identity import PersonId, derive_id, new_transaction, room_address
@@ -194,7 +194,7 @@ async def _follow_events(room: str, after: int, reader: Reader, replica: Replica
         view = await RoomView.load(episodes, reader, replica.twin)
         for episode in view.episodes[max(after, seen) :]:
             if (published := view.publish_event(episode)) is not None:
-                yield StreamEvent(episode.event.kind, published, str(episode.version))
+                yield StreamEvent(episode.event.kind, published.model_dump(mode="json"), str(episode.version))
         seen = view.history.version
         if view.history.is_settled:
             return

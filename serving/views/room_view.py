@@ -3,14 +3,16 @@
 import asyncio
 import logging
 from collections.abc import Callable, Iterator, Sequence
-from typing import Any, Self
+from typing import Self
 
 from actors.directory import TwinHandle
 from negotiation.people.participation import list_all_participants
-from negotiation.publication import PublishedRound, Reader, RoomPermissions, label_options, list_cited_evidence
 from negotiation.review import build_review
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.understanding import describe_understanding
+from negotiation.view import RoundView, label_options
+from negotiation.visibility import Reader, RoomPermissions, list_cited_evidence
+from negotiation.withdrawal import withdraw_proposals
 from parley.disclosure import Permissions
 from parley.errors import RequestError, TwinError
 from parley.events.room import (
@@ -19,33 +21,19 @@ from parley.events.room import (
     BallotsUnsealed,
     CandidatesParsed,
     CandidatesProposed,
-    ConcessionsCounted,
-    ContextRead,
-    DebateEnded,
     GroupsFormed,
     MoveMade,
-    PoolBuilt,
     PositionTaken,
-    ProposalAmended,
-    RoomOpened,
-    RoundFailed,
-    RoundStarted,
-    Submitted,
     TurnTaken,
-    TwinAbsent,
-    VerdictReached,
-    VotesTallied,
-    WaitExpired,
-    WaitStarted,
 )
 from parley.identity import is_pseudonym, parse_owner
 from parley.journal import Episode, select
 from parley.proposals import format_option
+from parley.public.frames import RoomFrame
 from parley.rooms.config import RoomConfig
-from parley.rooms.submissions import Vote, is_signed
+from parley.rooms.submissions import Vote
 from serving.auth.tokens import Caller, identify_caller
 from serving.schemas.rooms import ActionOut, RoomState, RoomStep, RoundSummary
-from serving.views.withdrawal import withdraw_proposals
 
 log = logging.getLogger(__name__)
 
@@ -81,7 +69,7 @@ class RoomView:
         self._reader, self._permissions = reader or Reader(), permissions or {}
         self.episodes = withdraw_proposals(episodes, self._permissions)
         self.history = RoomHistory(self.episodes)
-        self._rounds: dict[tuple[int, int], PublishedRound] = {}
+        self._rounds: dict[tuple[int, int], RoundView] = {}
 
     @classmethod
     async def load(cls, episodes: Sequence[Episode], reader: Reader, find_twin: Callable[[str], TwinHandle]) -> Self:
@@ -97,12 +85,9 @@ class RoomView:
         history = RoomHistory(episodes)
         proposal = history.get_config().proposal
         permissions: dict[int, dict[str, Permissions]] = {record.number: {} for record in history.rounds}
-        moves = {record.number: record.moves for record in history.rounds}
 
         async def ask(person: str) -> None:
-            found = (
-                (record.number, list_cited_evidence(record, person, moves[record.number])) for record in history.rounds
-            )
+            found = ((record.number, list_cited_evidence(record, person)) for record in history.rounds)
             if not (cited := {number: ids for number, ids in found if ids is not None}):
                 return
             unique = list(dict.fromkeys(cited.values()))
@@ -128,13 +113,13 @@ class RoomView:
         view.history = RoomHistory(view.episodes)
         return view
 
-    def get_round(self, record: RoundRecord) -> PublishedRound:
+    def get_round(self, record: RoundRecord) -> RoundView:
         """Return one round as the reader may see it."""
         if (key := (record.number, record.version)) not in self._rounds:
-            self._rounds[key] = PublishedRound(self.history, record, self._permissions, self._reader)
+            self._rounds[key] = RoundView(self.history, record, self._permissions, self._reader)
         return self._rounds[key]
 
-    def find_round(self, episode: Episode) -> PublishedRound:
+    def find_round(self, episode: Episode) -> RoundView:
         """Return the round during which an event was written."""
         record = self.history.find_record(episode.version)
         if not isinstance(episode.event, BallotCast | BallotsUnsealed):
@@ -145,12 +130,12 @@ class RoomView:
         """Return the room as it stands, with its last verdict. A large room lists all open ballots only on request."""
         history = self.history
         record = (history.completed_rounds or history.rounds)[-1]
-        config, published_round, waiting = history.get_config(record), self.get_round(record), history.current.waiting
+        config, shown, waiting = history.get_config(record), self.get_round(record), history.current.waiting
         proposal, latest = config.proposal, history.get_config()
         filled = {issue.name: issue for issue in history.build_proposal(record).issues} if record.pool else {}
         listed = history.completed_rounds[-_MAX_LARGE_ROOM_ROUNDS if config.is_large else 0 :]
         summaries = [self._summarise_round(each) for each in listed]
-        verdict = record.verdict and published_round.publish_verdict(record.verdict)
+        verdict = shown.publish_verdict(record.verdict) if record.verdict else None
         if waiting and not history.has_new_submissions:
             awaited = self.get_round(history.current).publish_waiting(waiting)
         else:
@@ -166,16 +151,16 @@ class RoomView:
             names=dict(latest.names),
             voted=sorted({vote.person for vote in history.get_submissions().select(Vote) if self._reader.insider}),
             issues=[filled.get(issue.name, issue) for issue in proposal.issues],
-            config=config.model_dump(mode="json", exclude={"opener"}),
+            config=shown.publish_config(),
             config_hash=config.hash,
             options=record.options,
-            ballots=published_round.list_ballots() if all_ballots else published_round.sample_ballots(),
+            ballots=shown.list_ballots(sample=config.is_large and not all_ballots),
             ballots_cast=len(record.sealed_ballots),
-            totals=published_round.list_totals(),
-            opinion_map=published_round.publish_groups(),
-            absences=list(record.absences.values()),
-            talk=published_round.list_moves(),
-            versions=published_round.list_versions(),
+            totals=shown.list_totals(),
+            opinion_map=shown.publish_groups(),
+            absences=shown.list_absences(),
+            talk=shown.list_moves(),
+            versions=list(map(shown.publish_version, record.versions)),
             verdict=verdict,
             winner=summaries[-1].winner if summaries else None,
             labels=label_options(history, record),
@@ -185,7 +170,7 @@ class RoomView:
             waiting=awaited,
             history=summaries,
             actions=list_actions(self.episodes),
-            review=build_review(history, record, published_round),
+            review=build_review(history, record, shown),
             fallbacks=list((verdict or config).fallbacks),
             rejected=dict((verdict or config).rejected),
         )
@@ -206,25 +191,26 @@ class RoomView:
                 steps.append(RoomStep(kind=episode.event.kind, count=count, person=person, at=episode.occurred_at))
         return steps
 
-    def publish_event(self, episode: Episode) -> dict[str, Any] | None:
+    def publish_event(self, episode: Episode) -> RoomFrame | None:
         """Return what the event stream shows of one of `episodes`, or None if it is hidden."""
-        published = self._publish_payload(episode, self.find_round(episode))
-        return None if published is None else {**published, "at": episode.occurred_at.isoformat()}
+        return self.find_round(episode).publish_event(episode)
 
     def publish_own_event(self, episode: Episode) -> Episode | None:
         """Return one of the reader's own `episodes` for their export, or None if the room hides it.
 
         A ballot or a move can cite the evidence of others, so those are published as in the room.
         """
-        published_round = self.find_round(episode)
+        shown = self.find_round(episode)
         match episode.event:
             case BallotCast(ballot=ballot):
-                return episode.replace(event=BallotCast(ballot=published_round.publish_ballot(ballot)))
-            case MoveMade(move=move):
-                published = published_round.publish_move(move)
-                return episode.replace(event=MoveMade(move=published)) if published else None
+                event = BallotCast.model_validate({"ballot": shown.publish_ballot(ballot)}, from_attributes=True)
+            case MoveMade(move=move) if shown.visibility.shows_move(move):
+                event = MoveMade.model_validate({"move": shown.publish_move(move)}, from_attributes=True)
+            case MoveMade():
+                return None
             case _:
                 return episode
+        return episode.with_event(event)
 
     def list_own_groups(self) -> Iterator[dict[str, object]]:
         """Yield the reader's own opinion group on each ballot, as the map shows it, for their export."""
@@ -237,40 +223,6 @@ class RoomView:
                 "group": group,
                 "representative": self._reader.person in episode.event.grouping.representatives,
             }
-
-    def _publish_payload(self, episode: Episode, shown: PublishedRound) -> dict[str, Any] | None:
-        match episode.event:
-            case RoomOpened(config=config):
-                return config.model_dump(mode="json", exclude={"opener"}) | {"hash": config.hash}
-            case CandidatesProposed(proposed=proposed) if not shown.hides_answer(proposed.person):
-                candidates = proposed.model_dump(mode="json")["candidates"] if shown.is_visible(proposed.person) else {}
-                return {"person": proposed.person, "candidates": candidates}
-            case PositionTaken(position=position) if not shown.hides_answer(position.person):
-                return {"person": position.person}
-            case BallotCast(ballot=ballot) if not shown.hides_answer(ballot.person):  # `unsealed` brings its content
-                return {"person": ballot.person, "sealed": True}
-            case BallotsUnsealed():
-                return {"ballots": [each.model_dump(mode="json") for each in shown.list_ballots()]}
-            case MoveMade(move=move):
-                published = shown.publish_move(move)
-                return published.model_dump(mode="json") if published else None
-            case ProposalAmended(version=version):
-                return shown.publish_version(version).model_dump(mode="json")
-            case VotesTallied(verdict=verdict) | VerdictReached(verdict=verdict):
-                return shown.publish_verdict(verdict).model_dump(mode="json")
-            case Submitted(submission=submission):
-                is_public = is_signed(submission) or shown.is_visible(submission.person)
-                return {"person": submission.person if is_public else None, "kind": submission.kind}
-            case WaitStarted(waiting=waiting):
-                return shown.publish_waiting(waiting).model_dump(mode="json")
-            case ContextRead() | ConcessionsCounted() | TurnTaken() | GroupsFormed():
-                return {}  # only their effects show
-            case PoolBuilt(pool=content) | TwinAbsent(absence=content):
-                return content.model_dump(mode="json")
-            case RoundFailed() | DebateEnded() | RoundStarted() | WaitExpired() | ActionRecorded():
-                return episode.event.model_dump(mode="json", exclude={"kind", "incremental"})
-            case _:
-                return None
 
     def _summarise_round(self, record: RoundRecord) -> RoundSummary:
         episode = record.verdict_episode

@@ -130,7 +130,7 @@ def _build_event(episode: Episode[VerdictReached], proposal: Proposal) -> RoomDe
         provisional=verdict.provisional,
         winner=verdict.winner.label if verdict.winner else None,
         choices=verdict.winner.choices if verdict.winner else (),
-        count=verdict.count,
+        count=episode.event.count,
     )
     return RoomDecidedEvent(timestamp=episode.occurred_at, data=decision)
 

@@ -9,9 +9,9 @@ from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.context.round_context import ProjectRecords
 from negotiation.journal import RoomJournal, build_opening
 from negotiation.people.submissions import BallotPaper
-from negotiation.publication import Reader, list_cited_evidence
 from negotiation.room import Room
 from negotiation.state import RoomHistory
+from negotiation.visibility import Reader, list_cited_evidence
 from parley.ballots import IssueStance, Move, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
 from parley.clock import FixedClock
 from parley.debate import Speech, Turn
@@ -179,6 +179,9 @@ class RoomHarness:
 
     async def steps(self) -> list[str]:
         return [describe_step(each.event) for each in await self.events()]
+
+    async def describe_change(self) -> str:
+        return view_openly(await self.events()).build_state().history[-1].changed
 
     async def events(self) -> list[Episode]:
         return await self.journal.read(f"room/{self.config.proposal.room}")

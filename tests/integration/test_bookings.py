@@ -66,4 +66,8 @@ async def test_room_that_loses_its_time_asks_the_twins_again(postgres: Postgres,
     room = RoomHarness(make_config([ana], {"issues": [{"name": "when", "options": options}]}, room=ana))
     room.journal, room.leases = journal, PostgresLeases(postgres)
     verdict = await room.room(OvertakenTwin(ana, {"10": 5})).run()
-    assert (verdict.winner.label, verdict.count, verdict.changed) == ("at 15", 2, "")
+    assert (verdict.winner.label, (await room.history()).current.number, await room.describe_change()) == (
+        "at 15",
+        2,
+        "",
+    )

@@ -7,7 +7,8 @@ import numpy as np
 import pytest
 
 from negotiation.options.candidates import fill_open_issues
-from negotiation.outcomes.conclusion import build_verdict
+from negotiation.outcomes.conclusion import RoundReport, build_verdict
+from negotiation.people.submissions import Submissions
 from negotiation.tally.certificate import find_dominator
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import Absence, IssueStance, SealedBallot, SealedPosition, SealedStance
@@ -53,7 +54,7 @@ def make_inputs(
 
 
 def count(inputs: TallyInput) -> Verdict:
-    return build_verdict(inputs, {})
+    return build_verdict(inputs, Submissions({}, inputs.proposal.issues), RoundReport(inputs.proposal))
 
 
 def get_winner(verdict: Verdict) -> str | None:

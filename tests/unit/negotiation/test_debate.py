@@ -1,7 +1,6 @@
 """Twins with typed profiles negotiate in AutoGen rooms, through the production policy, audit and mediator."""
 
 import asyncio
-import json
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from datetime import timedelta
@@ -9,14 +8,15 @@ from itertools import count
 from typing import Any
 
 import pytest
+from pydantic_core import to_json
 
 from actors.moves.interface import MoveRequest
 from actors.moves.offline import OfflinePolicy
 from negotiation.debate import run_group_chat
 from negotiation.journal import RoomJournal
-from negotiation.publication import Reader
 from negotiation.room import Room
 from negotiation.tally.audit import AuditedParticipant
+from negotiation.visibility import Reader
 from parley.attributes import OptionAttributes
 from parley.ballots import Move
 from parley.cost import Cost, report_cost
@@ -103,7 +103,7 @@ def summarise(verdict: Verdict) -> tuple[str | None, str]:
 
 
 def read_everything(view: RoomView) -> str:
-    return view.build_state().model_dump_json() + json.dumps([view.publish_event(each) for each in view.episodes])
+    return view.build_state().model_dump_json() + to_json([view.publish_event(each) for each in view.episodes]).decode()
 
 
 def deadlock(**options: Any) -> list[ProfileTwin]:

@@ -1,12 +1,12 @@
 """Large rooms form opinion groups, debate through representatives, and publish a map that hides secret ballots."""
 
-import json
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import override
 
 import numpy as np
 import pytest
+from pydantic_core import to_json
 
 from negotiation.groups.clustering import cluster_points, project_votes
 from negotiation.groups.grouping import form_clusters
@@ -15,8 +15,8 @@ from negotiation.groups.representatives import Nominee, select_representatives
 from negotiation.journal import RoomJournal
 from negotiation.mediation.interface import MediationRequest
 from negotiation.options.opinions import Opinions
-from negotiation.publication import Reader
 from negotiation.room import Room
+from negotiation.visibility import Reader
 from parley.ballots import SealedPosition
 from parley.debate import Speech
 from parley.events.room import GroupsFormed
@@ -136,7 +136,7 @@ async def test_map_shows_what_bridges_and_divides_but_nobody_else() -> None:
     assert [(each.name, each.size, bool(each.you)) for each in shown.groups] == [("A", 20, False), ("B", 10, True)]
     assert [each.label for each in shown.bridging] == ["park"]
     assert {x.label: [one.agree for one in x.support] for x in shown.dividing} == {"road": [90, 10], "lane": [10, 90]}
-    text = state.model_dump_json() + json.dumps([view.publish_event(each) for each in view.episodes])
+    text = state.model_dump_json() + to_json([view.publish_event(each) for each in view.episodes]).decode()
     assert len(list_speakers(twins)) == 4
     assert len({text.count(f'{each.person}"') for each in twins if each.person != "cyclist-0"}) == 1
     assert RoomView(await room.events(), Reader("planner")).build_state().opinion_map is None

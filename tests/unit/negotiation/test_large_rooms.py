@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from negotiation.context.round_context import RoundContext
-from negotiation.publication import Reader
+from negotiation.visibility import Reader
 from parley.ballots import SealedBallot, SealedPosition
 from parley.errors import RequestError
 from parley.events.twin import TimeBooked

@@ -123,8 +123,8 @@ async def test_absent_twin_keeps_veto_in_recount() -> None:
     harness = make_harness(people)
     await harness.room(*people).run()
     await harness.submit(RecountRequested())
-    verdict = await harness.room(people[0], ScriptedTwin("ben", fails_in=ALL_CALLS)).run()
-    assert verdict.changed == "Recounted because somebody requested it. The result is unchanged: b."
+    await harness.room(people[0], ScriptedTwin("ben", fails_in=ALL_CALLS)).run()
+    assert await harness.describe_change() == "Recounted because somebody requested it. The result is unchanged: b."
 
 
 @pytest.mark.parametrize(("score", "vetoes"), [(0, 1), (5, 0)])
@@ -175,7 +175,8 @@ async def test_answer_fills_open_issue(question: str, answer: str, winner: str) 
         make_neutral_people("ana", "ben"),
     )
     await harness.submit(harness.paper.parse_answer((await harness.room(*people).run()).questions[0], answer))
-    assert (await harness.room(*people).run()).changed.endswith(f"was no decision and is now {winner}.")
+    await harness.room(*people).run()
+    assert (await harness.describe_change()).endswith(f"was no decision and is now {winner}.")
 
 
 @pytest.mark.parametrize(("busy", "free"), [("x", "y"), ("y", "x")])

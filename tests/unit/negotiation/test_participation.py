@@ -36,7 +36,7 @@ async def test_room_waits_for_a_majority_of_the_expected_people() -> None:
     for person in ("ben", "c", "d"):  # the last two have no opinion yet, which must not undo the decision
         await harness.submit(join(person))
         verdict = await harness.room(*twins).run()
-        assert verdict.outcome == "decided" and f"{person.title()} joined" in verdict.changed
+        assert verdict.outcome == "decided" and f"{person.title()} joined" in await harness.describe_change()
 
 
 async def test_everybody_without_an_opinion_is_asked() -> None:

@@ -2,8 +2,8 @@
 
 import pytest
 
-from negotiation.validation import MAX_LINE_LENGTH, redact_ballot, redact_veto, sanitize_line
-from parley.ballots import SealedBallot, SealedStance
+from negotiation.validation import MAX_LINE_LENGTH, admit_stance, sanitize_line
+from parley.ballots import SealedStance
 from tests.fakes.room_people import veto
 
 QUOTE = 'she said "I was in hospital in May"'
@@ -20,24 +20,24 @@ def test_accepts_short_lines_and_quoted_labels() -> None:
     assert sanitize_line("x" * MAX_LINE_LENGTH) == "x" * MAX_LINE_LENGTH
 
 
-def test_quoting_veto_gets_generic_reason() -> None:
-    assert redact_veto(veto("e1", QUOTE)) == veto("e1", "a dealbreaker")
-    assert redact_veto(veto("e1", "nuts")) == veto("e1", "nuts")
+@pytest.mark.parametrize(("sent", "stored"), [(QUOTE, "a dealbreaker"), ("nuts", "nuts")])
+def test_quoting_veto_gets_generic_reason(sent: str, stored: str) -> None:
+    stance = SealedStance(option="o", score=0, confidence=1, veto=veto("e1", sent))
+    assert admit_stance(stance, "reasons").veto == veto("e1", stored)
 
 
 def test_scores_tier_removes_reasons() -> None:
     stance = SealedStance(
         option="o", score=4, confidence=1, reasons=("I like it", QUOTE), unknowns=("the price",), evidence=("e1",)
     )
-    ballot = SealedBallot(person="ana", stances=(stance,))
-    (redacted,) = redact_ballot(ballot, "reasons").stances
+    redacted = admit_stance(stance, "reasons")
     assert (redacted.reasons, redacted.unknowns, redacted.evidence, redacted.score) == (
         ("I like it",),
         ("the price",),
         ("e1",),
         4,
     )
-    (redacted,) = redact_ballot(ballot, "scores").stances
+    redacted = admit_stance(stance, "scores")
     assert (redacted.reasons, redacted.unknowns, redacted.evidence, redacted.score) == (
         (),
         ("whether it is possible",),
@@ -48,5 +48,5 @@ def test_scores_tier_removes_reasons() -> None:
 
 def test_scores_tier_hides_veto_reason() -> None:
     stance = SealedStance(option="o", score=0, confidence=1, veto=veto("e1", "a dealbreaker about food"))
-    (redacted,) = redact_ballot(SealedBallot(person="ana", stances=(stance,)), "scores").stances
+    redacted = admit_stance(stance, "scores")
     assert redacted.veto == veto("e1", "a dealbreaker")

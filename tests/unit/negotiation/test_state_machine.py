@@ -1,13 +1,13 @@
 """Invariants of a room in every mode, with crashes and votes between any two events."""
 
 import asyncio
-import json
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any, get_args
 
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
+from pydantic_core import to_json
 
 from graph.projection import build_project_facts
 from negotiation.state import RoomHistory, apply_event
@@ -128,6 +128,6 @@ def assert_ballots_stay_sealed(events: Sequence[Episode]) -> None:
         opened = isinstance(event.event, BallotsUnsealed) or (opened and not isinstance(event.event, RoundStarted))
         before, shown = shown, sum(each.relation in ("VOTED", "ON") for each in build_project_facts("p", so_far))
         if not opened:
-            published = json.dumps(view_openly(so_far).publish_event(event))
+            published = to_json(view_openly(so_far).publish_event(event)).decode()
             assert '"score"' not in published and "would vote" not in published and shown == before
             assert history.completed_rounds or not view_openly(so_far).build_state().ballots

@@ -3,7 +3,7 @@
 from parley.ballots import Move
 from parley.moves import describe_move
 from parley.options import Choice, make_option
-from parley.outcomes import VerdictSummary
+from parley.public.verdicts import VerdictSummary
 from parley.questions.request import IssueRequest
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, view_openly
 from tests.unit.privacy.group import Group

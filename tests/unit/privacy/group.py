@@ -1,17 +1,18 @@
 """People with unshared diaries, their real twins and rooms in this process, and what each of them can read."""
 
-import json
 from itertools import count
 from typing import Any, Self, cast
+
+from pydantic_core import to_json
 
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.debate import take_turns
 from negotiation.journal import RoomJournal
 from negotiation.people.submissions import BallotPaper
-from negotiation.publication import Reader
 from negotiation.room import Room
 from negotiation.state import RoomHistory
+from negotiation.visibility import Reader
 from parley.disclosure import DisclosureChange
 from parley.identity import room_address
 from parley.questions.request import IssueRequest, OptionRequest
@@ -92,7 +93,7 @@ class Group:
         """The room's state and its whole event stream, in lower case."""
         view = await self.view(room, person, insider=insider)
         events = [view.publish_event(each) for each in view.episodes]
-        return f"{view.build_state().model_dump_json()} {json.dumps(events, ensure_ascii=False)}".lower()
+        return f"{view.build_state().model_dump_json()} {to_json(events).decode()}".lower()
 
 
 def find_scores(state: RoomState, person: str) -> dict[str, float]:

@@ -2,10 +2,17 @@
 
 from datetime import UTC, datetime, timedelta
 
-from parley.ballots import Move, ProposalVersion, SealedBallot, SealedStance, Veto
 from parley.options import Candidate, Choice, Option, make_option
-from parley.outcomes import VerdictSummary
-from parley.verdicts import Certificate, Regret, Verdict, VetoRecord, Winners
+from parley.public.ballots import PublicBallot, PublicStance, PublicVeto
+from parley.public.moves import PublicMove, PublicVersion
+from parley.public.verdicts import (
+    PublicCertificate,
+    PublicRegret,
+    PublicVerdict,
+    PublicVetoRecord,
+    PublicWinners,
+    VerdictSummary,
+)
 from scenarios.demo.run_record import (
     CitedEvidence,
     FileState,
@@ -35,7 +42,7 @@ CORN = make_plan("Saturday 20 June", "grilled corn", "halloumi skewers")
 FISH = make_plan("Sunday 21 June", "sardines", "grilled corn")
 SATAY = make_plan("Saturday 20 June", "chicken satay with peanut sauce")
 OPTIONS = (SATAY, FISH, CORN)
-ALLERGY = Veto(kind="dealbreaker", evidence_id="e-allergy", reason="Cy must not have peanuts")
+ALLERGY = PublicVeto(kind="dealbreaker", evidence_id="e-allergy", reason="Cy must not have peanuts")
 
 SCORES: dict[str, dict[str, float]] = {
     "ines": {CORN.id: 3.0, FISH.id: 4.5, SATAY.id: 2.0},
@@ -44,10 +51,10 @@ SCORES: dict[str, dict[str, float]] = {
 }
 
 
-def make_ballot(person: str, **change: float) -> SealedBallot:
+def make_ballot(person: str, **change: float) -> PublicBallot:
     raised = change.get("corn")
     stances = tuple(
-        SealedStance(
+        PublicStance(
             option=each,
             score=raised if raised is not None and each == CORN.id else score,
             confidence=0.8,
@@ -56,38 +63,38 @@ def make_ballot(person: str, **change: float) -> SealedBallot:
         )
         for each, score in SCORES[person].items()
     )
-    return SealedBallot(person=person, stances=stances)
+    return PublicBallot(person=person, stances=stances)
 
 
 FIRST_BALLOTS = tuple(map(make_ballot, PEOPLE))
 BALLOTS = (make_ballot("ines", corn=4.0), *FIRST_BALLOTS[1:])
 
 MOVES = (
-    Move(speaker="cy", kind="object", option=FISH.id, text="The bones scare me.", evidence=("e-bones",)),
-    Move(speaker="", kind="inform", text="The corn is fresh."),
-    Move(speaker="ines", kind="accept", option=CORN.id, text="Then corn it is, I can have sardines another day."),
+    PublicMove(speaker="cy", kind="object", option=FISH.id, text="The bones scare me.", evidence=("e-bones",)),
+    PublicMove(speaker="", kind="inform", text="The corn is fresh."),
+    PublicMove(speaker="ines", kind="accept", option=CORN.id, text="Then corn it is, I can have sardines another day."),
 )
 
-VERDICT = Verdict(
+VERDICT = PublicVerdict(
     outcome="decided",
     winner=CORN,
     summary=VerdictSummary(decision=f"Decided: {CORN.label}.", why=("It won the vote.",)),
     explanation="It is the only option that nobody scores below 3.5, and it wins the runoff 2 to 1.",
-    certificate=Certificate(
+    certificate=PublicCertificate(
         rule="star",
-        winners=Winners(star=CORN.id, schulze=CORN.id, approval=CORN.id, condorcet=CORN.id),
+        winners=PublicWinners(star=CORN.id, schulze=CORN.id, approval=CORN.id, condorcet=CORN.id),
         contested=False,
         margin=1,
-        vetoes=(VetoRecord(person="cy", option=SATAY.id, veto=ALLERGY, label=SATAY.label),),
+        vetoes=(PublicVetoRecord(person="cy", option=SATAY.id, veto=ALLERGY, label=SATAY.label),),
         absences=(),
         quorum=2,
         present=3,
         pareto=True,
         dominated_by=None,
         regrets=(
-            Regret(person="ines", points=0.5, own_best=FISH.id),
-            Regret(person="bo", points=1.5, own_best=SATAY.id),
-            Regret(person="cy", points=0.0, own_best=CORN.id),
+            PublicRegret(person="ines", points=0.5, own_best=FISH.id),
+            PublicRegret(person="bo", points=1.5, own_best=SATAY.id),
+            PublicRegret(person="cy", points=0.0, own_best=CORN.id),
         ),
         seed=7,
         tied=(),
@@ -97,7 +104,7 @@ VERDICT = Verdict(
 )
 
 
-def make_votes(cast: tuple[SealedBallot, ...], since: datetime) -> tuple[GraphVote, ...]:
+def make_votes(cast: tuple[PublicBallot, ...], since: datetime) -> tuple[GraphVote, ...]:
     return tuple(
         GraphVote(
             person=each.person,
@@ -140,9 +147,8 @@ def make_run() -> RunRecord:
             options=OPTIONS,
             ballots=BALLOTS,
             talk=MOVES,
-            versions=(ProposalVersion(number=2, changes=MOVES[1:2], previous_leader=FISH.label),),
+            versions=(PublicVersion(number=2, changes=MOVES[1:2], previous_leader=FISH.label),),
             winner=CORN.label,
-            times={"unsealed": revised_at - timedelta(microseconds=1)},
             verdict=VERDICT,
         ),
         first_ballots={each.person: each for each in FIRST_BALLOTS},

@@ -6,8 +6,8 @@ from typing import override
 
 import pytest
 
-from parley.ballots import Absence
 from parley.errors import ErrorCode
+from parley.public.ballots import PublicAbsence
 from scenarios.demo.report import build_option_rows, group_vetoes, list_vote_histories, render_report
 from scenarios.demo.run_record import DemoCheck, RunRecord
 from tests.unit.scenarios.story_sample import CORN, FISH, SATAY, make_run
@@ -176,7 +176,7 @@ def test_text_colours_have_enough_contrast(theme: int, ink: str, ground: str) ->
 def test_a_room_without_a_winner_is_explained() -> None:
     run = make_run()
     assert run.room.verdict is not None
-    absent = Absence(person="bo", phase="ballots", code=ErrorCode.VOTE_ERROR, reason="no answer in 30 s")
+    absent = PublicAbsence(person="bo", phase="ballots", code=ErrorCode.VOTE_ERROR, reason="no answer in 30 s")
     certificate = run.room.verdict.certificate.model_copy(
         update={"present": 1, "absences": (absent,), "regrets": (), "pareto": None}
     )

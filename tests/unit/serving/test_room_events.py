@@ -4,7 +4,7 @@ from collections.abc import AsyncGenerator
 from types import SimpleNamespace
 from typing import Any, cast
 
-from negotiation.publication import Reader
+from negotiation.visibility import Reader
 from parley.disclosure import Permissions
 from serving.services import rooms
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config

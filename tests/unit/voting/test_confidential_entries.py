@@ -9,7 +9,6 @@ import pytest
 
 from actors.twin import Twin
 from actors.voting.ballot import Voter
-from negotiation.validation import redact_ballot
 from parley.ballots import SealedBallot, SealedPosition
 from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureChange
@@ -98,7 +97,7 @@ async def collect_room_output(one: Twin) -> tuple[SealedPosition, SealedPosition
     return (
         await one.propose_candidates(opened),
         await one.take_position(PROPOSAL),
-        redact_ballot(ballot, "reasons"),
+        ballot,
         move,
     )
 

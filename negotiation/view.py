@@ -1,0 +1,452 @@
+"""Build what one reader gets of a round: the only way from sealed records to those of `parley.public`.
+
+Each record is built field by field, so a new field stays private until it is added here.
+"""
+
+from collections.abc import Iterable, Iterator
+from functools import cached_property
+from itertools import islice
+from math import ceil
+from statistics import fmean
+
+import parley.events.room as events
+from negotiation.groups.opinion_map import OpinionMap, build_opinion_map
+from negotiation.outcomes.changes import describe_recount
+from negotiation.state import RoomHistory, RoundRecord
+from negotiation.tally.explanation import explain_published
+from negotiation.tally.inputs import TallyInput
+from negotiation.tally.summary import summarise_verdict
+from negotiation.visibility import Reader, RoomPermissions, Visibility
+from parley.ballots import IssueStance, Move, ProposalVersion, SealedBallot, SealedPosition, SealedStance, Veto
+from parley.debate import MEDIATOR
+from parley.disclosure import Permissions, seal_objection, seal_stances, seal_veto
+from parley.journal import Episode
+from parley.moves import describe_move, redact_fact, redact_promise
+from parley.options import NO_OPINION, Option
+from parley.outcomes import Member, PendingCheck, Question
+from parley.proposals import MAX_SMALL_ROOM, Proposal, format_option
+from parley.public import frames
+from parley.public.ballots import (
+    OptionTotal,
+    PublicAbsence,
+    PublicBallot,
+    PublicGround,
+    PublicIssueStance,
+    PublicStance,
+    PublicVeto,
+)
+from parley.public.moves import PublicClaim, PublicCommitment, PublicFact, PublicMove, PublicNeed, PublicVersion
+from parley.public.rooms import PublicConfig, PublicWaiting
+from parley.public.verdicts import (
+    PublicCertificate,
+    PublicFlip,
+    PublicMember,
+    PublicPendingCheck,
+    PublicPrediction,
+    PublicQuestion,
+    PublicQuestionPart,
+    PublicRegret,
+    PublicRemedy,
+    PublicResult,
+    PublicSubgroup,
+    PublicVerdict,
+    PublicVetoRecord,
+    PublicVetoRule,
+    PublicWinners,
+)
+from parley.rooms.submissions import is_signed
+from parley.rooms.waiting import Waiting
+from parley.terms import Claim, Commitment
+from parley.verdicts import Certificate, Verdict, VetoRecord, VetoRule
+
+_OVERRULED_STEP = 10
+
+
+class RoundView:
+    """One round of a room as one reader may see it.
+
+    Args:
+        history: The room.
+        record: The round.
+        permissions: What its participants allow now.
+        reader: Who reads.
+    """
+
+    def __init__(self, history: RoomHistory, record: RoundRecord, permissions: RoomPermissions, reader: Reader) -> None:
+        self._history, self._record, self._permissions, self._reader = history, record, permissions, reader
+        self._config = history.get_config(record)
+        self.visibility = Visibility(self._config, record, permissions.get(record.number, {}), reader)
+
+    def publish_event(self, episode: Episode) -> frames.RoomFrame | None:
+        """Return what the stream shows of one of this round's events. A kind that is not listed here is hidden."""
+        at, visibility = episode.occurred_at, self.visibility
+        match episode.event:
+            case events.CandidatesProposed(proposed=answer) if visibility.shows_answering(answer.person):
+                candidates = answer.candidates if visibility.shows(answer.person) else {}
+                return frames.CandidatesFrame(at=at, person=answer.person, candidates=candidates)
+            case events.PositionTaken(position=answer) | events.BallotCast(ballot=answer):
+                is_shown = visibility.shows_answering(answer.person)
+                return frames.AnswerFrame(at=at, person=answer.person) if is_shown else None
+            case events.BallotsUnsealed():
+                return frames.UnsealedFrame(at=at, ballots=tuple(self.list_ballots()))
+            case events.MoveMade(move=move):
+                shown = self.publish_move(move)
+                return frames.MoveFrame(at=at, **dict(shown)) if shown else None
+            case events.ProposalAmended(version=version):
+                return frames.VersionFrame(at=at, **dict(self.publish_version(version)))
+            case events.VotesTallied(verdict=verdict) | events.VerdictReached(verdict=verdict):
+                return frames.VerdictFrame(at=at, **dict(self.publish_verdict(verdict)))
+            case events.Submitted(submission=submission):
+                is_named = is_signed(submission) or visibility.shows(submission.person)
+                person = submission.person if is_named else None
+                return frames.SubmissionFrame(at=at, kind=submission.kind, person=person)
+            case events.WaitStarted(waiting=waiting):
+                return frames.WaitingFrame(at=at, **dict(self.publish_waiting(waiting)))
+            case _:
+                return _publish_to_everybody(episode)
+
+    def publish_config(self) -> PublicConfig:
+        """Return the configuration as of this round."""
+        return PublicConfig.pick(self._config)
+
+    # Ballots
+
+    def list_absences(self) -> list[PublicAbsence]:
+        """Return whose twins gave no answer. Every reader may know."""
+        return list(map(PublicAbsence.pick, self._record.absences.values()))
+
+    def list_ballots(self, *, sample: bool = False) -> list[PublicBallot]:
+        """Return the visible ballots in the order in which they were cast, once all are in.
+
+        A `sample` has only the reader's own ballot and the first 24 open ones.
+        """
+        if not self._record.is_unsealed:
+            return []
+        ballots = self._record.sealed_ballots
+        voters = filter(self.visibility.is_open, ballots)
+        shown = {self._reader.person, *islice(voters, MAX_SMALL_ROOM if sample else None)}
+        return [self.publish_ballot(ballot) for person, ballot in ballots.items() if person in shown]
+
+    def publish_ballot(self, ballot: SealedBallot) -> PublicBallot:
+        """Return a visible ballot, with the words and the evidence that may be named now."""
+        permissions = self.visibility.get_permissions(ballot.person, secret=ballot.secret)
+        members = []
+        for issue in ballot.members:
+            stances = self._publish_stances(issue.stances, permissions)
+            members.append(PublicIssueStance(issue=issue.issue, stances=tuple(stances)))
+        return PublicBallot(
+            person=ballot.person,
+            stances=tuple(self._publish_stances(ballot.stances, permissions)),
+            predicted=ballot.predicted,
+            own=ballot.own,
+            members=tuple(members),
+            secret=not permissions.open_ballot,
+        )
+
+    def _publish_stances(self, stances: Iterable[SealedStance], permissions: Permissions) -> Iterator[PublicStance]:
+        for stance in seal_stances(stances, permissions):
+            yield PublicStance(
+                option=stance.option,
+                score=stance.score,
+                confidence=stance.confidence,
+                reasons=stance.reasons,
+                grounds=PublicGround.pick_each(stance.grounds),
+                evidence=self.visibility.keep_named(stance.evidence),
+                unknowns=stance.unknowns,
+                veto=self._publish_veto(stance.veto) if stance.veto else None,
+                cost=stance.cost,
+                predicted=stance.predicted,
+                unknown_constraints=tuple(dict.fromkeys(map(self.visibility.mask, stance.unknown_constraints))),
+                joint_constraints=tuple(dict.fromkeys(map(self.visibility.mask, stance.joint_constraints))),
+                struck=self._publish_veto(stance.struck) if stance.struck else None,
+            )
+
+    def _publish_veto(self, veto: Veto) -> PublicVeto:
+        evidence_id = self.visibility.mask(veto.evidence_id)
+        return PublicVeto(kind=veto.kind, evidence_id=evidence_id, reason=veto.reason, late=veto.late)
+
+    def reseal_position(self, position: SealedPosition) -> SealedPosition:
+        """Return a position's stances and objections under today's permissions. It is still not for other readers."""
+        permissions = self.visibility.get_permissions(position.person, secret=position.secret)
+        issues = (IssueStance(issue=x.issue, stances=seal_stances(x.stances, permissions)) for x in position.stances)
+        objections = (seal_objection(each, permissions) for each in position.objections)
+        return SealedPosition(person=position.person, stances=tuple(issues), objections=tuple(objections))
+
+    def list_totals(self) -> list[OptionTotal]:
+        """Return one total per option, once all ballots are in."""
+        return list(map(self._sum_option, self._record.options)) if self._record.is_unsealed else []
+
+    def _sum_option(self, option: Option) -> OptionTotal:
+        scores = []
+        for person, ballot in self._record.sealed_ballots.items():
+            stance = ballot.find_stance(option.id)
+            if stance and stance.veto and option.id not in self._record.overruled_options:
+                return OptionTotal(option=option.id, ruled_out=True)
+            if stance and self._config.is_elector(person):
+                scores.append(stance.score)
+        step = self.visibility.total_step
+        if step is None or not scores:
+            return OptionTotal(option=option.id, ruled_out=False)
+        return OptionTotal(option=option.id, ruled_out=False, mean_score=_round_score(fmean(scores), step), step=step)
+
+    def publish_groups(self) -> OpinionMap | None:
+        """Return a large room's opinion map, for participants and the opener."""
+        grouping = self._record.grouping
+        if grouping is None or not self._reader.insider:
+            return None
+        return build_opinion_map(grouping.clusters, self._listed, self.visibility.hidden, self._reader.person)
+
+    def publish_waiting(self, waiting: Waiting) -> PublicWaiting:
+        """Return a wait. One for answers omits secret voters: being asked reveals whose constraint is at stake."""
+        people = tuple(each for each in waiting.people if waiting.what != "answers" or self.visibility.shows(each))
+        return PublicWaiting(what=waiting.what, people=people, until=waiting.until)
+
+    # The debate
+
+    def list_moves(self) -> list[PublicMove]:
+        """Return the visible part of the debate."""
+        return list(filter(None, map(self.publish_move, self._record.moves)))
+
+    def publish_version(self, version: ProposalVersion) -> PublicVersion:
+        """Return a version with the visible part of the moves that caused it."""
+        changes = tuple(filter(None, map(self.publish_move, version.changes)))
+        return PublicVersion(number=version.number, changes=changes, previous_leader=version.previous_leader)
+
+    def publish_move(self, move: Move) -> PublicMove | None:
+        """Return a move with the name and the words that its speaker allows now, or None if it is hidden."""
+        if not self.visibility.shows_move(move):
+            return None
+        is_signed = move.speaker == MEDIATOR or self.visibility.shows_speaker(move)
+        return PublicMove(
+            speaker=move.speaker if is_signed else "",
+            kind=move.kind,
+            option=move.option,
+            text=self._word_move(move),
+            evidence=self.visibility.keep_named(move.evidence) if is_signed else (),
+            candidates=move.candidates,
+            against={option: self.visibility.mask(id) for option, id in move.against.items()},
+            choices=move.choices,
+            claim=self._publish_claim(move.claim, is_signed=is_signed) if move.claim else None,
+            need=PublicNeed.pick(move.need) if move.need and is_signed else None,
+            commitment=self._publish_commitment(move.commitment, is_signed=is_signed) if move.commitment else None,
+            version=move.version,
+            secret=move.secret,
+        )
+
+    def _word_move(self, move: Move) -> str:
+        if move.term is None and self.visibility.shows_own_words:
+            return move.text
+        options = (option for each in (*self._record.earlier, self._record) for option in each.options)
+        is_named = move.term is not None and self.visibility.may_name(move.term)
+        return describe_move(move, self._listed, options, is_named=is_named)
+
+    def _publish_claim(self, claim: Claim, *, is_signed: bool = True) -> PublicClaim:
+        fact = claim.fact
+        if not self.visibility.may_name(claim):
+            candidate = self._listed.find_target(claim)
+            fact = fact and candidate and redact_fact(fact, candidate)
+        return PublicClaim(
+            person=claim.person if is_signed and self.visibility.shows(claim.person) else "",
+            issue=claim.issue,
+            candidate=claim.candidate,
+            evidence_id=self.visibility.mask(claim.evidence_id),
+            fact=PublicFact.pick(fact) if fact else None,
+            status=claim.status,
+        )
+
+    def _publish_commitment(self, promise: Commitment, *, is_signed: bool = True) -> PublicCommitment:
+        is_known = promise.status != "pending" or self.visibility.shows(promise.person)  # giving a promise is public
+        return PublicCommitment(
+            person=promise.person if is_signed and is_known else "",
+            issue=promise.issue,
+            candidate=promise.candidate,
+            evidence_id=self.visibility.mask(promise.evidence_id),
+            text=promise.text if self.visibility.may_name(promise) else redact_promise(promise.text),
+            status=promise.status,
+        )
+
+    @cached_property
+    def _listed(self) -> Proposal:
+        return self._history.merge_candidates(self._record)
+
+    # The verdict
+
+    def publish_verdict(self, verdict: Verdict) -> PublicVerdict:
+        """Return this round's tally or verdict, with nothing that the visible ballots and the totals do not show."""
+        result, explanation = self._publish_result(verdict), verdict.explanation
+        outlasted_failure = verdict.alternative is not None and self._record.tally is None
+        if outlasted_failure or verdict.outcome in ("failed", "cancelled"):  # its events may be why it failed
+            inputs, moves = TallyInput(self._config, self._config.proposal, {}, (), ()), []
+        else:
+            inputs, moves = self._collect_visible_inputs(verdict), self.list_moves()
+            if not self.visibility.shows_everything:
+                explanation = explain_published(inputs, result)
+        return PublicVerdict(
+            **dict(result),
+            summary=summarise_verdict(inputs, result, moves),
+            explanation=explanation,
+            changed=self.describe_change(verdict),
+        )
+
+    def describe_change(self, verdict: Verdict) -> str:
+        """Say why this round was held and what it changed, from the ballots that are visible in both rounds."""
+        earlier = [each for each in self._history.completed_rounds if each.number < self._record.number]
+        if not earlier:
+            return ""
+        before = RoundView(self._history, earlier[-1], self._permissions, self._reader).visibility
+        visible = {x for x in self._config.proposal.participants if self.visibility.shows(x) and before.shows(x)}
+        return describe_recount(self._history, earlier[-1], self._record, verdict, visible)
+
+    def _collect_visible_inputs(self, verdict: Verdict) -> TallyInput:
+        record, shows = self._record, self.visibility.shows
+        positions = {person: self.reseal_position(each) for person, each in record.positions.items() if shows(person)}
+        ballots = []
+        for person, ballot in record.sealed_ballots.items():
+            if shows(person):
+                permissions = self.visibility.get_permissions(person, secret=ballot.secret)
+                ballots.append(SealedBallot(person=person, stances=seal_stances(ballot.stances, permissions)))
+        absences = [each for each in verdict.certificate.absences if each.person not in record.sealed_ballots]
+        proposal = self._history.build_proposal(record)
+        return TallyInput(self._config, proposal, positions, record.options, ballots, absences)
+
+    def _publish_result(self, verdict: Verdict) -> PublicResult:
+        hidden, is_insider = self.visibility.hidden, self._reader.insider
+        return PublicResult(
+            outcome=verdict.outcome,
+            winner=verdict.winner,
+            certificate=self._publish_certificate(verdict.certificate),
+            turnout=verdict.turnout,
+            provisional=verdict.provisional,
+            pending=tuple(dict.fromkeys(map(self._publish_pending, verdict.pending))),
+            without_opinion=tuple(person for person in verdict.without_opinion if person not in hidden),
+            questions=tuple(filter(None, map(self._publish_question, verdict.questions))),
+            members=tuple(map(self._publish_member, verdict.members)),
+            remedy=PublicRemedy.pick(verdict.remedy) if verdict.remedy and self.visibility.shows_everything else None,
+            subgroups=PublicSubgroup.pick_each(verdict.subgroups),
+            count=self._record.number,
+            fallbacks=verdict.fallbacks,
+            rejected=verdict.rejected,
+            secret_ballots=len(hidden & self._record.sealed_ballots.keys()),
+            ruled_out=tuple(sorted({each.label for each in verdict.certificate.vetoes if each.person in hidden})),
+            context=verdict.context,
+            claims=tuple(map(self._publish_claim, verdict.claims)) if is_insider else (),
+            commitments=tuple(map(self._publish_commitment, verdict.commitments)) if is_insider else (),
+            before_debate=verdict.before_debate,
+            alternative=verdict.alternative,
+        )
+
+    def _publish_pending(self, check: PendingCheck) -> PublicPendingCheck:
+        is_named = check.kind in ("import", "absent") or check.person not in self.visibility.hidden
+        return PublicPendingCheck(kind=check.kind, person=check.person if is_named else None)
+
+    def _publish_question(self, question: Question) -> PublicQuestion | None:
+        if question.person == self._reader.person:
+            return PublicQuestion.pick(question)
+        if not self.visibility.shows(question.person) or question.kind not in ("opinion", "unknown"):
+            return None
+        parts = []
+        for part in question.parts:
+            ids = self.visibility.keep_named(part.evidence)
+            parts.append(PublicQuestionPart(issue=part.issue, candidate=part.candidate, label=part.label, evidence=ids))
+        return PublicQuestion(
+            id=question.id,
+            person=question.person,
+            kind=question.kind,
+            text=question.text,
+            answers=question.answers,
+            issue=question.issue,
+            candidate=question.candidate,
+            despite=question.despite and self.visibility.mask(question.despite),
+            parts=tuple(parts),
+        )
+
+    def _publish_member(self, member: Member) -> PublicMember:
+        hidden = self.visibility.hidden
+        return PublicMember(
+            issue=member.issue,
+            id=member.id,
+            label=member.label,
+            status=member.status,
+            contested=member.contested and self.visibility.total_step is not None,
+            scores={person: score for person, score in member.scores.items() if person not in hidden},
+            vetoed_by=tuple(person for person in member.vetoed_by if person not in hidden),
+        )
+
+    def _publish_certificate(self, certificate: Certificate) -> PublicCertificate:
+        hidden, rule = self.visibility.hidden, certificate.veto_rule
+        predicted_share = certificate.predicted_share
+        if hidden:
+            predicted = [each.predicted for each in self._record.sealed_ballots.values() if each.person not in hidden]
+            predicted_share = fmean(predicted or [0])
+        return PublicCertificate(
+            rule=certificate.rule,
+            absences=PublicAbsence.pick_each(certificate.absences),
+            quorum=certificate.quorum,
+            present=certificate.present,
+            seed=certificate.seed,
+            config_hash=certificate.config_hash,
+            turn_taking=certificate.turn_taking,
+            # Of the visible ballots:
+            vetoes=tuple(self._publish_vetoes(certificate.vetoes)),
+            struck=tuple(self._publish_vetoes(certificate.struck)),
+            regrets=PublicRegret.pick_each(x for x in certificate.regrets if x.person not in hidden),
+            predictions=PublicPrediction.pick_each(x for x in certificate.predictions if x.person not in hidden),
+            predicted_share=predicted_share,
+            # What follows from every ballot:
+            winners=PublicWinners() if hidden else PublicWinners.pick(certificate.winners),
+            contested=certificate.contested and not hidden,
+            margin=None if hidden else certificate.margin,
+            pareto=None if hidden else certificate.pareto,
+            dominated_by=None if hidden else certificate.dominated_by,
+            flips=() if hidden else PublicFlip.pick_each(certificate.flips),
+            tied=() if self.visibility.total_step is None else certificate.tied,
+            veto_rule=_publish_veto_rule(rule, is_rounded=bool(hidden)) if rule else None,
+        )
+
+    def _publish_vetoes(self, records: Iterable[VetoRecord]) -> Iterator[PublicVetoRecord]:
+        for record in records:
+            if record.person not in self.visibility.hidden:
+                veto = self._publish_veto(seal_veto(record.veto, self.visibility.get_permissions(record.person)))
+                yield PublicVetoRecord(person=record.person, option=record.option, veto=veto, label=record.label)
+
+
+def label_options(history: RoomHistory, record: RoundRecord) -> dict[str, str]:
+    """Return each option of a round in words, by ID."""
+    issues = history.get_config(record).proposal.issues
+    return {option.id: format_option(option, issues) for option in record.options}
+
+
+def _publish_to_everybody(episode: Episode) -> frames.RoomFrame | None:
+    at = episode.occurred_at
+    match episode.event:
+        case events.RoomOpened(config=config):
+            return frames.OpenedFrame(at=at, hash=config.hash, **dict(PublicConfig.pick(config)))
+        case events.PoolBuilt(pool=pool):
+            return frames.PoolFrame(at=at, options=pool.options, exact=pool.exact)
+        case events.TwinAbsent(absence=absence):
+            return frames.AbsenceFrame(at=at, **dict(PublicAbsence.pick(absence)))
+        case events.DebateEnded(ended_by=reason):
+            return frames.DebatedFrame(at=at, ended_by=reason)
+        case events.WaitExpired(what=what):
+            return frames.WaitedFrame(at=at, what=what)
+        case events.RoundStarted(number=number, input_version=input_version):
+            return frames.RoundFrame(at=at, number=number, input_version=input_version)
+        case events.RoundFailed(code=code, error=error):
+            return frames.FailureFrame(at=at, code=code, error=error)
+        case events.ActionRecorded(status=status, note=note, person=person):
+            return frames.ActionFrame(at=at, status=status, note=note, person=person)
+        case events.ContextRead() | events.ConcessionsCounted() | events.TurnTaken() | events.GroupsFormed():
+            return frames.Frame(at=at)
+        case _:
+            return None
+
+
+def _publish_veto_rule(rule: VetoRule, *, is_rounded: bool) -> PublicVetoRule:
+    overruled = _OVERRULED_STEP * ceil(rule.overruled / _OVERRULED_STEP) if is_rounded else rule.overruled
+    if rule.overruled <= rule.limit:
+        overruled = min(overruled, rule.limit)
+    return PublicVetoRule(policy=rule.policy, limit=rule.limit, overruled=overruled, is_rounded=is_rounded)
+
+
+def _round_score(score: float, step: float) -> float:
+    return round(NO_OPINION + step * round((score - NO_OPINION) / step) if step else score, 3)

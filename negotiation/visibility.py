@@ -1,0 +1,165 @@
+"""Whose part in a round one reader may see, and which of its evidence.
+
+A ballot is visible to its owner. Other participants and the opener see it if it was open when cast and still is. Of the
+other ballots, a reader learns which options they rule out, and coarse totals in larger rooms.
+"""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+
+from negotiation.state import RoundRecord
+from parley.ballots import Move, SealedBallot, SealedCandidates, SealedPosition
+from parley.debate import MEDIATOR
+from parley.disclosure import Permissions, collect_evidence, collect_named, list_stances, seal_stances
+from parley.public.base import UNDISCLOSED
+from parley.rooms.config import RoomConfig
+from parley.terms import Term
+
+type RoomPermissions = Mapping[int, Mapping[str, Permissions]]
+"""What each participant allows now, by round number and person. A missing person allows nothing."""
+
+_TOTAL_STEPS = ((10, 0.1), (3, 1.0))
+"""From this many secret ballots, mean scores are published in these steps. With fewer, they are not published."""
+
+
+@dataclass(frozen=True)
+class Reader:
+    """Who reads a room. An `insider` is a participant, or whoever opened it."""
+
+    person: str | None = None
+    insider: bool = False
+
+
+def list_cited_evidence(record: RoundRecord, person: str) -> frozenset[str] | None:
+    """Return the evidence IDs that a person cited in a round, or None if all of it is secret."""
+    answers = record.list_answers(person)
+    cited = {id for move in record.moves if move.speaker == person for id in move.evidence}
+    if person in record.candidates:
+        cited.update(id for source in record.candidates[person].sources for id in source.evidence)
+    if not cited and all(answer.secret for answer in answers):
+        return None
+    for answer in answers:
+        if not isinstance(answer, SealedCandidates):
+            cited |= collect_evidence(list_stances(answer))
+    return frozenset(cited)
+
+
+@dataclass(frozen=True)
+class Visibility:
+    """What `reader` may see of one round, under the `permissions` that each person gives now."""
+
+    config: RoomConfig
+    record: RoundRecord
+    permissions: Mapping[str, Permissions]
+    reader: Reader
+
+    def get_permissions(self, person: str, *, secret: bool = False) -> Permissions:
+        """Return what a person allows. What was `secret` when it was sent stays so."""
+        return Permissions() if secret else self.permissions.get(person, Permissions())
+
+    def is_open(self, person: str) -> bool:
+        """Return whether the person's ballot is open, and the reader is among those to whom it is."""
+        if not (self.reader.insider and person in self.permissions and self.permissions[person].open_ballot):
+            return False
+        return not any(answer.secret for answer in self.record.list_answers(person))
+
+    def shows(self, person: str | None) -> bool:
+        """Return whether the reader may see this participant's scores. False if `person` is None."""
+        return person is not None and (person == self.reader.person or self.is_open(person))
+
+    def shows_answering(self, person: str) -> bool:
+        """Return whether to show that this person's twin answered. A large room's recount asks only who caused it."""
+        return not self.config.is_large or self.shows(person)
+
+    def shows_move(self, move: Move) -> bool:
+        """Return whether the reader may see a move. Of a secret speaker, they see only what changes the proposal."""
+        if not self.reader.insider or (move.need and not self.may_name(move.need)):
+            return False
+        if self.config.proposal.bargaining and (move.secret or not self._are_speakers_open):
+            return False  # each offer answers the other's
+        if self.shows_speaker(move) or move.claim or move.commitment:
+            return True
+        return bool(move.choices) and (move.secret or move in self.record.changes)
+
+    def shows_speaker(self, move: Move) -> bool:
+        """Return whether the reader may follow the speaker of a move. The mediator answers all other speakers."""
+        if move.speaker == MEDIATOR:
+            return self._are_speakers_open
+        return move.speaker == self.reader.person or (self.is_open(move.speaker) and not move.secret)
+
+    def may_name(self, term: Term) -> bool:
+        """Return whether the reader may see the words of a claim, a need or a commitment."""
+        return term.person == self.reader.person or term.evidence_id in self.get_permissions(term.person).named
+
+    def mask(self, evidence_id: str) -> str:
+        """Return the ID if the reader may see it, otherwise `UNDISCLOSED`."""
+        return evidence_id if evidence_id in self._named else UNDISCLOSED
+
+    def keep_named(self, ids: Iterable[str]) -> tuple[str, ...]:
+        """Return the evidence IDs that the reader may see."""
+        return tuple(id for id in ids if id in self._named)
+
+    @cached_property
+    def hidden(self) -> frozenset[str]:
+        """The participants whose part the reader may not see. One whose twin never answered has none."""
+        involved = {*self.record.candidates, *self.record.positions, *self.record.sealed_ballots}
+        return frozenset(person for person in involved if not self.shows(person))
+
+    @property
+    def shows_everything(self) -> bool:
+        """Whether the reader may see all that was counted, and so the texts that were written from it."""
+        return not self.hidden and not self._has_withdrawn_reasons
+
+    @cached_property
+    def shows_own_words(self) -> bool:
+        """Whether moves keep their speakers' words, which may echo anything that was said before."""
+        for move in self.record.moves:
+            if move.speaker != MEDIATOR and not self.get_permissions(move.speaker).named.issuperset(move.evidence):
+                return False
+        return self._are_speakers_open and not self._has_withdrawn_reasons
+
+    @cached_property
+    def total_step(self) -> float | None:
+        """The precision of mean scores: 0 if they are exact, None if they are not published.
+
+        The opener chooses who votes on what, so the issue with the fewest secret voters decides.
+        """
+        if not self.hidden:
+            return 0.0
+        if not self.reader.insider:
+            return None
+        electors = filter(self.config.is_elector, self.hidden & self.record.sealed_ballots.keys())
+        voters = [each for each in electors if self.config.get_autonomy(each) != "advise"]
+        fewest = min((sum(map(issue.concerns, voters)) for issue in self.config.proposal.issues), default=0)
+        return next((step for least, step in _TOTAL_STEPS if fewest >= least), None)
+
+    @cached_property
+    def _are_speakers_open(self) -> bool:
+        speakers = {move.speaker for move in self.record.moves if not move.secret} - {MEDIATOR}
+        return all(map(self.is_open, speakers))
+
+    @cached_property
+    def _visible_answers(self) -> list[SealedPosition | SealedBallot]:
+        answers = (*self.record.positions.values(), *self.record.sealed_ballots.values())
+        return [answer for answer in answers if self.shows(answer.person)]
+
+    @cached_property
+    def _has_withdrawn_reasons(self) -> bool:
+        for answer in self._visible_answers:
+            stored = tuple(list_stances(answer))
+            if seal_stances(stored, self.get_permissions(answer.person, secret=answer.secret)) != stored:
+                return True
+        return False
+
+    @cached_property
+    def _named(self) -> frozenset[str]:
+        """The evidence IDs that the reader may see: the named ones, and their own."""
+        named = set[str]()
+        for answer in self._visible_answers:
+            if answer.person == self.reader.person:
+                named |= collect_evidence(list_stances(answer))
+            else:
+                permissions = self.permissions[answer.person]
+                named |= permissions.named | collect_named(seal_stances(list_stances(answer), permissions))
+        return frozenset(named)

@@ -1,0 +1,90 @@
+"""A debate as readers see it."""
+
+from decimal import Decimal
+from typing import Literal
+
+from pydantic import Field
+
+from parley.ballots import MoveKind
+from parley.options import Choice
+from parley.profile.conditions import HelpKind
+from parley.public.base import Public
+from parley.schedule import Interval, Recurrence
+from parley.terms import ClaimStatus, CommitmentStatus
+
+
+class PublicFact(Public):
+    """What somebody knows about `subject`. The times limit `available`, and `price` is per person."""
+
+    type: Literal["knowledge"]
+    subject: str
+    text: str
+    available: bool | None
+    intervals: tuple[Interval, ...]
+    recurrences: tuple[Recurrence, ...]
+    price: Decimal | None
+    currency: str | None
+
+
+class PublicTerm(Public):
+    """Something that a twin says about one candidate. `person` is empty if the reader may not know whose."""
+
+    person: str
+    issue: str
+    candidate: str
+    evidence_id: str
+
+
+class PublicClaim(PublicTerm):
+    """A report about a candidate. Ballots take it into account if it is `supported` or `confirmed`."""
+
+    fact: PublicFact | None
+    status: ClaimStatus
+
+
+class PublicNeed(PublicTerm):
+    """Help without which a candidate does not work for a person."""
+
+    kind: HelpKind
+    text: str
+
+
+class PublicCommitment(PublicTerm):
+    """A promise to help if the candidate wins. It never says whose need it meets."""
+
+    text: str
+    status: CommitmentStatus
+    need: Literal["undisclosed"] = "undisclosed"
+
+
+class PublicMove(Public):
+    """One act in the debate on a `version` of the proposal.
+
+    Attributes:
+        speaker: A person's ID, "@mediator", or "" if the reader may not know.
+        against: For an objection, an evidence ID for each option ID that it rules out.
+        choices: What the move puts forward.
+        secret: The speaker's ballot is secret.
+    """
+
+    speaker: str
+    kind: MoveKind
+    option: str | None = None
+    text: str
+    evidence: tuple[str, ...] = ()
+    candidates: tuple[str, ...] = ()
+    against: dict[str, str] = Field(default_factory=dict)
+    choices: tuple[Choice, ...] = ()
+    claim: PublicClaim | None = None
+    need: PublicNeed | None = None
+    commitment: PublicCommitment | None = None
+    version: int = 1
+    secret: bool = False
+
+
+class PublicVersion(Public):
+    """A version of the proposal, from 2, with the moves that caused it and the label of what led before."""
+
+    number: int
+    changes: tuple[PublicMove, ...]
+    previous_leader: str | None

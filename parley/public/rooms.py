@@ -1,0 +1,81 @@
+"""A room's question and procedure, as every member of its project may see them."""
+
+from datetime import datetime
+
+from parley.attributes import RoomRules
+from parley.context import ProjectContext
+from parley.fallback import Fallback
+from parley.proposals import DisclosureTier
+from parley.public.base import Public
+from parley.questions import Issue
+from parley.rooms.config import Autonomy, Mode, ReadBy
+from parley.rooms.waiting import WaitKind
+from parley.verdicts import Rule, VetoPolicy
+
+
+class PublicProposal(Public):
+    """The question as it was asked. `names` and the opener's limits on `hours` are by person ID."""
+
+    id: str
+    room: str
+    project: str
+    question: str
+    issues: tuple[Issue, ...]
+    participants: tuple[str, ...]
+    optional: tuple[str, ...]
+    asked_at: datetime
+    timezone: str
+    context: tuple[str, ...]
+    project_context: ProjectContext
+    names: dict[str, str]
+    hours: dict[str, float]
+    bargaining: bool
+    rules: RoomRules
+
+
+class PublicConfig(Public):
+    """The terms with which a room was opened, and what the server added to them."""
+
+    proposal: PublicProposal
+    title: str
+    names: dict[str, str]
+    opened_by: str | None
+    open_to_members: bool
+
+    mode: Mode
+    rule: Rule
+    seed: int
+    quorum: int
+    has_fixed_quorum: bool
+    expected: int | None
+    electorate: tuple[str, ...]
+    optional: tuple[str, ...]
+    vetoes: VetoPolicy | None
+    veto_share: float | None
+    late_vetoes: str
+    may_split: bool
+    disclosure: DisclosureTier
+
+    autonomy: Autonomy | dict[str, Autonomy]
+    on_unknown: str
+    confirm: bool
+    wait_s: float
+    answer_s: float
+    deadline_s: float
+    speeches: int
+    debate_tokens: int
+
+    model: str | None
+    read_by: ReadBy
+    unused: tuple[str, ...]
+    fallbacks: tuple[Fallback, ...]
+    rejected: dict[str, int]
+    redacted_from: str | None
+
+
+class PublicWaiting(Public):
+    """What a room is waiting for: the planner's confirmation, or the votes or answers of `people`."""
+
+    what: WaitKind
+    people: tuple[str, ...]
+    until: datetime

@@ -1,0 +1,234 @@
+"""A verdict as one reader sees it."""
+
+from typing import Literal
+
+from pydantic import Field
+
+from parley.context import ContextCheck
+from parley.fallback import Fallback
+from parley.options import Option
+from parley.outcomes import Outcome, PendingReason, QuestionKind, Turnout
+from parley.public.ballots import PublicAbsence, PublicVeto
+from parley.public.base import Public
+from parley.public.moves import PublicClaim, PublicCommitment
+from parley.verdicts import Rule, VetoPolicy
+
+
+class PublicWinners(Public):
+    """The ID of the winning option under each reference rule, if it has one."""
+
+    star: str | None = None
+    schulze: str | None = None
+    approval: str | None = None
+    condorcet: str | None = None
+    least_cost: str | None = None
+
+
+class PublicFlip(Public):
+    """A change that makes `option` win: `people` swap its score with the winner's, abstain or lift a veto."""
+
+    by: Literal["swap", "absence", "veto"]
+    people: tuple[str, ...]
+    option: str
+    text: str
+
+
+class PublicRegret(Public):
+    """The gap, in points or cost units, between a person's best feasible option and the winner."""
+
+    person: str
+    points: float
+    own_best: str | None
+
+
+class PublicPrediction(Public):
+    """A predicted score (0-5) that was tallied, with the twin's confidence (0-1)."""
+
+    person: str
+    option: str
+    score: float
+    confidence: float
+
+
+class PublicVetoRecord(Public):
+    """A veto against an option, or against a candidate that is in no option."""
+
+    person: str
+    option: str
+    veto: PublicVeto
+    label: str
+
+
+class PublicVetoRule(Public):
+    """More than `limit` vetoes rule an option out, and `overruled` people vetoed the winner.
+
+    With secret ballots, that number `is_rounded` up to a multiple of ten or to `limit`.
+    """
+
+    policy: VetoPolicy
+    limit: int
+    overruled: int
+    is_rounded: bool
+
+
+class PublicCertificate(Public):
+    """The figures with which a reader can verify a verdict. Those that follow from hidden ballots are empty.
+
+    Attributes:
+        contested: The voting rules select different winners.
+        margin: The lead over the runner-up, in votes, approvals or cost.
+        present: The number of ballots cast, of which `quorum` are required.
+        pareto: The winner is Pareto optimal. Otherwise it is `dominated_by` an option.
+        tied: The options in a random tie-break.
+        turn_taking: A tie was broken in favour of the people who gave way in earlier rooms.
+        struck: Vetoes that failed the audit.
+    """
+
+    rule: Rule
+    winners: PublicWinners
+    contested: bool
+    margin: float | None
+    vetoes: tuple[PublicVetoRecord, ...]
+    absences: tuple[PublicAbsence, ...]
+    quorum: int
+    present: int
+    pareto: bool | None
+    dominated_by: str | None
+    regrets: tuple[PublicRegret, ...]
+    seed: int
+    tied: tuple[str, ...]
+    config_hash: str
+    predicted_share: float
+    predictions: tuple[PublicPrediction, ...] = ()
+    turn_taking: bool = False
+    flips: tuple[PublicFlip, ...] = ()
+    struck: tuple[PublicVetoRecord, ...] = ()
+    veto_rule: PublicVetoRule | None = None
+
+
+class PublicPendingCheck(Public):
+    """Why a verdict is provisional. A doubt about a secret ballot has no `person`."""
+
+    kind: PendingReason
+    person: str | None
+
+
+class PublicQuestionPart(Public):
+    """A candidate that a person is asked to confirm."""
+
+    issue: str
+    candidate: str
+    label: str
+    evidence: tuple[str, ...]
+
+
+class PublicQuestion(Public):
+    """What a room asks a person. Without `answers`, they reply in their own words."""
+
+    id: str
+    person: str
+    kind: QuestionKind
+    text: str
+    answers: tuple[str, ...]
+    issue: str
+    candidate: str
+    despite: str
+    parts: tuple[PublicQuestionPart, ...]
+
+
+class PublicMember(Public):
+    """The result for one item of a `subset` issue, with the visible `scores` (0 to 5) by person."""
+
+    issue: str
+    id: str
+    label: str
+    status: Literal["in", "optional", "out"]
+    contested: bool
+    scores: dict[str, float]
+    vetoed_by: tuple[str, ...]
+
+
+class PublicRemedy(Public):
+    """The smallest change that makes an option feasible: `label` works if `people` relax a constraint."""
+
+    label: str
+    people: tuple[str, ...]
+    text: str
+
+
+class PublicSubgroup(Public):
+    """People who take an option of their own."""
+
+    people: tuple[str, ...]
+    option: str
+    label: str
+
+
+class PublicResult(Public):
+    """What one reader may know of a round's result. Their summary is written from this."""
+
+    outcome: Outcome
+    winner: Option | None
+    certificate: PublicCertificate
+    turnout: Turnout | None = None
+    provisional: bool = False
+    pending: tuple[PublicPendingCheck, ...] = ()
+    without_opinion: tuple[str, ...] = ()
+    questions: tuple[PublicQuestion, ...] = ()
+    members: tuple[PublicMember, ...] = ()
+    remedy: PublicRemedy | None = None
+    subgroups: tuple[PublicSubgroup, ...] = ()
+    count: int = 1
+    fallbacks: tuple[Fallback, ...] = ()
+    rejected: dict[str, int] = Field(default_factory=dict)
+    secret_ballots: int = 0
+    ruled_out: tuple[str, ...] = ()
+    context: tuple[ContextCheck, ...] = ()
+    claims: tuple[PublicClaim, ...] = ()
+    commitments: tuple[PublicCommitment, ...] = ()
+    before_debate: str | None = None
+    alternative: str | None = None
+
+    @property
+    def vetoed(self) -> set[str]:
+        """The labels of everything that an open or a secret ballot vetoes."""
+        return {*self.ruled_out, *(each.label for each in self.certificate.vetoes)}
+
+
+class TaskShare(Public):
+    """One person's part of a task split. `hours` is None unless the effort of all their tasks is known."""
+
+    person: str
+    name: str
+    tasks: tuple[str, ...]
+    hours: float | None = None
+
+
+class VerdictSummary(Public):
+    """What to show of a verdict first.
+
+    Attributes:
+        decision: One sentence with the result and how firm it is.
+        why: At most two sentences. What makes the verdict provisional comes first.
+        tasks: Who does what, if tasks were assigned.
+    """
+
+    decision: str
+    why: tuple[str, ...] = ()
+    tasks: tuple[TaskShare, ...] = ()
+
+
+class PublicVerdict(PublicResult):
+    """The result of round `count`, in figures and in words.
+
+    Attributes:
+        provisional: The winner may be impossible for somebody. `pending` says why.
+        secret_ballots: The number of ballots that are hidden from the reader. They veto what is `ruled_out`.
+        before_debate: If the debate changed the result, the label of the first ballot's winner, or "" if it had none.
+        alternative: If an accepted decision stands against this count, the label of the count's result, or "".
+        changed: What differs from the previous round, and why.
+    """
+
+    summary: VerdictSummary
+    explanation: str
+    changed: str = ""

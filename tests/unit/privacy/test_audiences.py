@@ -1,0 +1,136 @@
+"""Each audience has its own types, so a new field is private until somebody publishes it."""
+
+from collections.abc import Iterator
+from functools import cache
+from typing import Any, TypeAliasType, get_args, get_type_hints
+
+import pytest
+from pydantic import BaseModel, create_model
+
+from parley.ballots import Ground, Objection, SealedBallot, Stance, Veto
+from parley.disclosure import Permissions, anonymise_move, seal_objection, seal_stance
+from parley.outcomes import Question, QuestionPart, Turnout
+from parley.proposals import Proposal
+from parley.public.base import Public
+from parley.public.frames import RoomFrame
+from serving.integrations.operations import RoomReport
+from serving.routes.table import ROUTES
+from serving.schemas.rooms import ProposalStatus, RoomState
+from tests.fakes.room_people import issue, view_openly
+from tests.unit.negotiation.test_debate import CLOSED, OUTING, Negotiation, lake_fans, make_twin, museum_fans
+from tests.unit.voting.fixtures import PEANUT
+
+MARKER = "not for readers"
+SEALED_MODULES = (
+    "parley.ballots",
+    "parley.verdicts",
+    "parley.outcomes",
+    "parley.terms",
+    "parley.rooms",
+    "parley.events",
+)
+TWIN_MODULES = ("parley.profile", "parley.matching", "actors")
+STANCE = Stance(
+    option="satay",
+    score=0,
+    confidence=1,
+    reasons=("avoids peanuts",),
+    grounds=(Ground(text="avoids peanuts", evidence_id="e1"),),
+    veto=Veto(kind="dealbreaker", evidence_id="e1", reason="peanuts"),
+)
+
+
+def is_sealed(model: type) -> bool:
+    return model is Proposal or (model.__module__.startswith(SEALED_MODULES) and model is not Turnout)
+
+
+def is_private(model: type) -> bool:
+    return is_sealed(model) or model.__module__.startswith(TWIN_MODULES)
+
+
+def find_models(annotation: Any) -> Iterator[type]:
+    """Yield every model that a value of this type can contain, and the models from which they inherit fields."""
+    if isinstance(annotation, TypeAliasType):
+        yield from find_models(annotation.__value__)
+    elif isinstance(annotation, type) and issubclass(annotation, BaseModel):
+        yield from annotation.__mro__
+        for field in annotation.model_fields.values():
+            yield from find_models(field.annotation)
+    for argument in get_args(annotation):
+        yield from find_models(argument)
+
+
+@cache
+def extend(model: type[BaseModel]) -> type[BaseModel]:
+    return create_model(model.__name__, __base__=model, added=(str, ""))
+
+
+def add_field(value: Any) -> Any:
+    """Return a copy in which every sealed or twin record, at any depth, has a new field that holds `MARKER`."""
+    if isinstance(value, tuple | list):
+        return type(value)(map(add_field, value))
+    if not isinstance(value, BaseModel):
+        return value
+    fields = {name: add_field(each) for name, each in value}
+    if is_private(type(value)):
+        return extend(type(value)).model_construct(**fields, added=MARKER)
+    return value.model_construct(**fields)
+
+
+def has_marker(*values: object) -> bool:
+    return MARKER in repr(values)
+
+
+@pytest.mark.parametrize("response", [RoomState, RoomFrame, ProposalStatus, RoomReport])
+def test_views_of_a_room_hold_no_sealed_or_twin_type(response: Any) -> None:
+    models = set(find_models(response))
+    assert Public in models
+    assert not set(filter(is_private, models))
+
+
+def test_no_response_holds_a_sealed_type_except_own_questions() -> None:
+    found = {}
+    for routes in ROUTES.values():
+        for route in routes:
+            models = set(find_models(get_type_hints(route.operation)["return"]))
+            if any(map(is_sealed, models)):
+                found[route.operation.__name__] = set(filter(is_sealed, models))
+    assert found == {"list_room_questions": {Question, QuestionPart}}
+
+
+def test_a_ballot_refuses_a_stance_that_was_not_sealed() -> None:
+    with pytest.raises(ValueError, match="SealedStance"):
+        SealedBallot(person="ana", stances=(STANCE,))
+
+
+def test_a_new_field_does_not_leave_the_twin() -> None:
+    everything = Permissions(open_ballot=True, named=frozenset({"e1"}))
+    stance, objection = add_field((STANCE, Objection(candidate="satay", evidence_id="e1", kind="violated")))
+    assert has_marker(stance.veto) and has_marker(stance.grounds) and has_marker(objection)
+    assert seal_stance(stance, everything).reasons == STANCE.reasons
+    assert not has_marker(seal_stance(stance, everything), seal_objection(objection, everything))
+
+
+ROOMS = {
+    "claim": lambda: Negotiation(museum_fans(CLOSED), OUTING),
+    "commitment": lambda: Negotiation(lake_fans(), OUTING),
+    "veto": lambda: Negotiation([make_twin("ana", PEANUT), make_twin("ben")], issue("dinner", "Peanut curry", "Rice")),
+}
+
+
+@pytest.mark.parametrize("reader", [None, "ana", "ben"])
+@pytest.mark.parametrize("content", ROOMS)
+async def test_a_new_field_reaches_no_reader_even_if_everything_is_allowed(content: str, reader: str | None) -> None:
+    room = ROOMS[content]()
+    await room.run()
+    view = view_openly(add_field(await room.events()), reader)
+    state = view.build_state()
+    assert has_marker(view.history.current.verdict) and f'"{content}":{{' in state.model_dump_json()
+    assert not has_marker(state, *map(view.publish_event, view.episodes))
+
+
+async def test_a_new_field_of_a_secret_move_reaches_no_other_twin() -> None:
+    room = ROOMS["commitment"]()
+    await room.run()
+    moves = add_field((await room.history()).current.moves)
+    assert has_marker(moves) and not has_marker(*map(anonymise_move, moves))
