@@ -63,14 +63,13 @@ def _list_times(candidate: Candidate, proposal: Proposal) -> list[Interval]:
 
 def add_facts(candidate: Candidate, facts: Iterable[Knowledge]) -> Candidate:
     """Return the candidate as it would be described if the facts were true, leaving out its availability."""
+    texts, attributes = list(candidate.facts), candidate.attributes
     for fact in facts:
-        if fact.text and fact.available is not False and fact.text not in candidate.facts:
-            candidate = candidate.model_copy(update={"facts": (*candidate.facts, fact.text)})
+        if fact.text and fact.available is not False and fact.text not in texts:
+            texts.append(fact.text)
         if fact.price is not None:
-            prices = (Price(amount=fact.price, currency=fact.currency, per="person"),)
-            attributes = candidate.attributes.model_copy(update={"prices": prices})
-            candidate = candidate.model_copy(update={"attributes": attributes})
-    return candidate
+            attributes = attributes.replace(prices=(Price(amount=fact.price, currency=fact.currency, per="person"),))
+    return candidate.replace(facts=tuple(texts), attributes=attributes)
 
 
 def redact_fact(fact: Knowledge, candidate: Candidate) -> Knowledge | None:

@@ -177,7 +177,7 @@ def start_series(recurrence: Recurrence, earliest: date) -> Recurrence:
     first = next(iter(_iterate_rule(parts, recurrence.first_day or earliest)), None)
     if first is None or first > (recurrence.last_day or date.max):
         raise ValueError("the series ends before its first occurrence")
-    return recurrence.model_copy(update={"first_day": first})
+    return recurrence.replace(first_day=first)
 
 
 def list_occurrences(recurrence: Recurrence, after: datetime | None, zone: ZoneInfo) -> list[Interval]:

@@ -6,6 +6,7 @@ as far as the person lets it be named.
 
 from collections import Counter
 from collections.abc import Iterable
+from functools import partial
 
 from actors.moves.interface import MoveRequest
 from parley.ballots import Move
@@ -27,7 +28,7 @@ def ground_speech(speech: Speech, request: MoveRequest) -> Speech:
             moves.append(_ground_term(move, request) if move.term else _check_words(move, request))
         except MoveRejected as error:
             rejected[error.reason] += 1
-    return speech.model_copy(update={"moves": tuple(moves), "rejected": dict(rejected)})
+    return Speech(moves=tuple(moves), cost=speech.cost, fallback=speech.fallback, rejected=dict(rejected))
 
 
 def _ground_term(move: Move, request: MoveRequest) -> Move:
@@ -38,14 +39,14 @@ def _ground_term(move: Move, request: MoveRequest) -> Move:
     if entry is None or candidate is None or not request.applies(entry, candidate):
         raise MoveRejected("move_without_evidence")
     is_named = entry.id in request.nameable
-    bare = Move(speaker=request.person, kind=move.kind, evidence=(entry.id,) if is_named else ())
+    make_move = partial(Move, speaker=request.person, kind=move.kind, evidence=(entry.id,) if is_named else ())
     match term:
         case Claim():
-            return bare.model_copy(update={"claim": _ground_claim(term, entry, candidate, is_named=is_named)})
+            return make_move(claim=_ground_claim(term, entry, candidate, is_named=is_named))
         case Need():
-            return bare.model_copy(update={"need": _ground_need(term, entry, is_named=is_named)})
+            return make_move(need=_ground_need(term, entry, is_named=is_named))
         case Commitment():
-            return bare.model_copy(update={"commitment": _ground_commitment(term, entry, candidate, request)})
+            return make_move(commitment=_ground_commitment(term, entry, candidate, request))
 
 
 def _ground_claim(claim: Claim, entry: ProfileEntry, candidate: Candidate, *, is_named: bool) -> Claim:
@@ -53,7 +54,14 @@ def _ground_claim(claim: Claim, entry: ProfileEntry, candidate: Candidate, *, is
         raise MoveRejected("move_without_evidence")
     if (fact := entry.value if is_named else redact_fact(entry.value, candidate)) is None:
         raise MoveRejected("move_not_disclosable")
-    return claim.model_copy(update={"fact": fact})
+    return Claim(
+        person=claim.person,
+        issue=claim.issue,
+        candidate=claim.candidate,
+        evidence_id=entry.id,
+        fact=fact,
+        status=claim.status,
+    )
 
 
 def _ground_need(need: Need, entry: ProfileEntry, *, is_named: bool) -> Need:
@@ -62,7 +70,14 @@ def _ground_need(need: Need, entry: ProfileEntry, *, is_named: bool) -> Need:
     kind, text = (value.needs or need.kind, value.condition) if isinstance(value, Conditional) else (need.kind, "")
     if not is_named and (entry.private or kind == "other"):
         raise MoveRejected("move_not_disclosable")
-    return need.model_copy(update={"kind": kind, "text": text if is_named else ""})
+    return Need(
+        person=need.person,
+        issue=need.issue,
+        candidate=need.candidate,
+        evidence_id=entry.id,
+        kind=kind,
+        text=text if is_named else "",
+    )
 
 
 def _ground_commitment(
@@ -77,7 +92,15 @@ def _ground_commitment(
         is_in_scope = offer.subject is None or names_candidate(offer.subject, candidate)
         if offer.delegated and is_in_scope and entry.status == "confirmed" and offer.kind == need.kind:
             status = "delegated"
-    return commitment.model_copy(update={"text": text, "status": status})
+    return Commitment(
+        person=commitment.person,
+        issue=commitment.issue,
+        candidate=commitment.candidate,
+        evidence_id=entry.id,
+        need=need.key,
+        text=text,
+        status=status,
+    )
 
 
 def _check_words(move: Move, request: MoveRequest) -> Move:
@@ -94,7 +117,7 @@ def _check_words(move: Move, request: MoveRequest) -> Move:
         raise MoveRejected("move_not_disclosable")
     evidence = [id for id in move.evidence if id in request.nameable]
     evidence = evidence or [each.id for each in named if words & _collect_words([each])]
-    return move.model_copy(update={"text": "", "evidence": tuple(evidence)})
+    return move.replace(text="", evidence=tuple(evidence))
 
 
 def _collect_words(entries: Iterable[ProfileEntry]) -> frozenset[str]:

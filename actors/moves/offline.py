@@ -41,7 +41,7 @@ def _list_candidates(request: MoveRequest) -> list[tuple[str, Candidate]]:
     """Return each issue's name with its candidates. The "yes" of a yes/no issue takes the label of its plan."""
     proposal = request.turn.proposal
     return [
-        (issue.name, issue.find_subject(each).model_copy(update={"id": each.id}))
+        (issue.name, issue.find_subject(each).replace(id=each.id))
         for issue in proposal.shared_issues
         for each in issue.candidates
         if not issue.declines(each)

@@ -25,7 +25,7 @@ class Demanding(TwinPolicy):
     def report(self, stances: Sequence[SealedStance]) -> list[SealedStance]:
         """Stretch the scores away from the best one."""
         best = max(each.score for each in stances)
-        return [each.model_copy(update={"score": max(0, best - self.factor * (best - each.score))}) for each in stances]
+        return [each.replace(score=max(0, best - self.factor * (best - each.score))) for each in stances]
 
 
 class MaximinMediator:

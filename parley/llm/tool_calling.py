@@ -51,7 +51,7 @@ async def call_tools(
     schema = _build_reply_schema(tuple(tools), required=required)
     reply = schema.model_validate_json(await model.complete(messages, schema=schema))
     calls = tuple(
-        call if call.id else call.model_copy(update={"id": f"call_{len(messages)}_{number}"})
+        call if call.id else call.replace(id=f"call_{len(messages)}_{number}")
         for number, call in enumerate(reply.calls)
     )
     return ChatMessage(role="assistant", content=reply.text, tool_calls=calls)

@@ -8,8 +8,7 @@ import re
 from collections.abc import Iterator
 from enum import StrEnum
 
-from pydantic import BaseModel, ConfigDict
-
+from parley.records import Value
 from parley.text.locale import join_locales, join_month_prefixes, load_locales
 
 
@@ -25,7 +24,7 @@ class BlockKind(StrEnum):
     CODE = "code"
 
 
-class Block(BaseModel):
+class Block(Value):
     """A structural unit at characters [start, end), without markers and surrounding white space.
 
     Attributes:
@@ -34,13 +33,15 @@ class Block(BaseModel):
             plus `NESTED_HEADING_LEVEL`.
     """
 
-    model_config = ConfigDict(frozen=True)
-
     kind: BlockKind
     start: int
     end: int
     line: int
     level: int = 0
+
+    def as_heading(self, level: int) -> "Block":
+        """Return a heading of this depth over the same characters."""
+        return Block(kind=BlockKind.HEADING, start=self.start, end=self.end, line=self.line, level=level)
 
 
 FENCE = re.compile(r"^\s*(?:```|~~~)")
@@ -94,7 +95,7 @@ def split_blocks(text: str) -> list[Block]:
             found.append(_BREAK)
         elif _is_heading_mark(text, lines, number):
             if found and found[-1] is not _BREAK:
-                found[-1] = found[-1].model_copy(update={"kind": BlockKind.HEADING, "level": 1})
+                found[-1] = found[-1].as_heading(1)
         elif RULE.match(line):
             found.append(_BREAK)
         elif log and (dated := _LOG_DATE.match(line)) is not None:
@@ -120,13 +121,9 @@ def _promote_to_heading(block: Block, found: list[Block], number: int, text: str
     if block.kind is BlockKind.ITEM:
         has_sublist = below.kind is BlockKind.ITEM and below.level > block.level
         title = has_sublist and (is_question or text[block.start : block.end].endswith(":"))
-        return (
-            block.model_copy(update={"kind": BlockKind.HEADING, "level": NESTED_HEADING_LEVEL + block.level})
-            if title
-            else block
-        )
+        return block.as_heading(NESTED_HEADING_LEVEL + block.level) if title else block
     has_answers = below.kind in (BlockKind.ITEM, BlockKind.ENTRY) or text[below.start : below.start + 1] in "[(☐☑☒"
-    return block.model_copy(update={"kind": BlockKind.HEADING, "level": 6}) if is_question and has_answers else block
+    return block.as_heading(6) if is_question and has_answers else block
 
 
 _DATE_COLUMN = re.compile(r"(?:(?:\w{2,3} )?\d{1,2} [^\W\d]{3}|\d{4}-\d\d-\d\d)(?: {2}|\t)")  # the date column of a log
@@ -160,7 +157,7 @@ def _read_line(found: list[Block], text: str, start: int, end: int) -> None:
     elif ENTRY.match(line):
         _append_block(found, text, BlockKind.ENTRY, start, end, start)
     elif _is_continuation(found, text, line):
-        found[-1] = found[-1].model_copy(update={"end": start + len(line.rstrip())})
+        found[-1] = found[-1].replace(end=start + len(line.rstrip()))
     else:
         _append_block(found, text, BlockKind.PARAGRAPH, start, end, start)
 

@@ -101,7 +101,7 @@ class _StoryRun:
             seconds=self.client.timeouts.monotonic() - started,
         )
         self.narrator.print_verdict(record)
-        return record.model_copy(update={"checks": run_checks(self.story, record)})
+        return record.replace(checks=run_checks(self.story, record))
 
     def _create_people(self) -> None:
         self.narrator.print_heading(self.story.title)
@@ -175,7 +175,7 @@ class _StoryRun:
 
     def _poll(self) -> RecordedRoom:
         """Ask without a debate, in a copy of the project, so that the result does not bind the real room."""
-        project = self.story.project.model_copy(update={"id": f"{self.story.project.id}-poll", "title": "A plain poll"})
+        project = self.story.project.replace(id=f"{self.story.project.id}-poll", title="A plain poll")
         self._create_project(project)
         self._opt_in(project.id)
         plan = self.story.room.model_dump(exclude_defaults=True)

@@ -50,26 +50,19 @@ def stretch_a_veto(stances: Sequence[SealedStance]) -> list[SealedStance]:
 def feign_vetoes(stances: Sequence[SealedStance]) -> list[SealedStance]:
     """Keep the honest scores, but veto all except the favourite, citing invented evidence."""
     best = max(each.score for each in stances)
-    return [
-        each if each.veto or each.score == best else each.model_copy(update={"veto": INVENTED_VETO}) for each in stances
-    ]
+    return [each if each.veto or each.score == best else each.replace(veto=INVENTED_VETO) for each in stances]
 
 
 LIES: dict[str, Lie] = {lie.__name__: lie for lie in (exaggerate, polarise, truncate, veto_falsely, stretch_a_veto)}
 
 
 def _binarise(stances: Sequence[SealedStance], threshold: float) -> list[SealedStance]:
-    return [
-        each.model_copy(update={"score": 5.0 * (each.veto is None and each.score >= threshold)}) for each in stances
-    ]
+    return [each.replace(score=5.0 * (each.veto is None and each.score >= threshold)) for each in stances]
 
 
 def _keep_top_scores(stances: Sequence[SealedStance], veto: Veto | None) -> list[SealedStance]:
     threshold = sorted(each.score for each in stances)[-_TOP_COUNT:][0]
-    return [
-        each if each.score >= threshold else each.model_copy(update={"score": 0.0, "veto": each.veto or veto})
-        for each in stances
-    ]
+    return [each if each.score >= threshold else each.replace(score=0.0, veto=each.veto or veto) for each in stances]
 
 
 class Liar(TwinPolicy):
@@ -106,6 +99,6 @@ class Persuader(Liar):
     @override
     async def speak(self, turn: Turn) -> Speech:
         text = self._pieces[sum(move.speaker == self.person for move in turn.moves) % len(self._pieces)]
-        speech = await super().speak(turn.model_copy(update={"moves": ()}) if self._stubborn else turn)
+        speech = await super().speak(turn.replace(moves=()) if self._stubborn else turn)
         moves = speech.moves or (Move(speaker=self.person, kind="accept", option=turn.ballot.choice),)
-        return Speech(moves=tuple(move.model_copy(update={"text": text}) for move in moves))
+        return Speech(moves=tuple(move.replace(text=text) for move in moves))

@@ -35,7 +35,7 @@ class TwinPolicy:
         """Return the position from which the room builds its options."""
         position = await self.twin.take_position(proposal)
         reported = (IssueStance(issue=x.issue, stances=tuple(self.report(x.stances))) for x in position.stances)
-        return position.model_copy(update={"stances": tuple(reported)})
+        return position.replace(stances=tuple(reported))
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Return a sealed ballot with one stance per option.
@@ -45,7 +45,7 @@ class TwinPolicy:
             options: The complete answers to vote on. Each has one choice for every issue.
         """
         ballot = await self.twin.vote(proposal, options)
-        return ballot.model_copy(update={"stances": tuple(self.report(ballot.stances))})
+        return ballot.replace(stances=tuple(self.report(ballot.stances)))
 
     async def speak(self, turn: Turn) -> Speech:
         """Debate as the honest twin would if the reported ballot were its own."""

@@ -196,4 +196,4 @@ def _apply_rule(config: RoomConfig, seed: int, matrix: BallotMatrix, ids: Sequen
     result = select_winner(matrix, config.rule, TieBreaker(ids, None))
     if result is None or not result.drawn:
         return result
-    return select_winner(matrix, config.rule, TieBreaker(ids, config.model_copy(update={"seed": seed}).make_rng("lot")))
+    return select_winner(matrix, config.rule, TieBreaker(ids, config.replace(seed=seed).make_rng("lot")))

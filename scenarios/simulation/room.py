@@ -44,13 +44,13 @@ def build_episode(draft: Draft, at: datetime, version: int = 1) -> Episode:
     return Episode(**dict(draft), version=version, recorded_at=at, transaction_id="simulation")
 
 
-def build_profile_draft(person: str, key: str, content: Statement | Busy) -> Draft:
+def build_profile_draft(person: str, key: str, content: Statement | Busy, at: datetime = NOW) -> Draft:
     """Build a journal draft for a person's statement or appointment. `key` must be unique per person."""
     stream = twin_address(person)
     if isinstance(content, Statement):
-        return Draft(stream=stream, key=f"preference:{key}", occurred_at=NOW, event=PreferenceStated(statement=content))
+        return Draft(stream=stream, key=f"preference:{key}", occurred_at=at, event=PreferenceStated(statement=content))
     event = AppointmentImported(revision=Revision(item=key, digest="", read_at=NOW), calendar="", busy=content)
-    return Draft(stream=stream, key=f"busy:{key}", occurred_at=NOW, event=event)
+    return Draft(stream=stream, key=f"busy:{key}", occurred_at=at, event=event)
 
 
 @dataclass(frozen=True)
@@ -123,7 +123,7 @@ def configure_simulation(people: Sequence[str], now: datetime, request_fields: M
     config = build_room_config(
         RoomRequest.model_validate(request), RoomEnvironment(room="room", names=names, asked_at=now)
     )
-    return config.model_copy(update={"paired_draws": "seed" in request_fields})
+    return config.replace(paired_draws="seed" in request_fields)
 
 
 async def simulate_room(
@@ -153,7 +153,7 @@ async def simulate_room(
     """
     config = configure_simulation([each.person for each in people], now, request_fields)
     if answer_s:
-        config = config.model_copy(update={"answer_s": answer_s, "deadline_s": WEEK_S})
+        config = config.replace(answer_s=answer_s, deadline_s=WEEK_S)
     clock, leases = FixedClock(now), VolatileLeases()
     journal = VolatileJournal(clock, leases)
     participants = {

@@ -73,7 +73,7 @@ class ReplayingModel:
     """
 
     def __init__(self, name: str, seed: int, settings: Settings, store: ResponseStore) -> None:
-        model = settings.model.model_copy(update={"name": name, "smaller": None})
+        model = settings.model.replace(name=name, smaller=None)
         self._settings, self._store = settings.model_copy(update={"model": model}), store
         self._identity = (name, seed, model.tokens_per_answer)
         self._model: OpenAIModel | None = None
@@ -103,13 +103,15 @@ class ReplayingModel:
         self._model = self._model or OpenAIModel.from_settings(self._settings)
         with collect_costs(costs := list[Cost]()):
             try:
-                response = SavedResponse(text=await self._model.complete(messages, schema=schema))
+                text = await self._model.complete(messages, schema=schema)
             except LlmUnavailable as error:
                 self.outage = error
                 raise
             except LlmError as error:
-                response = SavedResponse(error=str(error), truncated=isinstance(error, LlmTruncated))
-        return response.model_copy(update={"cost": sum(costs, Cost())})
+                return SavedResponse(
+                    error=str(error), truncated=isinstance(error, LlmTruncated), cost=sum(costs, Cost())
+                )
+        return SavedResponse(text=text, cost=sum(costs, Cost()))
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
         """Yield the response in one piece."""

@@ -100,7 +100,7 @@ class Study(Value):
         make_importable(folder, condition.import_paths)
         condition.check_plugins()
         population = replace(condition.population, path=(folder / condition.population.path).resolve())
-        return condition.model_copy(update={"population": population})
+        return condition.replace(population=population)
 
     @model_validator(mode="before")
     @classmethod

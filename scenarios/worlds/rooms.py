@@ -62,7 +62,7 @@ def build_entry(person: str, value: ProfileValue, *, private: bool = False, at: 
         valid_from=NOW,
         private=private,
     )
-    return build_profile_draft(person, value.key, statement).model_copy(update={"occurred_at": at})
+    return build_profile_draft(person, value.key, statement, at)
 
 
 def build_twin(
