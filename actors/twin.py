@@ -468,13 +468,12 @@ class Twin:
 
     async def take_position(self, proposal: Proposal) -> SealedPosition:
         """Return the person's position on a proposal, after journaling what it discloses."""
-        importing = await self._dependencies.is_importing(
-            self.principal.uid
-        )  # first, or an import that ends meanwhile is missed
+        # Ask first, or an import that ends meanwhile is missed.
+        importing = await self._dependencies.is_importing(self.principal.uid)
         async with self._enter_room(proposal) as context:
             position, record = await self._voter.take_position(context, proposal)
             await self._log_disclosure(record)
-        return position.model_copy(update={"importing": importing, "booking_version": context.policy.booking_version})
+        return position.replace(importing=importing, booking_version=context.policy.booking_version)
 
     async def preview_position(self, proposal: Proposal, previous: SealedPosition | None = None) -> SealedPosition:
         """Return the position that the twin would take now, for the server's own use. Nothing is logged.

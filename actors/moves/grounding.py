@@ -117,7 +117,17 @@ def _check_words(move: Move, request: MoveRequest) -> Move:
         raise MoveRejected("move_not_disclosable")
     evidence = [id for id in move.evidence if id in request.nameable]
     evidence = evidence or [each.id for each in named if words & _collect_words([each])]
-    return move.replace(text="", evidence=tuple(evidence))
+    return Move(
+        speaker=move.speaker,
+        kind=move.kind,
+        option=move.option,
+        evidence=tuple(evidence),
+        candidates=move.candidates,
+        against=move.against,
+        choices=move.choices,
+        version=move.version,
+        secret=move.secret,
+    )
 
 
 def _collect_words(entries: Iterable[ProfileEntry]) -> frozenset[str]:
