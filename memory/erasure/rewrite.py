@@ -6,11 +6,10 @@ from pathlib import Path
 from typing import Any
 
 from psycopg import AsyncCursor
-from psycopg.rows import class_row
-from pydantic_core import to_json
 
 from memory.erasure.inventory import PERSONAL_TABLES
 from memory.jobs import enqueue
+from memory.journal.rows import encode_payload, normalise_event, parse_episode
 from memory.journal.uploads import FileKey
 from memory.postgres import Connection, parse_statements
 from parley.events.base import Event
@@ -30,7 +29,7 @@ class JournalRewrite:
         transaction_id: The correlation ID of the rows written.
         touched: The kind of each blanked or replaced event, by stream and former ID.
         blanked: The former IDs of blanked events.
-        replaced: The new version of each replaced event, by former ID.
+        replaced: The new version of each replaced event, by ID.
         removed: Row counts for the receipt.
         fenced: Addresses whose owners hold stale state.
     """
@@ -69,8 +68,7 @@ class JournalRewrite:
         """Return the existing events with these IDs, ordered by stream and version."""
         if not ids:
             return []
-        async with self._connection.cursor(row_factory=class_row(Episode)) as cursor:
-            return await (await cursor.execute(STATEMENTS["episodes"], {"ids": list(ids)})).fetchall()
+        return [parse_episode(row) for row in await self.fetch_all("episodes", ids=list(ids))]
 
     async def lock(self, addresses: Iterable[str]) -> None:
         """Block appends to these streams until the commit. Leases are locked first, as in an append."""
@@ -94,21 +92,14 @@ class JournalRewrite:
             self.blanked.add(id)
             self.removed["journal"] += 1
 
-    async def replace(self, original: Episode, event: Event, key: str | None = None) -> None:
-        """Overwrite an event, and its natural key if `key` is given, unless nothing changes."""
-        updated = original.replace(event=event, key=key or original.key)
-        if updated == original:
+    async def replace(self, original: Episode, event: Event) -> None:
+        """Overwrite an episode's event, unless nothing changes. Raises ValidationError if it could not be read back."""
+        if event == original.event:
             return
+        updated = original.replace(event=normalise_event(event))
         content = event.content if isinstance(event, ChatTurn) else ""
-        if await self.run(
-            "replace",
-            was=original.id,
-            id=updated.id,
-            key=updated.key,
-            payload=to_json(updated.payload).decode(),
-            content=content,
-        ):
-            self.touched[original.stream][str(original.id)] = original.kind
+        if await self.run("replace", id=original.id, payload=encode_payload(event), content=content):
+            self.touched[original.stream][str(original.id)] = original.event.kind
             self.replaced[str(original.id)] = updated
             self.removed["journal_redacted"] += 1
 

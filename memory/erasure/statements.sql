@@ -33,8 +33,8 @@ WHERE e.id = target.id
 RETURNING e.stream, target.id::text, was.kind;
 
 -- name: replace
-WITH message AS (UPDATE chat_message SET content = %(content)s WHERE id = %(was)s)
-UPDATE event SET id = %(id)s, key = %(key)s, payload = %(payload)s::jsonb WHERE id = %(was)s;
+WITH message AS (UPDATE chat_message SET content = %(content)s WHERE id = %(id)s)
+UPDATE event SET payload = %(payload)s::jsonb WHERE id = %(id)s;
 
 -- name: drop_snapshots
 DELETE FROM snapshot WHERE address = ANY(%(addresses)s);

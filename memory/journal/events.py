@@ -7,16 +7,16 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 from itertools import count
-from typing import Any, get_args
+from typing import get_args
 
 from psycopg.errors import UniqueViolation
-from psycopg.rows import class_row
 from psycopg.types.json import Jsonb
-from pydantic_core import PydanticSerializationError, from_json, to_json
 
+from memory.journal.rows import encode_payload, normalise_event, parse_episode
 from memory.postgres import SQL, Connection, Postgres
 from parley.batching import Batcher
 from parley.errors import Fenced, RequestError
+from parley.events import JournalEvent
 from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported
@@ -34,11 +34,10 @@ from parley.events.room import (
 )
 from parley.events.twin import Disclosed, Recommended, TwinEvent
 from parley.identity import new_transaction
-from parley.journal import Draft, Episode, EpisodeKind, select, select_events
+from parley.journal import Draft, Episode, select, select_events
 from parley.ports import Clock
 from parley.records import Fence
 
-K = EpisodeKind
 _UNPROJECTED = (Recommended, Disclosed, SentencesWithheld)
 _ProjectedRoomEvent = RoomOpened | PoolBuilt | BallotCast | BallotsUnsealed | MoveMade | VotesTallied | VerdictReached
 PROJECTED_KINDS: frozenset[str] = frozenset(
@@ -46,7 +45,6 @@ PROJECTED_KINDS: frozenset[str] = frozenset(
 )
 """The event kinds that get an outbox row."""
 
-_EVENT_COLUMNS = ("stream", "version", "kind", "key", "occurred_at", "recorded_at", "transaction_id", "payload")
 
 type AfterAppend = Callable[[Connection, Sequence[Episode]], Awaitable[None]]
 """A write that takes the appended events and commits with them."""
@@ -92,7 +90,7 @@ class PostgresJournal:
         Raises:
             Fenced: The lease has a newer owner.
             BookingConflict: A booking overlaps one that its twin did not know.
-            RequestError: A payload is not JSON or holds text that cannot be stored.
+            RequestError: An event holds text that cannot be stored.
         """
         if not drafts:
             return []
@@ -212,15 +210,12 @@ class PostgresJournal:
             stream: The address of a journal stream, such as "twin/ana".
         """
         rows = await self._postgres.fetch_batched("events_after", stream=stream, after=after, limit=limit)
-        return list(map(parse_event, rows))
+        return list(map(parse_episode, rows))
 
-    async def read_kinds(self, stream: str, kinds: Sequence[type[Event]]) -> list[Episode]:
-        """Return all events of these kinds, oldest first.
-
-        Args:
-            stream: The address of a journal stream, such as "twin/ana".
-        """
-        return await self._query_events("events_of_kinds", stream=stream, kinds=[kind.get_kind() for kind in kinds])
+    async def read_kinds[E: JournalEvent](self, stream: str, kinds: Sequence[type[E]]) -> list[Episode[E]]:
+        """Return all events of these classes in a stream such as "twin/ana", oldest first."""
+        tags = [kind.get_kind() for kind in kinds]
+        return select(await self._query_events("events_of_kinds", stream=stream, kinds=tags), *kinds)
 
     async def read_items(self, stream: str, items: Sequence[str]) -> list[Episode]:
         """Return all events that belong to these items, oldest first.
@@ -325,7 +320,7 @@ class ItemSelection:
 
 @dataclass(frozen=True)
 class _DraftBatch:
-    """Validated drafts. `first` holds the first draft of each key, with a normalised payload."""
+    """Validated drafts. `first` holds the first draft of each key, as it will be read back."""
 
     drafts: Sequence[Draft]
     first: dict[_EventKey, Draft]
@@ -335,7 +330,7 @@ class _DraftBatch:
         first: dict[_EventKey, Draft] = {}
         for draft in drafts:
             if (draft.stream, draft.key) not in first:
-                first[draft.stream, draft.key] = draft.model_copy(update={"payload": _normalise_payload(draft)})
+                first[draft.stream, draft.key] = draft.replace(event=normalise_event(draft.event))
         return cls(drafts, first)
 
     def order_like_drafts(self, stored: Mapping[_EventKey, Episode]) -> list[Episode]:
@@ -403,17 +398,12 @@ def _build_row(draft: Draft, offset: int) -> dict[str, object]:
         "stream": draft.stream,
         "place": offset,
         "id": str(draft.id),
-        "kind": str(draft.kind),
+        "kind": draft.event.kind,
         "key": draft.key,
         "occurred_at": draft.occurred_at.isoformat(),
-        "payload": to_json(draft.payload).decode(),
-        "projected": draft.kind in PROJECTED_KINDS,
+        "payload": encode_payload(draft.event),
+        "projected": draft.event.kind in PROJECTED_KINDS,
     }
-
-
-def parse_event(row: Sequence[object]) -> Episode:
-    """Validate the columns of an event, in the order in which the statements select them."""
-    return Episode.model_validate(dict(zip(_EVENT_COLUMNS, row, strict=True)))
 
 
 async def _check_fences(connection: Connection, fences: Sequence[Fence]) -> None:
@@ -456,15 +446,5 @@ async def _fetch_by_key(connection: Connection, names: list[_EventKey]) -> dict[
 
 
 async def _fetch_events(connection: Connection, name: str, parameters: Mapping[str, object]) -> list[Episode]:
-    async with connection.cursor(row_factory=class_row(Episode)) as cursor:
-        await cursor.execute(SQL[name], parameters)
-        return await cursor.fetchall()
-
-
-def _normalise_payload(draft: Draft) -> dict[str, Any]:
-    """Round-trip a payload through JSON, so that a first and a repeated append return equal events."""
-    try:
-        payload = from_json(to_json(draft.payload))
-    except (PydanticSerializationError, ValueError) as cause:
-        raise RequestError(f"The payload of {draft.key} cannot be stored: {cause}", 422, "Send valid text.") from cause
-    return payload
+    cursor = await connection.execute(SQL[name], parameters)
+    return [parse_episode(row) for row in await cursor.fetchall()]

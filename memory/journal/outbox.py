@@ -3,7 +3,8 @@
 from collections.abc import Sequence
 from itertools import groupby
 
-from memory.journal.events import PROJECTED_KINDS, parse_event
+from memory.journal.events import PROJECTED_KINDS
+from memory.journal.rows import InvalidEventError, parse_episode
 from memory.postgres import SQL, Connection, Postgres
 from parley.batching import Batcher
 from parley.errors import ErrorCode
@@ -73,10 +74,16 @@ class Outbox:
             limit: The maximum number of rows in all batches together.
             exclude: Streams to skip.
         """
-        rows = [
-            OutboxRow(id=id, attempts=attempts, episode=parse_event(event))
-            for id, attempts, *event in await self._postgres.fetch_all("pending", limit=limit, but=list(exclude))
-        ]
+        rows: list[OutboxRow] = []
+        held_back: set[str] = set()
+        for id, attempts, stream, *columns in await self._postgres.fetch_all("pending", limit=limit, but=list(exclude)):
+            if stream in held_back:
+                continue
+            try:
+                rows.append(OutboxRow(id=id, attempts=attempts, episode=parse_episode([stream, *columns])))
+            except InvalidEventError as error:  # It must not stop the other streams.
+                held_back.add(stream)
+                await self.record_failure(id, f"{error.code}: {error}")
         rows.sort(key=lambda row: (row.episode.stream, row.episode.version))
         batches = [
             OutboxBatch(stream=stream, rows=tuple(group))

@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from pydantic import Field
 
-from memory.journal.events import parse_event
+from memory.journal.rows import parse_episode
 from memory.postgres import Postgres
 from parley.context import ContextValue
 from parley.events.project import NoteAdded
@@ -41,7 +41,7 @@ class ContextStore:
     async def list_entries(self, project: str, *, superseded: bool = False) -> list[ProjectNote]:
         """List the current entries, and optionally the superseded ones, oldest first."""
         rows = await self._postgres.fetch_all("list_notes", project=project)
-        notes = select(map(parse_event, rows), NoteAdded)
+        notes = select(map(parse_episode, rows), NoteAdded)
         successors = {old: str(note.id) for note in notes for old in note.event.replaces}
         entries: list[ProjectNote] = []
         for note in notes:

@@ -140,7 +140,9 @@ class JournalErasure:
             self.remains.append(_KEPT_BY_TWINS)
         self.remains.append(_DELIVERED)
         self._projects = [project_address(proposal.project)]
-        await erase_citations(rewrite, self._projects, {str(each.id) for each in events if each.kind in _CITED_KINDS})
+        await erase_citations(
+            rewrite, self._projects, {str(each.id) for each in events if each.event.kind in _CITED_KINDS}
+        )
         rewrite.touched.setdefault(self._projects[0], {})  # so that its part of the graph is rebuilt
 
     async def _erase_person(self) -> None:

@@ -3,7 +3,9 @@
 from datetime import UTC, datetime
 from itertools import count
 
-from parley.journal import Draft, EpisodeKind
+from parley.events import JournalEvent
+from parley.journal import Draft
+from tests.fakes.events import make_chat_turn, make_chunk
 
 OCCURRED_AT = datetime(2026, 5, 30, 18, 0, tzinfo=UTC)
 _numbers = count()
@@ -14,10 +16,15 @@ def new_stream(prefix: str = "twin") -> str:
     return f"{prefix}/s{next(_numbers)}"
 
 
-def event(stream: str, key: str, kind: EpisodeKind = EpisodeKind.CHUNK, **payload: object) -> Draft:
-    return Draft(stream=stream, kind=kind, key=key, occurred_at=OCCURRED_AT, payload=payload)
+def draft_of(stream: str, key: str, content: JournalEvent) -> Draft:
+    return Draft(stream=stream, key=key, occurred_at=OCCURRED_AT, event=content)
+
+
+def event(stream: str, key: str, text: str = "", n: int = 0) -> Draft:
+    return draft_of(stream, key, make_chunk(text, n))
 
 
 def turn(stream: str, message_id: str, content: str, role: str = "person", **more: object) -> Draft:
-    payload = {"session_id": "s1", "message_id": message_id, "sender": "ana", "role": role, "content": content}
-    return event(stream, f"chat:s1:{message_id}:{role}", EpisodeKind.CHAT_TURN, **payload, **more)
+    return draft_of(
+        stream, f"chat:s1:{message_id}:{role}", make_chat_turn(content, role, message_id=message_id, **more)
+    )

@@ -16,11 +16,12 @@ from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.errors import Fenced
 from parley.identity import derive_id
-from parley.journal import Draft, EpisodeKind
+from parley.journal import Draft
 from parley.ports import Journal, Leases
 from parley.records import Fence
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from tests.contracts.journal_events import OCCURRED_AT, event, new_stream
+from tests.fakes.events import make_chunk
 from tests.stores_fixtures import new_database
 
 NOW = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
@@ -61,10 +62,10 @@ def leases(adapter: Adapter) -> Leases:
 
 async def test_event_round_trip(journal: Journal) -> None:
     stream = new_stream()
-    payload = {"text": "peanuts — nein, danke", "n": 1, "share": 0.5, "list": [{"a": None}], "yes": True}
-    (written,) = await journal.append([event(stream, "k", **payload)], "t1")
+    draft = event(stream, "k", text="peanuts — nein, danke")
+    (written,) = await journal.append([draft], "t1")
     assert written.version == 1
-    assert written.payload == payload
+    assert written.event == draft.event
     assert written.occurred_at == OCCURRED_AT
     assert written.recorded_at == NOW
     assert written.transaction_id == "t1"
@@ -77,7 +78,7 @@ async def test_a_batch_may_hold_old_new_and_repeated_keys(journal: Journal) -> N
     stream = new_stream()
     await journal.append([event(stream, "a", n=1)], "t1")
     written = await journal.append([event(stream, key, n=2) for key in ("b", "a", "b", "c")], "t2")
-    assert [(each.key, each.version, each.payload["n"]) for each in written] == [
+    assert [(each.key, each.version, each.event.number) for each in written] == [
         ("b", 2, 2),
         ("a", 1, 1),
         ("b", 2, 2),
@@ -90,7 +91,7 @@ async def test_concurrent_appends_leave_no_gaps_or_duplicates(journal: Journal) 
 
     async def write(writer: int) -> None:
         for n in range(10):
-            pair = [event(stream, f"{writer}:{n}"), event(other, f"{writer}:{n}", EpisodeKind.MOVE)]
+            pair = [event(stream, f"{writer}:{n}"), event(other, f"{writer}:{n}")]
             await journal.append(pair if writer % 2 else pair[::-1], f"t{writer}")
 
     await asyncio.gather(*(write(writer) for writer in range(8)))
@@ -173,9 +174,6 @@ async def test_claim_fences_previous_owner_and_keeps_position(leases: Leases) ->
 async def test_timestamps_keep_microseconds(journal: Journal) -> None:
     stream = new_stream("room")
     times = [OCCURRED_AT + timedelta(milliseconds=n, microseconds=1) for n in range(3)]
-    drafts = [
-        Draft(stream=stream, kind=EpisodeKind.MOVE, key=f"move:{n}", occurred_at=at, payload={})
-        for n, at in enumerate(times)
-    ]
+    drafts = [Draft(stream=stream, key=f"chunk:{n}", occurred_at=at, event=make_chunk()) for n, at in enumerate(times)]
     await journal.append(drafts, "t")
     assert [each.occurred_at for each in await journal.read(stream)] == times

@@ -1,20 +1,23 @@
 """Postgres-specific journal behaviour: outbox, chat turns, notifications, invalid text and leases."""
 
 import asyncio
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from uuid import UUID, uuid4
 
 import pytest
 
-from memory.journal.events import PROJECTED_KINDS, PostgresJournal
+from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
 from memory.monitoring.metrics import MetricsStore
 from memory.postgres import Connection, Postgres
 from parley.errors import Fenced, RequestError
-from parley.journal import Draft, EpisodeKind
+from parley.events.room import RoundFailed, Submitted, VerdictReached
+from parley.journal import Draft, select_events
 from parley.records import Fence
-from tests.contracts.journal_events import OCCURRED_AT, event, new_stream, turn
+from parley.rooms.submissions import RecountRequested
+from tests.contracts.journal_events import OCCURRED_AT, draft_of, event, new_stream, turn
+from tests.contracts.sample_events import run_sample_room
 
 
 @pytest.fixture
@@ -48,14 +51,7 @@ async def test_related_events_are_appended_atomically(journal: PostgresJournal) 
     )
     turn, preference = await journal.read(stream)
     assert sorted(kept) == [False, False, True]
-    assert preference.key == f"preference:{turn.payload['text']}"
-
-
-async def test_first_and_repeated_append_return_same_payload(journal: PostgresJournal) -> None:
-    draft = event(new_stream(), "k", at=OCCURRED_AT, id=UUID(int=7), pair=("a", "b"))
-    (first,) = await journal.append([draft], "t1")
-    (second,) = await journal.append([draft], "t2")
-    assert first.payload == second.payload == {"at": "2026-05-30T18:00:00Z", "id": str(UUID(int=7)), "pair": ["a", "b"]}
+    assert preference.key == f"preference:{turn.event.text}"
 
 
 async def test_invalid_event_rolls_back_batch(journal: PostgresJournal, outbox: Outbox) -> None:
@@ -76,23 +72,21 @@ async def test_invalid_unicode_is_rejected(journal: PostgresJournal) -> None:
 
 async def test_chat_content_is_stored_in_chat_message(journal: PostgresJournal, postgres: Postgres) -> None:
     stream = new_stream()
-    draft = turn(stream, "m1", "I can't stand coriander", turn=3, project="bbq", evidence=[{"id": "x"}])
+    draft = turn(stream, "m1", "I can't stand coriander", turn=3, project="bbq")
     (written,) = await journal.append([draft], "t1")
-    assert written.payload == draft.payload
-    assert (await journal.read(stream))[0].payload == draft.payload
+    assert written.event == draft.event
+    assert (await journal.read(stream))[0].event == draft.event
     assert (await journal.append([draft], "t2"))[0] == written
 
     async def look(connection: Connection):
-        event_row = await connection.execute("SELECT payload FROM event WHERE id = %s", [written.id])
         message = await connection.execute(
             "SELECT person, session_id, message_id, sender, role, turn, ts, content, project, transaction_id"
             " FROM chat_message WHERE id = %s",
             [written.id],
         )
-        return (await event_row.fetchone())[0], await message.fetchone()
+        return await message.fetchone()
 
-    stored, message = await postgres.run(look)
-    assert "content" not in stored
+    message = await postgres.run(look)
     person = stream.removeprefix("twin/")
     content = "I can't stand coriander"
     assert message == (person, "s1", "m1", "ana", "person", 3, OCCURRED_AT, content, "bbq", "t1")
@@ -104,22 +98,9 @@ async def test_the_last_turns_of_a_session_come_oldest_first(journal: PostgresJo
     for n in range(4):
         await journal.append([turn(stream, f"m{n}", f"question {n}")], "t")
         await journal.append([turn(stream, f"m{n}", f"answer {n}", role="twin")], "t")
-    contents = [each.payload["content"] for each in await journal.read_turns(person, "s1", last=3)]
+    contents = [each.event.content for each in await journal.read_turns(person, "s1", last=3)]
     assert contents == ["answer 2", "question 3", "answer 3"]
     assert await journal.read_turns(person, "another session") == []
-
-
-@pytest.mark.parametrize("place", ["twin", "project", "room"])
-async def test_only_projected_kinds_enter_outbox(place: str, journal: PostgresJournal, outbox: Outbox) -> None:
-    stream = new_stream(place)
-    drafts = [
-        turn(stream, "m", "hello") if kind is EpisodeKind.CHAT_TURN else event(stream, kind.value, kind)
-        for kind in EpisodeKind
-    ]
-    await journal.append(drafts, "t9")
-    (batch,) = [batch for batch in await outbox.fetch_pending(10_000) if batch.stream == stream]
-    assert {each.kind for each in batch.episodes} == PROJECTED_KINDS[place]
-    assert [each.version for each in batch.episodes] == sorted(each.version for each in batch.episodes)
 
 
 async def test_listener_is_notified_on_commit(journal: PostgresJournal) -> None:
@@ -138,7 +119,7 @@ async def test_a_thousand_events_are_one_append(journal: PostgresJournal, outbox
     stream = new_stream()
     drafts = [event(stream, f"k{n}", text="word " * 100, n=n) for n in range(1000)]
     written = await journal.append(drafts, "t")
-    assert [each.payload["n"] for each in written] == list(range(1000))
+    assert [each.event.number for each in written] == list(range(1000))
     assert await outbox.count_pending(stream, 1000) == 1000
 
 
@@ -156,7 +137,7 @@ async def test_advance_is_compare_and_swap(leases: PostgresLeases) -> None:
 async def test_lease_without_heartbeat_is_abandoned(journal: PostgresJournal, leases: PostgresLeases) -> None:
     owned, orphan, silent = new_stream("room"), new_stream("room"), new_stream("room")
     for stream in (owned, orphan, silent):
-        await journal.append([event(stream, "charter", EpisodeKind.CHARTER)], "t")
+        await journal.append([event(stream, "first")], "t")
     await leases.claim(owned, "host")
     await leases.claim(silent, "host")
     assert await leases.find_live_owner(owned, 60) == "host"
@@ -170,7 +151,9 @@ async def test_failed_room_backs_off_and_reports_idle_time(
     journal: PostgresJournal, leases: PostgresLeases, postgres: Postgres
 ) -> None:
     room = new_stream("room")
-    [*_, last] = await journal.append([event(room, f"failure:{n}", EpisodeKind.FAILURE) for n in (1, 2)], "t")
+    [*_, last] = await journal.append(
+        [draft_of(room, f"failure:{n}", RoundFailed(code="INTERNAL", error="KeyError")) for n in (1, 2)], "t"
+    )
     await leases.claim(room, "host")
     aged = "UPDATE lease SET beat_at = now() - interval '3 hours' WHERE address = %s"
     await postgres.run(lambda connection: connection.execute(aged, [room]))
@@ -180,7 +163,7 @@ async def test_failed_room_backs_off_and_reports_idle_time(
 
 async def test_released_lease_is_not_abandoned(journal: PostgresJournal, leases: PostgresLeases) -> None:
     room = new_stream("room")
-    await journal.append([event(room, "charter", EpisodeKind.CHARTER)], "t")
+    await journal.append([event(room, "first")], "t")
     epoch, _ = await leases.claim(room, "host")
     await leases.release(Fence(address=room, epoch=epoch))
     assert room not in await leases.list_abandoned("room/", 0)
@@ -192,13 +175,14 @@ async def test_released_lease_is_not_abandoned(journal: PostgresJournal, leases:
 async def test_waiting_room_resumes_on_alarm_or_submission(journal: PostgresJournal, leases: PostgresLeases) -> None:
     _, due, answered, decided = rooms = [new_stream("room") for _ in range(4)]
     for room, seconds in zip(rooms, (3600, 0, 3600, 0), strict=True):
-        await journal.append([event(room, "charter", EpisodeKind.CHARTER)], "t")
+        await journal.append([event(room, "first")], "t")
         fence = Fence(address=room, epoch=(await leases.claim(room, "host"))[0])
         await leases.alarm(fence, "votes", seconds)
         assert await leases.alarm(fence, "votes", 9999) <= seconds
         await leases.release(fence)
-    await journal.append([event(answered, "submission:1", EpisodeKind.SUBMISSION)], "t")
-    await journal.append([event(decided, "verdict", EpisodeKind.VERDICT)], "t")
+    await journal.append([draft_of(answered, "submission:1", Submitted(submission=RecountRequested()))], "t")
+    [verdict] = select_events(await run_sample_room(), VerdictReached)
+    await journal.append([draft_of(decided, "verdict", verdict)], "t")
     assert set(await leases.list_abandoned("room/", 0)) & set(rooms) == {due, answered}
 
 
@@ -223,10 +207,7 @@ async def test_one_bad_call_does_not_fail_its_batch(journal: PostgresJournal, le
     streams = [f"twin/{uuid4().hex}" for _ in range(3)]
     claims = await asyncio.gather(*(leases.claim(each, "host") for each in (*streams, streams[0])))
     assert [epoch for epoch, _ in claims] == [1, 1, 1, 2]
-    drafts = [
-        Draft(stream=x, kind=EpisodeKind.DISCLOSURE, key="a", occurred_at=datetime.now(UTC), payload={})
-        for x in streams
-    ]
+    drafts = [event(x, "a") for x in streams]
     appends = (journal.append_batched(each, Fence(address=each.stream, epoch=1)) for each in drafts)
     assert [isinstance(x, Fenced) for x in await asyncio.gather(*appends, return_exceptions=True)] == [
         True,

@@ -11,8 +11,10 @@ from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
 from parley.ballots import SealedPosition
 from parley.errors import BookingConflict
-from parley.journal import Draft, EpisodeKind
+from parley.events.room import ActionRecorded
+from parley.journal import Draft
 from parley.proposals import Proposal
+from tests.fakes.events import make_time_booked
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 
 
@@ -22,11 +24,9 @@ def make_slot(hour: int) -> dict[str, str]:
 
 async def book(journal: PostgresJournal, person: str, room: str, *hours: int, checked: int = 0, read: int = 0) -> None:
     room = f"{person}-{room}"
-    payload = {"room": room, "slots": [*map(make_slot, hours)], "checked_version": checked, "room_version": read}
-    events = ((f"room/{room}", EpisodeKind.ACTION), (f"twin/{person}", EpisodeKind.BOOKING))
-    drafts = [
-        Draft(stream=to, kind=kind, key=uuid4().hex, occurred_at=OPENED_AT, payload=payload) for to, kind in events
-    ]
+    booked = make_time_booked(room=room, slots=[*map(make_slot, hours)], checked_version=checked, room_version=read)
+    events = {f"room/{room}": ActionRecorded(status="accepted"), f"twin/{person}": booked}
+    drafts = [Draft(stream=to, key=uuid4().hex, occurred_at=OPENED_AT, event=event) for to, event in events.items()]
     await journal.append(drafts, "t")
 
 

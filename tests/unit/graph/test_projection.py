@@ -10,7 +10,7 @@ from graph.projection import build_personal_facts, build_project_facts
 from parley.events import JournalEvent
 from parley.events.imports import CalendarCovered, DocumentImported, EntitiesFound
 from parley.events.project import DocumentShared
-from parley.journal import Episode, EpisodeKind
+from parley.journal import Episode
 from parley.profile.facts import PersonalFact, Relationship
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Preference
@@ -26,19 +26,6 @@ AT = datetime(2026, 5, 3, 12, tzinfo=UTC)
 SHA = "ab" * 32
 TEA = Preference(subject="Tea", score=0.7)
 DAILY = Recurrence(rrule="FREQ=DAILY")
-
-
-def make_event(kind: EpisodeKind, stream: str = "twin/ana", /, *, n: int = 1, **payload: Any) -> Episode:
-    return Episode(
-        stream=stream,
-        kind=kind,
-        key=f"{kind}:{n}",
-        occurred_at=AT + timedelta(milliseconds=n),
-        payload=payload,
-        version=n,
-        recorded_at=AT,
-        transaction_id="t",
-    )
 
 
 def store(event: JournalEvent, stream: str = "twin/ana", n: int = 1) -> Episode:

@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from parley.journal import EpisodeKind
+from parley.events.twin import TimeBooked
 from parley.profile.bookings import Booking
 from parley.rooms.submissions import AttendanceChanged, Joined, Left, RecountRequested
 from serving.views.calendar_events import FeedEvent, build_calendar_events
@@ -23,9 +23,9 @@ async def choose_first_options(question: str) -> RoomHarness:
 
 
 async def read_booking(harness: RoomHarness, person: str) -> tuple[Booking, FeedEvent]:
-    *_, last = (each for each in await harness.journal.read(f"twin/{person}") if each.kind is EpisodeKind.BOOKING)
+    *_, last = (each for each in await harness.journal.read(f"twin/{person}") if isinstance(each.event, TimeBooked))
     [event] = build_calendar_events(await harness.events(), person)
-    return Booking.model_validate(last.payload), event
+    return last.event.booking, event
 
 
 @pytest.mark.parametrize(

@@ -158,7 +158,7 @@ async def test_recount_asks_only_the_twins_of_those_who_submitted() -> None:
     assert [each.person for each in crowd if each.asked] == ["p29"]
     assert changed.winner and (changed.winner.label, changed.certificate.present) == ("a", 30)
     first, second, retraction = await harness.journal.read("twin/p05")
-    assert second.payload["text"].endswith("Decided: a.") and retraction.payload["ids"] == [str(first.id)]
+    assert second.event.text.endswith("Decided: a.") and retraction.event.ids == (str(first.id),)
     view = view_openly(await harness.events())
     assert [len(view.build_state(all_ballots=each).ballots) for each in (False, True)] == [24, 30]
 

@@ -14,7 +14,7 @@ from negotiation.debate import run_group_chat
 from negotiation.options.assignment import solve_assignment
 from negotiation.options.opinions import Opinions
 from parley.ballots import SealedStance
-from parley.journal import EpisodeKind
+from parley.events.twin import Corrected, Forgotten
 from parley.options import Choice
 from parley.profile.calendars import Busy
 from parley.profile.food import Allergy
@@ -91,9 +91,9 @@ async def test_retracted_constraint_does_not_veto(since: str, counts: bool) -> N
     eve.rule_out("A", "0")
     [entry] = eve.memory
     for word in since.split():
-        retraction = {"kind": EpisodeKind.RETRACTED, "payload": {"ids": [], word: [str(entry.id)]}}
-        correction = {"kind": EpisodeKind.CORRECTION, "payload": {"evidence": [str(entry.id)], "change": word}}
-        eve.memory.append(entry.model_copy(update={"key": word, **(retraction if "ids" in since else correction)}))
+        ids = [str(entry.id)]
+        event = Forgotten(**{word: ids}) if "ids" in since else Corrected(ids=ids, change=word)
+        eve.memory.append(entry.replace(key=word, event=event))
     assert (await room(voter("ana", 5, 1), voter("ben", 5, 1), eve)).picks == {"A": "1" if counts else "0"}
 
 

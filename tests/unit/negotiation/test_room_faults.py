@@ -10,7 +10,8 @@ from negotiation.validation import validate_ballot
 from parley.ballots import Move, SealedBallot, SealedPosition, SealedStance
 from parley.debate import Speech, Turn
 from parley.errors import Fenced, RequestError, VoteError
-from parley.journal import Draft, EpisodeKind
+from parley.events.twin import VerdictRemembered
+from parley.journal import Draft
 from parley.options import Candidate, Option
 from parley.proposals import Proposal
 from parley.verdicts import Verdict
@@ -103,9 +104,9 @@ async def test_verdict_adds_one_memory_per_twin() -> None:
     await harness.room(*make_voters(), owner="second").run()
     for person in PEOPLE:
         (memory,) = await harness.journal.read(f"twin/{person}")
-        assert (memory.kind, memory.key) == (EpisodeKind.MEMORY, "verdict:r1")
-        assert memory.payload["text"] == 'We were asked: "Which one?" Decided: a.'  # without anybody's reasons
-        assert (memory.payload["room"], memory.payload["project"]) == ("r1", "p")
+        assert (type(memory.event), memory.key) == (VerdictRemembered, "verdict:r1")
+        assert memory.event.text == 'We were asked: "Which one?" Decided: a.'  # without anybody's reasons
+        assert (memory.event.room, memory.event.project) == ("r1", "p")
 
 
 class SimulatedCrash(Exception):

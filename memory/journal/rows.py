@@ -1,0 +1,63 @@
+"""How an event is stored in Postgres. This is the only place where a stored event is parsed."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from pydantic import TypeAdapter, ValidationError
+from pydantic_core import PydanticSerializationError
+
+from parley.errors import RequestError, SyncError
+from parley.events import JournalEvent
+from parley.events.base import Event
+from parley.journal import Episode
+
+_EVENTS = TypeAdapter[JournalEvent](JournalEvent)
+_MAX_REPORTED_DEPTH = 3  # Deeper parts of an error's location may be keys that a user wrote.
+
+
+class InvalidEventError(SyncError):
+    """A stored event does not match its type. The message names the event and its fields, but no values."""
+
+
+def parse_episode(row: Sequence[Any]) -> Episode:
+    """Parse the columns stream, version, kind, key, occurred_at, recorded_at, transaction_id and payload.
+
+    Raises:
+        InvalidEventError: The kind is unknown, or the payload does not match it.
+    """
+    stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload = row
+    try:
+        event = _EVENTS.validate_python(payload | {"kind": kind})
+    except ValidationError as error:
+        message = f"Event {version} of {stream} is not a valid {kind!r} event ({_describe_problems(error)})"
+        raise InvalidEventError(message) from None  # The cause quotes the payload, which must not be logged.
+    return Episode(
+        stream=stream,
+        version=version,
+        key=key,
+        occurred_at=occurred_at,
+        recorded_at=recorded_at,
+        transaction_id=transaction_id,
+        event=event,
+    )
+
+
+def encode_payload(event: Event) -> str:
+    """Return the JSON of the `payload` column. Raises RequestError (422) for text that is not valid Unicode."""
+    try:
+        return event.model_dump_json(exclude={"kind"})
+    except PydanticSerializationError as cause:
+        raise RequestError(f"A {event.get_kind()} event cannot be stored: {cause}", 422, "Send valid text.") from cause
+
+
+def normalise_event(event: Event) -> Event:
+    """Return an event as it will be read back, so that nothing unreadable is stored. Raises like `encode_payload`."""
+    return event.model_validate_json(encode_payload(event))
+
+
+def _describe_problems(error: ValidationError) -> str:
+    problems: list[str] = []
+    for each in error.errors():
+        field = ".".join(map(str, each["loc"][1:_MAX_REPORTED_DEPTH]))  # The first part is the kind.
+        problems.append(f"{field}: {each['type']}" if field else each["type"])
+    return "; ".join(dict.fromkeys(problems))

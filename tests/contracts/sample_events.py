@@ -1,0 +1,105 @@
+"""At least one event of every kind."""
+
+from datetime import timedelta
+from zoneinfo import ZoneInfo
+
+from parley.events import JournalEvent, room
+from parley.events.base import Erased
+from parley.events.chat import AnswerRated, SessionSummarised
+from parley.events.imports import CalendarCovered, DocumentImported, EntitiesFound
+from parley.events.project import DocumentShared, NoteAdded, PassageShared, SentencesWithheld
+from parley.events.twin import (
+    ChoiceMade,
+    ConsentChanged,
+    Corrected,
+    Disclosed,
+    ExtractionFinished,
+    Forgotten,
+    Recommended,
+    Retracted,
+    VerdictRemembered,
+)
+from parley.journal import Episode, select_events
+from parley.profile.money import PriceLimit
+from parley.rooms.submissions import RecountRequested
+from tests.fakes.events import (
+    AT,
+    FILE,
+    make_appointment,
+    make_chat_turn,
+    make_chunk,
+    make_imported_item,
+    make_revision,
+    make_stated,
+    make_time_booked,
+)
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
+from tests.profiles import make_entry
+
+ID = "00000000-0000-5000-8000-000000000001"
+
+
+async def run_sample_room() -> list[Episode]:
+    harness = RoomHarness(make_config(("ana", "ben"), {"issues": [issue("film", "a", "b")]}))
+    await harness.room(ScriptedTwin("ana", {"a": 5, "b": 1}), ScriptedTwin("ben", {"a": 2, "b": 5})).run()
+    return await harness.events()
+
+
+async def list_room_events() -> list[JournalEvent]:
+    played = await run_sample_room()
+    moves = [each.move for each in select_events(played, room.MoveMade)]
+    return [
+        *(each.event for each in played),
+        room.ContextRead(context={"unread": [{"source": ID, "quote": "No late nights."}]}),
+        room.ConcessionsCounted(rooms={"ana": 2}),
+        room.CandidatesProposed(proposed={"person": "ana", "candidates": {"film": [{"id": "c", "label": "c"}]}}),
+        room.CandidatesParsed(issues=played[0].event.config.proposal.issues),
+        room.TwinAbsent(absence={"person": "ben", "phase": "ballots", "code": "VOTE_ERROR", "reason": "late"}),
+        room.GroupsFormed(grouping={"clusters": [], "representatives": ["ana"]}),
+        room.ProposalAmended(version={"number": 2, "changes": moves}),
+        room.WaitStarted(what="votes", until=AT),
+        room.WaitExpired(what="votes"),
+        room.RoundFailed(code="INTERNAL", error="KeyError"),
+        room.ActionRecorded(status="accepted", person="ana"),
+        room.Submitted(submission=RecountRequested()),
+        room.RoundStarted(number=2, input_version=9),
+    ]
+
+
+def list_twin_events() -> list[JournalEvent]:
+    period = {"start": AT.astimezone(ZoneInfo("Europe/Berlin")), "end": AT + timedelta(hours=1)}
+    stated = make_stated(make_entry(PriceLimit(amount="12.50", currency="EUR")), revision=make_revision())
+    request = {"id": "r", "context": "Lunch?", "options": None, "project": None, "asked_at": AT}
+    return [
+        make_chat_turn("Grüß dich", pasted=[(0, 2)], tool={"name": "list_rooms", "arguments": {"n": [1, None]}}),
+        make_chat_turn("Hello", "twin"),
+        AnswerRated(rating={"evidence": [ID], "manner": {}, "style_change": "shorter"}),
+        SessionSummarised(revision=make_revision(), session_id="s1", text="Ana said hello.", up_to=2, evidence=[ID]),
+        DocumentImported(**FILE, media_type="text/plain", size=9, is_dated=False, private_quotes=[(1, 4)]),
+        make_chunk("I met Bo."),
+        make_imported_item("I met Bo.", project="trip"),
+        EntitiesFound(**FILE, extractor="test", mentions=[{"type": "PERSON", "text": "Bo", "start": 6, "end": 8}]),
+        make_appointment(title="Dentist", **period),
+        CalendarCovered(**period),
+        stated,
+        ExtractionFinished(source=ID, statements=1),
+        ChoiceMade(decision={"subject": "s", "question": "Tea?", "options": [{"label": "yes", "score": 5}], "at": AT}),
+        Corrected(ids=[ID], change="confirm", statements={ID: stated.statement}),
+        Retracted(ids=[ID]),
+        Forgotten(ids=[ID], remainders=[{"text": "Hello.", "said_at": AT}]),
+        Recommended(recommendation={"request": request, "advice": []}),
+        ConsentChanged(change={"project": "trip", "entries": {ID: None}}),
+        Disclosed(record={"project": "trip", "room": "r1", "audience": ["ben"]}),
+        make_time_booked(slots=[period]),
+        VerdictRemembered(project="trip", room="r1", text="Decided: a."),
+        Erased(),
+    ]
+
+
+def list_project_events() -> list[JournalEvent]:
+    return [
+        NoteAdded(text="We go to Porto.", value={"type": "decision", "topic": "city", "choice": "Porto"}, by="ana"),
+        DocumentShared(**FILE, person="ana", is_dated=True),
+        PassageShared(**FILE, person="ana", speaker=None, text="Hi", start=0, end=2),
+        SentencesWithheld(person="ana", cause=ID, fingerprints=["ab"]),
+    ]
