@@ -155,7 +155,7 @@ def _build_end_marker(fact: Fact, key: str) -> Fact:
     return Fact(
         group=fact.group,
         source=fact.source,
-        relation=Relation.KNOWS,
+        relation=_RELATION_BY_KEY_PREFIX.get(key.partition(":")[0], Relation.DEALBREAKER),
         target=topic(fact.target.name),
         text=fact.text,
         slot=key,
