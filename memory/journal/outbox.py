@@ -1,5 +1,6 @@
 """The transactional outbox: events that have yet to reach the projections."""
 
+import logging
 from collections.abc import Sequence
 from itertools import groupby
 
@@ -11,6 +12,8 @@ from parley.errors import ErrorCode
 from parley.identity import new_transaction
 from parley.journal import Episode
 from parley.records import Value
+
+log = logging.getLogger(__name__)
 
 
 class OutboxRow(Value):
@@ -82,6 +85,7 @@ class Outbox:
             try:
                 rows.append(OutboxRow(id=id, attempts=attempts, episode=parse_episode([stream, *columns])))
             except InvalidEventError as error:  # It must not stop the other streams.
+                log.warning("%s; its stream stays in the outbox", error)
                 held_back.add(stream)
                 await self.record_failure(id, f"{error.code}: {error}")
         rows.sort(key=lambda row: (row.episode.stream, row.episode.version))

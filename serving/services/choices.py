@@ -33,7 +33,7 @@ _RECENT_EVENTS = 100  # Searched for the latest message or choice.
 async def build_vote_drafts(
     replica: Replica, submission: Vote | CandidateAnswer, proposal: Proposal, options: Sequence[Option], why: str = ""
 ) -> list[Draft]:
-    """Build the `choice` events from which a twin learns its person's vote, one for each issue that the vote scores.
+    """Build the events from which a twin learns its person's vote, one for each issue that the vote scores.
 
     Each holds the twin's prediction beside the person's scores. A twin ignores a room's own votes when predicting for
     it, so its accuracy is measured the same way whether it voted before or after its person. An earlier choice on the

@@ -54,7 +54,7 @@ def test_calendar_becomes_busy_times_and_one_span_and_no_preferences() -> None:
     (busy,) = select(found, AppointmentImported)
     assert busy.event.busy.title == "I love lunch"
     (span,) = select(found, CalendarCovered)
-    assert span.event.start < busy.event.busy.start < span.event.end
+    assert (span.event.name, span.event.live_id) == ("c.ics", None)
 
 
 def test_shared_calendar_events_carry_project() -> None:
