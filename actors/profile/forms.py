@@ -46,8 +46,8 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
     """
     target = find_entry(fold.profile, form.replaces) if form.replaces else None
     statements = list(form.statements)
-    if target and not form.makes_public:
-        statements = [statement.inherit_privacy([target]) for statement in statements]
+    if target and target.private and not form.makes_public:
+        statements = [statement.copy_privacy(target) for statement in statements]
     saved = {entry.id: fold.statements[entry.id] for entry in fold.profile.current if entry.origin == "form"}
     ids = {_identify(statement): entry_id for entry_id, statement in saved.items()}
     drafts: list[Draft] = []

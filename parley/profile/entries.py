@@ -80,6 +80,12 @@ class Statement(Value):
                 result = result.make_private(confidential=source.confidential, about=source.private_about)
         return result
 
+    def copy_privacy(self, source: "Statement") -> Self:
+        """Return a copy that is exactly as private as another statement."""
+        return self.replace(
+            private=source.private, confidential=source.confidential, private_about=source.private_about
+        )
+
     def holds_during(self, start: datetime, end: datetime) -> bool:
         """Whether its validity dates include some time in [start, end)."""
         has_expired = self.valid_until is not None and self.valid_until <= start

@@ -196,5 +196,5 @@ def _inherit_privacy(statement: Statement, earlier: Sequence[Statement]) -> Stat
     """An ending repeats the value that it ends, so it is as private as that value."""
     ended = (each for each in earlier if each.private and each.value == statement.value)
     if statement.is_ending and (secret := next(ended, None)):
-        return statement.inherit_privacy([secret])
+        return statement.copy_privacy(secret)
     return statement
