@@ -1,6 +1,7 @@
 """An event with its place in the journal."""
 
 from collections.abc import Iterable, Sequence
+from datetime import datetime
 from typing import Annotated, Generic, TypeGuard, overload
 from uuid import UUID
 
@@ -31,6 +32,18 @@ class Draft(Value, Generic[E]):
     def id(self) -> UUID:
         """The journal ID, derived from the stream and the key."""
         return derive_id("episode", self.stream, self.key)
+
+    def to_episode(self, *, version: int, recorded_at: datetime, transaction_id: str) -> "Episode[E]":
+        """Return the event at a place in the journal. An episode that is appended again gets a new place."""
+        return Episode(
+            stream=self.stream,
+            key=self.key,
+            occurred_at=self.occurred_at,
+            event=self.event,
+            version=version,
+            recorded_at=recorded_at,
+            transaction_id=transaction_id,
+        )
 
 
 class Episode(Draft[E], Generic[E]):

@@ -89,8 +89,8 @@ class VolatileJournal:
         if known is not None:
             return known
         stream = self._streams.setdefault(draft.stream, [])
-        episode = Episode(
-            **dict(draft), version=len(stream) + 1, recorded_at=self._clock.now(), transaction_id=transaction_id
+        episode = draft.to_episode(
+            version=len(stream) + 1, recorded_at=self._clock.now(), transaction_id=transaction_id
         )
         stream.append(episode)
         self._by_key[draft.stream, draft.key] = episode

@@ -43,7 +43,7 @@ def preview_drafts(fold: ProfileFold, message: Episode, drafts: Iterable[Draft])
     """Return a copy of the fold as it will be once `drafts` are committed, and their events."""
     own = (draft for draft in drafts if draft.stream == message.stream)
     events = [
-        Episode(**dict(draft), version=version, recorded_at=message.recorded_at, transaction_id=message.transaction_id)
+        draft.to_episode(version=version, recorded_at=message.recorded_at, transaction_id=message.transaction_id)
         for version, draft in enumerate(own, fold.position + 1)
     ]
     after = ProfileFold(fold.person, fold.name, fold.timezone)

@@ -382,8 +382,7 @@ class _EventWriter:
         }
         heads = {row[0]: row[1] for row in await (await connection.execute(SQL["write_events"], parameters)).fetchall()}
         return {
-            (draft.stream, draft.key): Episode(
-                **dict(draft),
+            (draft.stream, draft.key): draft.to_episode(
                 version=heads[draft.stream] + offset,
                 recorded_at=self.at,
                 transaction_id=self.transaction_id,

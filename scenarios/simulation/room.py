@@ -41,7 +41,7 @@ class SimulatedParticipant(Participant, AuditSource, Protocol):
 
 def build_episode(draft: Draft, at: datetime, version: int = 1) -> Episode:
     """Turn a draft into an event as if it had been committed at time `at`."""
-    return Episode(**dict(draft), version=version, recorded_at=at, transaction_id="simulation")
+    return draft.to_episode(version=version, recorded_at=at, transaction_id="simulation")
 
 
 def build_profile_draft(person: str, key: str, content: Statement | Busy, at: datetime = NOW) -> Draft:

@@ -202,7 +202,7 @@ def make_room_stream(*events: RoomEvent) -> list[Episode]:
     for version, event in enumerate(events, 1):
         at = OPENED_AT + timedelta(minutes=version)
         draft = Draft(stream="room/r1", key=str(version), occurred_at=at, event=event)
-        episodes.append(Episode(**dict(draft), version=version, recorded_at=at, transaction_id="t"))
+        episodes.append(draft.to_episode(version=version, recorded_at=at, transaction_id="t"))
     return episodes
 
 

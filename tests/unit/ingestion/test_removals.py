@@ -39,7 +39,7 @@ class Stream:
 
     def _append(self, drafts: Sequence[Draft], at: datetime) -> None:
         for draft in drafts:
-            self.stored.append(Episode(**dict(draft), version=len(self.stored) + 1, recorded_at=at, transaction_id="t"))
+            self.stored.append(draft.to_episode(version=len(self.stored) + 1, recorded_at=at, transaction_id="t"))
 
     @property
     def busy(self) -> list[str]:

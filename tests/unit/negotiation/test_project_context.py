@@ -195,7 +195,9 @@ async def test_tie_goes_to_who_gave_way_and_stays_so(person: str, favourite: str
     await harness.submit(RecountRequested())
     assert get_result(await run_dispute(harness, {"ana": 9, "ben": 9, person: 0})) == favourite
     view = view_openly(await harness.events())
-    assert [list(view.publish_event(x).model_dump()) for x in view.episodes if x.event.kind == "concessions"] == [["at"]]
+    assert [list(view.publish_event(x).model_dump()) for x in view.episodes if x.event.kind == "concessions"] == [
+        ["at"]
+    ]
 
 
 async def test_concessions_neither_outvote_nor_single_out_a_secret_ballot() -> None:
