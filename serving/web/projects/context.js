@@ -50,7 +50,7 @@ const TYPES = {
     ],
     read: ({ amount, currency, per, topic }) => ({
       type: "budget",
-      limit: { type: "price_limit", amount, currency, per },
+      limit: { amount, currency, per },
       topic,
     }),
   },
