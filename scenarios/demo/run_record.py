@@ -5,14 +5,13 @@ from typing import Self
 
 from pydantic import AwareDatetime, BaseModel, Field
 
+from parley.client.models import PublicConfig, RoomStep
 from parley.debate import MEDIATOR
 from parley.options import Option
 from parley.public.ballots import PublicBallot
 from parley.public.moves import PublicMove, PublicVersion
-from parley.public.rooms import PublicConfig
 from parley.public.verdicts import PublicVerdict
 from parley.records import Value
-from serving.schemas.rooms import RoomStep
 
 
 class ResponseSubset(Value):
@@ -81,7 +80,6 @@ class GraphVote(ResponseSubset):
     """A vote as read back from the fact graph. `scores` is by option id."""
 
     person: str
-    round: str
     choice: str
     label: str = ""
     confidence: float = 0.0

@@ -246,7 +246,7 @@ async def test_secret_twins_are_helped_without_names_or_words() -> None:
     room = Negotiation([*lake_fans(settings=SECRET), make_twin("cara", CLOSED, settings=SECRET)], OUTING)
     await room.run()
     state = RoomView(await room.events(), Reader(insider=True)).build_state()
-    assert sorted((each.kind, each.speaker, each.term.person) for each in state.talk) == [
+    assert sorted((each.kind, each.speaker, (each.claim or each.commitment).person) for each in state.talk) == [
         ("inform", "", ""),
         ("offer", "", ""),
     ]

@@ -74,7 +74,7 @@ async def test_third_identical_failure_aborts_room() -> None:
     assert "karaoke" not in str(await harness.events())
     assert await harness.room(*make_voters()).run() == verdict  # for good: nobody is asked again
     state = view_openly(await harness.events()).build_state()
-    assert state.verdict and state.verdict.model_copy(update={"summary": None}) == verdict
+    assert state.verdict and (state.verdict.outcome, state.verdict.explanation) == ("failed", verdict.explanation)
     assert state.phase == "done"
 
 
@@ -82,7 +82,7 @@ async def test_aborts_when_commit_keeps_failing(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     harness = RoomHarness(FILMS)
-    monkeypatch.setattr("negotiation.outcomes.memories.state_outcome", lambda *_: {}["x"])
+    monkeypatch.setattr("negotiation.outcomes.memories.state_outcome", lambda *_, **options: {}["x"])
     for _ in range(2):
         with pytest.raises(KeyError):
             await harness.room(*make_voters()).run()

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from functools import cache
-from typing import Any, TypeAliasType, get_args, get_type_hints
+from typing import Any, TypeAliasType, get_args
 
 import pytest
 from pydantic import BaseModel, create_model
@@ -62,7 +62,7 @@ def find_models(annotation: Any) -> Iterator[type]:
 
 @cache
 def extend(model: type[BaseModel]) -> type[BaseModel]:
-    return create_model(model.__name__, __base__=model, added=(str, ""))
+    return create_model(model.__name__, __base__=model, new_field=(str, ""))
 
 
 def add_field(value: Any) -> Any:
@@ -73,7 +73,7 @@ def add_field(value: Any) -> Any:
         return value
     fields = {name: add_field(each) for name, each in value}
     if is_private(type(value)):
-        return extend(type(value)).model_construct(**fields, added=MARKER)
+        return extend(type(value)).model_construct(**fields, new_field=MARKER)
     return value.model_construct(**fields)
 
 
@@ -92,9 +92,9 @@ def test_no_response_holds_a_sealed_type_except_own_questions() -> None:
     found = {}
     for routes in ROUTES.values():
         for route in routes:
-            models = set(find_models(get_type_hints(route.operation)["return"]))
+            models = set(find_models(route.operation.signature.return_annotation))
             if any(map(is_sealed, models)):
-                found[route.operation.__name__] = set(filter(is_sealed, models))
+                found[route.operation.name] = set(filter(is_sealed, models))
     assert found == {"list_room_questions": {Question, QuestionPart}}
 
 

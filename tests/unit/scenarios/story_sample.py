@@ -5,6 +5,7 @@ from datetime import UTC, datetime, timedelta
 from parley.options import Candidate, Choice, Option, make_option
 from parley.public.ballots import PublicBallot, PublicStance, PublicVeto
 from parley.public.moves import PublicMove, PublicVersion
+from parley.public.rooms import PublicConfig
 from parley.public.verdicts import (
     PublicCertificate,
     PublicRegret,
@@ -24,9 +25,11 @@ from scenarios.demo.run_record import (
     TwinAnswer,
     VoteSnapshot,
 )
+from tests.fakes.room_people import issue, make_config
 
 AT = datetime(2026, 6, 1, 8, tzinfo=UTC)
 PEOPLE = {"ines": "Inês Alves", "bo": "Bo", "cy": "Cy"}
+CONFIG = PublicConfig.pick(make_config(list(PEOPLE), {"issues": [issue("Menu", "corn", "sardines")]}))
 
 
 def make_plan(day: str, *dishes: str) -> Option:
@@ -144,11 +147,13 @@ def make_run() -> RunRecord:
             proposal_id="p1",
             phase="ratify",
             question="What day should we host the barbecue at Ana's house, and what should be on the menu?",
+            config=CONFIG.model_dump(mode="json"),
             options=OPTIONS,
             ballots=BALLOTS,
             talk=MOVES,
             versions=(PublicVersion(number=2, changes=MOVES[1:2], previous_leader=FISH.label),),
             winner=CORN.label,
+            timeline=({"kind": "unsealed", "count": 1, "person": None, "at": revised_at - timedelta(microseconds=1)},),
             verdict=VERDICT,
         ),
         first_ballots={each.person: each for each in FIRST_BALLOTS},
