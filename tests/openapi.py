@@ -8,6 +8,8 @@ from typing import Any
 import httpx
 import jsonschema
 
+from parley.client.sse import parse_events
+
 type Document = dict[str, Any]
 
 
@@ -34,6 +36,10 @@ class Operation:
         content = self.responses[str(response.status_code)].get("content", {})
         media_type = response.headers.get("content-type", "").partition(";")[0]
         assert media_type in (content or {"": None}), message
+        if media_type == "text/event-stream":
+            validator = jsonschema.Draft202012Validator({**content[media_type]["schema"], **self.document})
+            for event in parse_events([response.text]):
+                validator.validate({"event": event.kind, "data": event.json})
         if media_type.endswith("json"):
             jsonschema.validate(response.json(), {**content[media_type]["schema"], **self.document})
 

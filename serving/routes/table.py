@@ -7,8 +7,9 @@ from serving.erasure.receipts import ErasureReceipt
 from serving.routes import adapters
 from serving.routes.adapters import CalendarResponse, ZipStream
 from serving.routes.route import Route
-from serving.schemas.chat import ChatFrame, ChatOut
+from serving.schemas.chat import ChatOut
 from serving.schemas.ingestion import UploadStatus
+from serving.schemas.streams import ChatStreamEvent, RoomStreamEvent
 from serving.services import (
     actions,
     auth,
@@ -145,7 +146,7 @@ ROUTES: dict[str, list[Route]] = {
             adapter=adapters.chat,
             errors=[404, 409, 502],
             streams=True,
-            frames=ChatFrame,
+            frames=ChatStreamEvent,
             response_model=ChatOut,
             core=True,
         ),
@@ -172,6 +173,7 @@ ROUTES: dict[str, list[Route]] = {
             errors=[404],
             streams=True,
             response_class=EventStream,
+            frames=RoomStreamEvent,
             core=True,
         ),
         Route("DELETE /rooms/{id}", rooms.delete_room, errors=[404]),

@@ -1,7 +1,7 @@
 """Schemas for chat."""
 
 from datetime import datetime
-from typing import Annotated, Literal, Self
+from typing import Literal, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
@@ -14,7 +14,6 @@ from parley.llm.tool_calling import parse_call
 from parley.ports import ToolCall
 from parley.records import Evidence
 from serving.schemas.base import FreeText, Schema
-from serving.schemas.problems import Problem
 
 
 class ToolIn(Schema):
@@ -71,30 +70,6 @@ class ChatToken(Schema):
     """A provisional piece of an answer."""
 
     text: str
-
-
-class TokenFrame(Schema):
-    """Sent while the twin writes. Some or all of these may be missing."""
-
-    event: Literal["token"]
-    data: ChatToken
-
-
-class DoneFrame(Schema):
-    """The last frame of a success. Its answer replaces the tokens."""
-
-    event: Literal["done"]
-    data: ChatOut
-
-
-class ErrorFrame(Schema):
-    """The last frame of a failure."""
-
-    event: Literal["error"]
-    data: Problem
-
-
-type ChatFrame = Annotated[TokenFrame | DoneFrame | ErrorFrame, Field(discriminator="event")]
 
 
 class TurnOut(Schema):

@@ -90,7 +90,7 @@ async function renderView(signal) {
   signal.throwIfAborted();
   const [, requested, id = ""] = location.hash.split("/");
   const home = me.invitations?.length || me.auth.has_session ? "projects" : "chat";
-  const name = VIEWS.has(requested) ? requested : requested === "beliefs" ? "profile" : home; // Old bookmarks use "beliefs".
+  const name = VIEWS.has(requested) ? requested : home;
   const { draw, under, tab, isPublic } = VIEWS.get(name);
   fill(navigation, me.uid && renderMasthead(me, under, renderBadge(me, name === "rooms" && id, signal)));
   const isSpectator = name === "rooms" && (me.owner || me.plans?.length); // Watching a room needs no twin.

@@ -152,7 +152,7 @@ function renderReview(me, given, question, { title, understanding }, goBack) {
 /** @param {Api.Understanding} understanding @param {string} timezone */
 function renderUnderstanding(understanding, timezone) {
   const { issues, text } = understanding;
-  /** @param {Api.Issue} issue */
+  /** @param {Issue} issue */
   const renderIssue = ({ name, kind, candidates }) =>
     h(
       "div",

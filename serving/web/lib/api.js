@@ -59,7 +59,7 @@ function buildUrl(template, parameters) {
     if (template.includes(`{${name}}`)) url = url.replace(`{${name}}`, encodeURIComponent(String(value)));
     else if (value != null) query.set(name, String(value));
   }
-  return query.size ? `${url}?${query}` : url;
+  return String(query) ? `${url}?${query}` : url;
 }
 
 /** @param {Method} method @param {string} template @param {AnyInput} input */

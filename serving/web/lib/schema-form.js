@@ -47,8 +47,7 @@ const phrases =
   (values = []) =>
     control(`${label}, separated by commas`, input("", { value: values.join(", ") }), (text) => splitItems(text, ","));
 /** @type {(label: string, attributes?: Attributes) => Control} */
-const text = (label, attributes) => (value) =>
-  control(label, input("", { value, ...attributes }), String);
+const text = (label, attributes) => (value) => control(label, input("", { value, ...attributes }), String);
 
 /** @type {(label: string) => Control} */
 const flag = (label) => (checked) => {

@@ -51,7 +51,9 @@ const renderSubscription = (me, settings) => [
   h(
     ".spread",
     h("strong", settings.address),
-    quietButton("Remove", () => patch("/people/{uid}/email", { uid: me.uid, body: { address: null } }).then(() => navigate())),
+    quietButton("Remove", () =>
+      patch("/people/{uid}/email", { uid: me.uid, body: { address: null } }).then(() => navigate()),
+    ),
   ),
   settings.last_error && h("p.error", `The last message was not delivered. ${settings.last_error}`),
   form(

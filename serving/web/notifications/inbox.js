@@ -54,20 +54,18 @@ export async function inboxView({ me }) {
     renderEmailSettings(me),
   ]);
   const [list, more] = [h("ul.rows"), actions()];
-const shown = new Set(); // A new notification shifts the pages.
-let offset = 0;
+  const shown = new Set(); // A new notification shifts the pages.
+  let offset = 0;
   /** @param {Api.Inbox} inbox */
   const append = ({ notifications }) => {
     list.append(...notifications.filter(({ id }) => !shown.has(id)).map(renderNotification));
-for (const { id } of notifications) shown.add(id);
-offset += PAGE_SIZE;
+    for (const { id } of notifications) shown.add(id);
+    offset += PAGE_SIZE;
     fill(
       more,
       notifications.length === PAGE_SIZE &&
         button("Show older", () =>
-          get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE, offset }).then(
-            append,
-          ),
+          get("/people/{uid}/notifications", { uid: me.uid, limit: PAGE_SIZE, offset }).then(append),
         ),
     );
   };

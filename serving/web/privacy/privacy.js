@@ -80,8 +80,6 @@ export async function privacyView({ me, id }) {
   ];
 }
 
-
-
 /**
  * The list of entries, and `change(body)`, which saves changes in the order they were made and redraws the list.
  * @param {Session} me

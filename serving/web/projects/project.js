@@ -30,12 +30,13 @@ const PAGE_SIZE = 10;
 export async function projectView({ me, id, signal }) {
   const [roomForm, participantFields, rooms, people] = [h(".card"), h("fieldset"), h("div"), h("div")];
   const planners = h(".card.stack");
-const { voting_rules: votingRules } = await get("/server");
+  const { voting_rules: votingRules } = await get("/server");
   const load = async () => {
     const current = await get("/projects/{id}", { id }).catch((error) => {
-if (![403, 404].includes(error.status)) throw error;
-});
-if (!current || !current.members.includes(me.uid)) throw new Problem({ detail: "You are not a member of this project." });
+      if (![403, 404].includes(error.status)) throw error;
+    });
+    if (!current || !current.members.includes(me.uid))
+      throw new Problem({ detail: "You are not a member of this project." });
     const alone = current.members.length < 2;
     const question = roomForm.querySelector("textarea");
     redraw(roomForm, alone, () =>
@@ -47,14 +48,11 @@ if (!current || !current.members.includes(me.uid)) throw new Problem({ detail: "
     redraw(participantFields, current.names, () => renderParticipants(current.names));
     redraw(people, current, () => renderMembers(me, current));
     redraw(planners, current.planners, () => renderPlanners(current, load));
-const latest = await fetchRooms(id, 0);
+    const latest = await fetchRooms(id, 0);
     redraw(rooms, latest, () => latest.length > 0 && section("Rooms", "", h("ul.rows", renderRoomRows(id, latest, 0))));
     return current;
   };
-  const [{ title }, contextCard] = [
-    await load(),
-    await renderContext(id),
-  ];
+  const [{ title }, contextCard] = [await load(), await renderContext(id)];
   poll(load, () => 4, signal);
   return [
     h("a.kicker.back", { href: "#/projects" }, "← All projects"),

@@ -39,7 +39,8 @@ function renderInvitation(me, { id, title }) {
     quietButton("Decline", () => del("/projects/{id}/members/{uid}", { id, uid: me.uid }).then(() => navigate())),
     button(
       "Join",
-      () => put("/projects/{id}/members/{uid}", { id, uid: me.uid, body: {} }).then(() => navigate(path`#/sharing/${id}`)),
+      () =>
+        put("/projects/{id}/members/{uid}", { id, uid: me.uid, body: {} }).then(() => navigate(path`#/sharing/${id}`)),
       { class: "primary" },
     ),
   );
@@ -51,8 +52,7 @@ function renderInvitation(me, { id, title }) {
  */
 export function editProject(me, { id, title = "", members = [], names = {}, invited = [] } = {}) {
   const next = id ? "projects" : "sharing";
-  const removable =
-    id && members[0] === me.uid ? Object.entries(names).map(([uid, name]) => ({ uid, name })) : [];
+  const removable = id && members[0] === me.uid ? Object.entries(names).map(([uid, name]) => ({ uid, name })) : [];
   const choices = (me.people ?? removable).filter(({ uid }) => uid !== me.uid);
   /** @param {Fields} data */
   const save = async (data) => {
@@ -66,8 +66,7 @@ export function editProject(me, { id, title = "", members = [], names = {}, invi
     navigate(path`#/${next}/${id}`);
   };
   /** @param {Api.Person} person */
-  const candidate = ({ uid, name }) =>
-    checkbox(name, { name: "member", value: uid, checked: members.includes(uid) });
+  const candidate = ({ uid, name }) => checkbox(name, { name: "member", value: uid, checked: members.includes(uid) });
   openFormDialog(
     id ? "Title and members" : "New project",
     save,

@@ -52,7 +52,7 @@ export function renderCertificate(state) {
       "ul.rows",
       renderTurnout(state, certificate),
       renderSecrecy(state.verdict),
-      winner && !("alternative" in state.verdict) && certificate.margin !== null && renderStrength(state, certificate),
+      winner && state.verdict.alternative === null && certificate.margin !== null && renderStrength(state, certificate),
       certificate.veto_rule && renderVetoRule(certificate.veto_rule),
       renderVetoes(state, certificate),
       changes.length > 0 && finding("", "What would change it", ...changes.map(({ text }) => text)),
@@ -72,7 +72,7 @@ export function renderCertificate(state) {
   ];
 }
 
-/** @param {Room} state @param {Api.Certificate} certificate */
+/** @param {Room} state @param {Api.PublicCertificate} certificate */
 function renderTurnout({ verdict, name }, { present, quorum, absences, predicted_share }) {
   const caveats = [
     absences.length > 0 && `No answer from ${formatNames(absences.map(({ person }) => name(person)))}.`,
@@ -86,7 +86,7 @@ function renderTurnout({ verdict, name }, { present, quorum, absences, predicted
   );
 }
 
-/** @param {Api.Verdict} verdict */
+/** @param {Api.PublicVerdict} verdict */
 function renderSecrecy({ secret_ballots, ruled_out, certificate: { margin }, winner }) {
   const withheld =
     winner &&
@@ -99,7 +99,7 @@ function renderSecrecy({ secret_ballots, ruled_out, certificate: { margin }, win
   ];
 }
 
-/** @param {Room} state @param {Api.Certificate} certificate */
+/** @param {Room} state @param {Api.PublicCertificate} certificate */
 function renderStrength(
   { labels, name, participants },
   { rule, margin, tied, contested, winners, pareto, dominated_by, regrets },
@@ -132,12 +132,11 @@ function renderStrength(
           "Who compromised",
           `Below their own best option: ${formatNames(compromises.map(({ person, points }) => `${name(person)} by ${pluralise(points, "point")}`))}.`,
         )
-      : !isLarge(participants) &&
-        finding("good", "In the final vote, nobody preferred another option"),
+      : !isLarge(participants) && finding("good", "In the final vote, nobody preferred another option"),
   ];
 }
 
-/** @param {Api.VetoRule} rule */
+/** @param {Api.PublicVetoRule} rule */
 function renderVetoRule({ policy, limit, overruled, is_rounded }) {
   const title = {
     any: "Any veto rules an option out",
@@ -152,9 +151,9 @@ function renderVetoRule({ policy, limit, overruled, is_rounded }) {
   );
 }
 
-/** @param {Room} state @param {Api.Certificate} certificate */
+/** @param {Room} state @param {Api.PublicCertificate} certificate */
 function renderVetoes({ me, room_id, name, labels, participants }, { vetoes, struck }) {
-  /** @param {Api.VetoRecord[]} records */
+  /** @param {Api.PublicVetoRecord[]} records */
   const byPerson = (records) =>
     [
       ...Map.groupBy(
@@ -165,7 +164,7 @@ function renderVetoes({ me, room_id, name, labels, participants }, { vetoes, str
       ([why, group]) =>
         `${why} (${group.length > 2 ? pluralise(group.length, "option") : formatList(group.map(({ label, option }) => labels[option] ?? label))})`,
     );
-  /** @param {Api.VetoRecord[]} records */
+  /** @param {Api.PublicVetoRecord[]} records */
   const byOption = (records) =>
     [...Map.groupBy(records, ({ label, option }) => labels[option] ?? label)].map(
       ([label, group]) => `${label}: ${formatNames(group.map(({ person }) => name(person)))}`,

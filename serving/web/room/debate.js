@@ -14,9 +14,6 @@ const VERBS = {
   object: "objects",
   offer: "offers",
   accept: "accepts",
-  open: "opens",
-  support: "supports",
-  concede: "concedes", // only in rooms of earlier versions
 };
 
 /**
@@ -33,17 +30,14 @@ const STATUSES = {
   delegated: ["approved in advance", "good"],
 };
 
-/** @param {Room} state */
-export const listMoves = ({ talk }) => talk.filter(({ kind }) => kind !== "pass");
-
-/** @param {Room} state @param {Api.Move[]} moves */
+/** @param {Room} state @param {Api.PublicMove[]} moves */
 export const renderMoves = (state, moves) =>
   h(
     "ol.stack.debate",
     moves.map((move) => renderMove(state, move)),
   );
 
-/** @param {Room} state @param {Api.Move} move */
+/** @param {Room} state @param {Api.PublicMove} move */
 function renderMove({ participants, name }, { speaker, kind, text, claim, commitment }) {
   const index = participants.indexOf(speaker);
   const who = speaker === MEDIATOR ? "Mediator" : speaker ? `${name(speaker)}’s twin` : "Somebody’s twin";
@@ -84,7 +78,7 @@ export function renderVersions(state) {
  * @param {Room} state
  */
 export function renderCommitments({ verdict: { commitments }, name }) {
-  /** @param {Api.Commitment} commitment */
+  /** @param {Api.PublicCommitment} commitment */
   const row = ({ person, text, status }) =>
     h(
       "li.spread",

@@ -26,10 +26,13 @@ const toOptionRequest = ({ id, label, start, end, facts, attributes }) => ({
   facts,
   attributes,
 });
-/** @param {Api.Issue} issue */
+/**
+ * @param {Issue & Pick<Api.IssueRequest, "attendees" | "hours" | "seats" | "personal">} issue
+ * @returns {Api.IssueRequest}
+ */
 export const toIssueRequest = ({ name, kind, candidates, attendees, hours, seats, personal }) => ({
   name,
-  kind,
+  kind: kind === "yes_no" || kind === "plan" ? "choice" : kind,
   options: candidates.map(toOptionRequest),
   attendees,
   hours,

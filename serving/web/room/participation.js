@@ -151,7 +151,7 @@ export function createParticipation() {
       hasBallot(state) &&
       (verdict || state.waiting) &&
       (await get("/rooms/{id}/ballots/{uid}", { id: room_id, uid: me.uid })).sections;
-if (state !== current) return;
+    if (state !== current) return;
     if (sections) redraw(rows, sections, () => ballot.render(sections, config.proposal.timezone));
   };
   return { element: h(".stack.participation", seat, cards.link, cards.ballot, nextSteps, cards.people), update };
@@ -218,9 +218,7 @@ function renderPeople(state) {
     openFormDialog(
       "Group size",
       (data) =>
-        patch("/rooms/{id}", { id: room_id, body: { expected: Number(data.get("expected")) } }).then(
-          announceChange,
-        ),
+        patch("/rooms/{id}", { id: room_id, body: { expected: Number(data.get("expected")) } }).then(announceChange),
       groupSizeField(config.expected),
       submitButton("Save"),
     );

@@ -23,7 +23,7 @@ const UNNAMED = {
 /** @param {Room} state */
 export function renderPlan({ review, name }) {
   const { version, revises, items, text, unread, responses, blocked } = review;
-  /** @param {Api.PublishedObjection} objection */
+  /** @param {Api.PublicObjection} objection */
   const objection = ({ label, kind, reason, change }) =>
     h("li", h("strong", label), `: ${UNNAMED[kind]}${reason && ` (${reason})`}. ${change}`);
   /** @param {{ who: string } & Pick<Api.TwinResponse, "response" | "objections">} options */

@@ -35,9 +35,7 @@ export function renderOwnReasons({ me, room_id, project }) {
   const ontoggle = async ({ target }) => {
     if (!target.open) return;
     const ballot = await get("/rooms/{id}/ballots/{uid}", { id: room_id, uid: me.uid, reasons: true });
-const stances = ballot.stances.filter(
-      ({ reasons }) => reasons.length,
-    );
+    const stances = ballot.stances.filter(({ reasons }) => reasons.length);
     fill(
       body,
       stances.length

@@ -10,7 +10,7 @@ import { capitalise, formatTime } from "../lib/format.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderQuestion } from "../twin/questions.js";
 import { renderCertificate } from "./certificate.js";
-import { listMoves, renderMoves, renderVersions } from "./debate.js";
+import { renderMoves, renderVersions } from "./debate.js";
 import { canManage, correctButton } from "./issues.js";
 import { labelOptions } from "./labels.js";
 import { isCancelled, manageButtons, renderDeletionReceipt } from "./manage.js";
@@ -18,7 +18,7 @@ import { renderOpinions } from "./opinions.js";
 import { createParticipation, hasBallot, isCollecting } from "./participation.js";
 import { renderPlan } from "./plan.js";
 import { renderOwnReasons } from "./reasons.js";
-import { findLatestBallot, renderStandings } from "./standings.js";
+import { findBallot, renderStandings } from "./standings.js";
 import { withLocalTimes } from "./times.js";
 import { renderCitations, renderSubsets, renderVerdict } from "./verdict.js";
 import { voteButton } from "./vote.js";
@@ -222,7 +222,7 @@ function draw(parts, state) {
   );
   redraw(
     parts.reasons,
-    [state.count, totals.length, findLatestBallot(state, me.uid)],
+    [state.count, totals.length, findBallot(state, me.uid)],
     () => state.isParticipant && totals.length > 0 && renderOwnReasons(state),
   );
   redraw(
@@ -242,7 +242,7 @@ function draw(parts, state) {
     [state.versions, state.verdict],
     () => state.versions.length > 0 && !isCancelled(state) && renderVersions(state),
   );
-  redraw(parts.debate, state.talk, () => listMoves(state).length > 0 && renderMoves(state, listMoves(state)));
+  redraw(parts.debate, state.talk, () => state.talk.length > 0 && renderMoves(state, state.talk));
   redraw(
     parts.certificate,
     state.verdict,
@@ -296,9 +296,10 @@ function renderQuestions(state, questions) {
   /** @param {Api.Question} question */
   const localise = (question) => {
     const issue = issues.find(({ name }) => name === question.issue);
-    const about = issue?.subject
-      ? [issue.subject]
-      : (issue?.candidates.filter(({ id }) => id === question.candidate) ?? []);
+    const about =
+      issue && "subject" in issue && issue.subject
+        ? [issue.subject]
+        : (issue?.candidates.filter(({ id }) => id === question.candidate) ?? []);
     return { ...question, text: withLocalTimes(question.text, about, state) };
   };
   /** @param {Api.Question} question @param {string} answer */

@@ -7,14 +7,11 @@ import { formatList, formatNumber, formatPercent, joinParts } from "../lib/forma
 
 const INITIAL_ROWS = 5;
 
-/** @param {Api.Ballot} ballot @param {string} option */
+/** @param {Api.PublicBallot} ballot @param {string} option */
 const findStance = (ballot, option) => ballot?.stances.find((stance) => stance.option === option);
 
-/**
- * The ballot of a person that counts.
- * @param {Room} state @param {string} uid
- */
-export const findLatestBallot = ({ ballots }, uid) => ballots.findLast(({ person }) => person === uid);
+/** @param {Room} state @param {string} uid */
+export const findBallot = ({ ballots }, uid) => ballots.find(({ person }) => person === uid);
 
 /** @param {Room} state @param {string} option */
 const findTotal = ({ totals }, option) => totals.find((total) => total.option === option);
@@ -23,7 +20,7 @@ const findTotal = ({ totals }, option) => totals.find((total) => total.option ==
  * Whether a person cast a ballot in the round shown that the reader may not see. There are totals once all are in.
  * @param {Room} state @param {string} uid
  */
-const isSecret = (state, uid) => state.totals.length > 0 && !findLatestBallot(state, uid) && hasVoted(state, uid);
+const isSecret = (state, uid) => state.totals.length > 0 && !findBallot(state, uid) && hasVoted(state, uid);
 /** @param {Room} state @param {string} uid */
 const hasVoted = ({ timeline, count }, uid) =>
   timeline.some((step) => step.kind === "ballot" && step.count === count && step.person === uid);
@@ -45,7 +42,7 @@ const listColumns = ({ participants, me }) =>
 export function rankOptions(state) {
   /** @param {string} id */
   const points = (id) =>
-    listColumns(state).reduce((sum, uid) => sum + (findStance(findLatestBallot(state, uid), id)?.score ?? 0), 0);
+    listColumns(state).reduce((sum, uid) => sum + (findStance(findBallot(state, uid), id)?.score ?? 0), 0);
   /** @param {string} id */
   const sortKey = (id) => {
     const total = findTotal(state, id);
@@ -88,9 +85,9 @@ function describeTable(state) {
     : "No averages are shown, because they could reveal a secret ballot.";
   return [
     "From 0 to 5; 2.5 is no opinion.",
-    state.ballots.some(({ changes }) => changes.length) && "Thin bars are from before the debate.",
+
     !hasTotals(state) ? "Open an option to see why." : step !== 0 && totals,
-    findLatestBallot(state, state.me.uid)?.secret && "Only you see your own scores.",
+    findBallot(state, state.me.uid)?.secret && "Only you see your own scores.",
   ]
     .filter(Boolean)
     .join(" ");
@@ -110,7 +107,7 @@ function renderTotal({ ruled_out, mean_score, step }) {
 function renderRow(state, option) {
   const won = option === state.verdict?.winner?.id;
   const reasons = listColumns(state)
-    .map((uid) => renderReason(state.name(uid), findStance(findLatestBallot(state, uid), option)))
+    .map((uid) => renderReason(state.name(uid), findStance(findBallot(state, uid), option)))
     .filter(Boolean);
   const label = [h("span.option", state.labels[option]), " ", won && tag("chosen", "chosen")];
   return h(
@@ -128,7 +125,7 @@ function renderRow(state, option) {
   );
 }
 
-/** @param {string} name @param {Api.Stance} stance */
+/** @param {string} name @param {Api.PublicStance} stance */
 function renderReason(name, stance) {
   const reason =
     stance &&
@@ -139,30 +136,21 @@ function renderReason(name, stance) {
 
 /** @param {Room} state @param {string} uid @param {string} option */
 function renderCell(state, uid, option) {
-  const ballot = findLatestBallot(state, uid);
+  const ballot = findBallot(state, uid);
   const stance = findStance(ballot, option);
   if (!stance) return renderHiddenCell(state, uid);
   if (stance.veto) return tag("ruled out", "bad");
-  const sealed =
-    findStance(
-      state.ballots.find(({ person }) => person === uid),
-      option,
-    ) ?? stance;
+
   return [
-    h(
-      ".score",
-      h("div", bar(stance.score / 5), sealed.score !== stance.score && bar(sealed.score / 5, "pale")),
-      h("b", formatNumber(stance.score)),
-    ),
+    h(".score", bar(stance.score / 5), h("b", formatNumber(stance.score))),
     h(
       "small",
       joinParts(
         ballot.own && "own vote",
         stance.predicted && `predicted, ${formatPercent(stance.confidence)} confidence`,
-        sealed.score !== stance.score && `was ${formatNumber(sealed.score)}`,
       ),
     ),
-    stance.unknown_constraints && tag("may not work", "fair"),
+    stance.unknown_constraints.length > 0 && tag("may not work", "fair"),
   ];
 }
 

@@ -60,7 +60,8 @@ export function renderVerdict(state) {
   const [title, tone] = describeOutcome(state.verdict);
   const assigned = tasks.flatMap((share) => share.tasks);
   /** @param {string} issue */
-  const subjectOf = (issue) => state.issues.find(({ name, plan }) => name === issue && !plan)?.subject;
+  const subjectOf = (issue) =>
+    state.issues.filter((each) => each.kind === "yes_no").find(({ name }) => name === issue)?.subject;
   const choices = winner?.choices.map(({ issue, candidates }) => ({
     issue,
     candidates: candidates.map((each) => (each.id === "yes" ? { ...subjectOf(issue), label: each.label } : each)),
@@ -110,7 +111,9 @@ export function renderVerdict(state) {
       !state.config.expected && voteButton(state),
       pending.some(({ kind }) => kind === "unused") &&
         canManage(state) &&
-        button("Decide without that part", () => patch("/rooms/{id}", { id: state.room_id, body: { confirmed: true } })),
+        button("Decide without that part", () =>
+          patch("/rooms/{id}", { id: state.room_id, body: { confirmed: true } }),
+        ),
       pending.some(({ kind }) => kind === "context") &&
         canManage(state) &&
         button("It fits the project’s context", () =>
@@ -166,7 +169,7 @@ function renderTasks({ participants }, shares) {
 
 /**
  * The words of the project's context that the verdict cites, and the options that they affected.
- * @param {Api.Verdict} verdict
+ * @param {Api.PublicVerdict} verdict
  */
 export function renderCitations({ context }) {
   /** @param {Api.ContextCheck[]} checks */
@@ -186,7 +189,7 @@ export function renderCitations({ context }) {
  * @param {Room} state
  */
 export function renderSubsets({ verdict, name }) {
-  /** @param {Api.Member} member */
+  /** @param {Api.PublicMember} member */
   const member = ({ label, status, contested, scores, vetoed_by }) => {
     /** @param {string} word @param {string[]} people */
     const side = (word, people) => people.length > 0 && `${word} ${formatNames(people.map(name))}`;

@@ -39,7 +39,7 @@ export function openVoteDialog(state) {
   };
   /** @param {string} id */
   const favourite = (id) => h("li", checkbox(state.labels[id], { type: "radio", name: "option", value: id }));
-  /** @param {Api.Issue} issue */
+  /** @param {Issue} issue */
   const renderScores = ({ name, candidates }) =>
     h(
       "fieldset",

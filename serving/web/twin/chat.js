@@ -33,6 +33,7 @@ const SUGGESTIONS = [
 
 /** @param {ViewContext} context */
 export async function chatView({ me, id, signal }) {
+  /** @type {[Api.ChatSessionPreview[], Api.TurnOut[], Pick<Api.ProfileOut, "entries">]} */
   const [sessions, turns, { entries }] = await Promise.all([
     get("/twin/{uid}/sessions", { uid: me.uid, limit: 12 }),
     id ? get("/twin/{uid}/sessions/{session_id}", { uid: me.uid, session_id: id }) : [],

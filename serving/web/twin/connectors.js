@@ -153,7 +153,7 @@ function openGoogleDialog(me) {
   /** @param {Fields} data */
   const start = async (data) => {
     const name = data.get("calendar").trim() || "primary";
-const { url, ticket } = await post("/people/{uid}/google-consent", {
+    const { url, ticket } = await post("/people/{uid}/google-consent", {
       uid: me.uid,
       body: {
         redirect_uri: getRedirectUri(),
@@ -184,6 +184,6 @@ export async function completeGoogleConsent() {
   if (!params.has("code"))
     throw new Problem({ detail: "The calendar was not connected, because access was not allowed." });
   const consent = { ticket, state, code: params.get("code") };
-await put("/people/{uid}/sources/{kind}/{name}", { uid, kind: "google_calendar", name, body: { consent } });
+  await put("/people/{uid}/sources/{kind}/{name}", { uid, kind: "google_calendar", name, body: { consent } });
   toast("Google Calendar is connected.");
 }

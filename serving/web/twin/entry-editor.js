@@ -40,7 +40,7 @@ export async function editEntry(me, entry, onSaved) {
   };
   const save = async () => {
     const body = { value: editor.read(), ...validity.read() };
-     await post("/twin/{uid}/profile/entries", { uid: me.uid, body: { entries: [body], replaces: entry?.id } });
+    await post("/twin/{uid}/profile/entries", { uid: me.uid, body: { entries: [body], replaces: entry?.id } });
     toast("Saved.");
     await onSaved();
   };

@@ -158,7 +158,7 @@ function readValues(data) {
  */
 function readWeekday(data, day) {
   /** @type {Api.Recurrence[]} */
-const recurrences = [];
+  const recurrences = [];
   for (const [part, { start_time, end_time }] of Object.entries(DAY_PARTS)) {
     if (!data.getAll(part).includes(day)) continue;
     if (recurrences.at(-1)?.end_time === start_time) recurrences.at(-1).end_time = end_time;
