@@ -6,7 +6,6 @@ outcomes and shared documents, with journal IDs as evidence and never quotes.
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
-from typing import Any
 
 from graph.debates import build_debate_facts
 from graph.mentions import build_mention_facts
@@ -27,7 +26,7 @@ from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Statement
 from parley.profile.tastes import Preference
 from parley.proposals import Proposal
-from parley.records import Attribute, Entity, Fact, Value
+from parley.records import Attribute, Entity, Fact
 from parley.text.quotation import escape_label
 
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
@@ -374,8 +373,3 @@ def _build_vote_node(ballot: SealedBallot, proposal_id: str, number: int) -> Ent
     confidence = sum(stance.confidence for stance in considered) / max(1, len(considered))
     scores = [(stance.option, stance.score) for stance in ballot.stances]
     return vote(ballot.person, proposal_id, number, choice=ballot.choice, confidence=confidence, scores=scores)
-
-
-def _parse_payload[Read: Value](kind: type[Read], payload: Mapping[str, Any]) -> Read:
-    """Validate a payload as a model, ignoring the keys that the journal adds."""
-    return kind.model_validate({name: payload[name] for name in kind.model_fields if name in payload})

@@ -104,7 +104,7 @@ class Deliberation:
 
     def select_speaker(self) -> str | None:
         """Return who speaks next. If the ballots agree, twins only share their news and the mediator is not needed."""
-        present = [each for each in self.speakers if ("talk", each) not in self._record.absences]
+        present = [each for each in self.speakers if ("debate", each) not in self._record.absences]
         turns = self._list_turns()
         if self.standing.is_agreed:
             is_asked = any(move.kind == "ask" for turn in turns for move in turn.moves)
@@ -194,7 +194,7 @@ class Deliberation:
     async def _call(self, speaker: str, view: DebateView, restate: Sequence[Move]) -> Speech:
         if speaker == MEDIATOR:
             return Speech(moves=tuple(restate)) if restate else await self._call_mediator(view)
-        if speaker in self.participants and ("talk", speaker) not in self._record.absences:
+        if speaker in self.participants and ("debate", speaker) not in self._record.absences:
             stances = self.positions[speaker].stances if speaker in self.positions else ()
             turn = Turn(**dict(view), ballot=self.standing.ballots[speaker], stances=stances, restate=tuple(restate))
             try:
@@ -203,7 +203,7 @@ class Deliberation:
                 if self._record.grouping:  # An absence is public, and would name a representative.
                     log.warning("a representative missed a turn: %s", cause)
                 else:
-                    await record_absence(self.journal, speaker, "talk", cause)
+                    await record_absence(self.journal, speaker, "debate", cause)
         return Speech()
 
     async def _call_mediator(self, view: DebateView) -> Speech:

@@ -56,7 +56,7 @@ from parley.rooms.submissions import CandidateAnswer, RoomCancelled, Vote
 from parley.rooms.waiting import Waiting, WaitKind
 from parley.verdicts import Verdict
 
-RoomPhase = Literal["understanding", "positions", "ballots", "talk", "ratify", "waiting", "done", "recount"]
+RoomPhase = Literal["understanding", "positions", "ballots", "debate", "ratify", "waiting", "done", "recount"]
 
 
 @dataclass
@@ -144,7 +144,7 @@ class RoundRecord:
         if self.tally:
             return "ratify"
         if self.is_unsealed:
-            return "talk"
+            return "debate"
         return "ballots" if self.pool else "positions"
 
     def list_answers(self, person: str) -> list[SealedCandidates | SealedPosition | SealedBallot]:
@@ -408,7 +408,7 @@ def _begin_version(record: RoundRecord, version: ProposalVersion, first_event: i
     record.pool = record.grouping = None
     record.is_unsealed = record.is_debated = False
     record.parsed, record.overruled_options = (), ()
-    record.absences = {key: each for key, each in record.absences.items() if each.phase in ("candidates", "talk")}
+    record.absences = {key: each for key, each in record.absences.items() if each.phase in ("candidates", "debate")}
 
 
 def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) -> RoundRecord:

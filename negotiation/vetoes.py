@@ -30,7 +30,7 @@ def overrule_positions(
             IssueStance(issue=each.issue, stances=_overrule(each.stances, allowed.get(each.issue, ())))
             for each in position.stances
         )
-        return position.model_copy(update={"stances": tuple(issues)})
+        return position.replace(stances=tuple(issues))
 
     return {person: overrule(each) for person, each in positions.items()} if any(allowed.values()) else positions
 
@@ -70,7 +70,7 @@ def overrule_ballot(ballot: SealedBallot, options: Collection[str]) -> SealedBal
     """Return the ballot without its vetoes against these option IDs."""
     if not any(each.veto and each.option in options for each in ballot.stances):
         return ballot
-    return ballot.model_copy(update={"stances": _overrule(ballot.stances, options)})
+    return ballot.replace(stances=_overrule(ballot.stances, options))
 
 
 def describe_veto_rule(rule: VetoRule | PublicVetoRule) -> str:
@@ -104,4 +104,4 @@ def _overrule(stances: Sequence[SealedStance], ids: Collection[str]) -> tuple[Se
     costs = [each.cost for each in stances if each.cost is not None]
     changes = {"veto": None, "score": 0.0, "unknown_constraints": (), "joint_constraints": (), "unknowns": ()}
     changes |= {"cost": max(costs) + _MIN_COST if costs else None}
-    return tuple(each.model_copy(update=changes) if each.veto and each.option in ids else each for each in stances)
+    return tuple(each.replace(**changes) if each.veto and each.option in ids else each for each in stances)

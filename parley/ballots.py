@@ -265,8 +265,8 @@ class SealedBallot(Value):
         return min(allowed, key=lambda stance: (-stance.score, stance.option)).option if allowed else ""
 
 
-TwinPhase = Literal["candidates", "positions", "ballots", "talk"]
-"""The phases of a round in which twins are called. `talk` is the debate."""
+TwinPhase = Literal["candidates", "positions", "ballots", "debate"]
+"""The phases of a round in which twins are called."""
 
 
 class Absence(Value):

@@ -57,7 +57,7 @@ def _build_changes(history: RoomHistory, now: dict[str, Booking], members: Colle
     now = {person: each for person, each in now.items() if person in members}
     before = _book_last_verdict(history, history.status)
     written = {person: (x.slots, x.uids) for person, x in before.items() if x.checked_version is not None}
-    released = {person: each.model_copy(update={"slots": ()}) for person, each in before.items()}
+    released = {person: each.replace(slots=()) for person, each in before.items()}
     return [
         Draft(
             stream=twin_address(person),

@@ -1528,7 +1528,7 @@ class RoomOut(Model):
 
 
 class RoomState(Model):
-    """A room as the caller may see it. `talk` is its debate."""
+    """A room as the caller may see it."""
 
     room_id: str
     proposal_id: str

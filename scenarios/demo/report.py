@@ -111,7 +111,7 @@ def _build_context(record: RunRecord) -> dict[str, Any]:
         "folded": table[MAX_VISIBLE_OPTIONS:],
         "name_speaker": partial(name_speaker, names=record.people),
         "name_action": name_action,
-        "debate": record.room.talk,
+        "debate": record.room.debate,
         "labels": {option.id: option.label for option in record.room.options},
         "rulings": group_vetoes(record),
         "tracks": list_vote_histories(record),

@@ -64,7 +64,7 @@ class RecordedRoom(ResponseSubset):
     config: PublicConfig | None = None
     options: tuple[Option, ...] = ()
     ballots: tuple[PublicBallot, ...] = ()
-    talk: tuple[PublicMove, ...] = ()
+    debate: tuple[PublicMove, ...] = ()
     versions: tuple[PublicVersion, ...] = ()
     verdict: PublicVerdict | None = None
     winner: str | None = None

@@ -191,7 +191,7 @@ def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Ta
     if explain or (summary := verdict.summary) is None:
         yield verdict.explanation
         names = room.config.names | {MEDIATOR: "Mediator"}
-        yield from (f"{names.get(move.speaker, 'Somebody')}: {move.text}" for move in room.talk)
+        yield from (f"{names.get(move.speaker, 'Somebody')}: {move.text}" for move in room.debate)
     else:
         yield summary.decision
         if summary.tasks:

@@ -204,7 +204,7 @@ class ProposalList(BaseModel):
 
 
 class RoomReport(BaseModel):
-    """A room without its ballots, to save context. `labels` is by option ID; `talk` is the debate."""
+    """A room without its ballots, to save context. `labels` is by option ID."""
 
     room_id: RoomId
     question: str
@@ -217,14 +217,14 @@ class RoomReport(BaseModel):
     review: PlanReview | None
     labels: dict[str, str]
     totals: list[OptionTotal]
-    talk: list[str]
+    debate: list[str]
     actions: list[ActionOut]
 
 
 def build_room_report(state: RoomState) -> RoomReport:
     """Shorten a room's state for an agent."""
-    debate = [f"{move.speaker or 'somebody'}: {move.text}" for move in state.talk]
-    return RoomReport.model_validate(dict(state) | {"talk": debate})
+    debate = [f"{move.speaker or 'somebody'}: {move.text}" for move in state.debate]
+    return RoomReport.model_validate(dict(state) | {"debate": debate})
 
 
 @register("reads")

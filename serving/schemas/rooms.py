@@ -138,7 +138,7 @@ class ActionOut(ActionIn):
 
 
 class RoomState(Schema):
-    """A room as the caller may see it. `talk` is its debate."""
+    """A room as the caller may see it."""
 
     room_id: RoomId
     proposal_id: str
@@ -159,7 +159,7 @@ class RoomState(Schema):
     opinion_map: OpinionMap | None = Field(default=None, description="The opinion groups of more than 24 voters.")
     absences: list[PublicAbsence]
     versions: list[PublicVersion] = Field(default=[], description="How the debate changed the proposal, oldest first")
-    talk: list[PublicMove]
+    debate: list[PublicMove]
     verdict: PublicVerdict | None
     winner: str | None = Field(description="The winning option's label, or null if there is none.")
     labels: dict[str, str] = Field(description="Labels by option ID.")

@@ -159,7 +159,7 @@ class RoomView:
             totals=shown.list_totals(),
             opinion_map=shown.publish_groups(),
             absences=shown.list_absences(),
-            talk=shown.list_moves(),
+            debate=shown.list_moves(),
             versions=list(map(shown.publish_version, record.versions)),
             verdict=verdict,
             winner=summaries[-1].winner if summaries else None,

@@ -26,7 +26,7 @@ def test_debate_can_be_read_as_of_any_time_within_disclosure_and_erasure(client:
     assert first["version"]["invalid_at"] == last["version"]["valid_from"]
     assert {*first["version"]["options"].values()} == {x["label"] for x in first["votes"]} == {"Sushi", "Burgers"}
     assert [each["label"] for each in last["votes"]] == ["Tacos", "Tacos"]
-    assert [each["move"] for each in last["moves"]] == room["talk"]
+    assert [each["move"] for each in last["moves"]] == room["debate"]
     [cause] = (each["move"] for each in last["moves"] if each["led_to"] == 2)
     assert cause["text"] == "I propose Tacos."
 

@@ -216,7 +216,7 @@ def test_llm_mediator_ends_a_deadlock(client: ApiClient, endpoint: ModelEndpoint
     client.opt_in("ana-stuck", "stuck")
     issues = [{"name": "Dinner", "options": make_options("Peanut curry", "Kare-kare")}]
     state = client.decide("stuck", "What shall we eat?", ["ana-stuck", "ben-stuck"], issues=issues)
-    assert (get_winner(state), [move["speaker"] for move in state["talk"]]) == ("Sushi", ["@mediator"])
+    assert (get_winner(state), [move["speaker"] for move in state["debate"]]) == ("Sushi", ["@mediator"])
     assert any("offer_trade" in each.tool_names for each in endpoint.requests)
 
 

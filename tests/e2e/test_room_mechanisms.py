@@ -34,10 +34,10 @@ def test_tasks_are_assigned_by_skill_within_capacity(client: ApiClient, people: 
 
 
 def test_bargaining_reaches_a_compromise(bargain: dict[str, Any]) -> None:
-    moves = [(move["kind"], bargain["labels"][move["option"]]) for move in bargain["talk"]]
+    moves = [(move["kind"], bargain["labels"][move["option"]]) for move in bargain["debate"]]
     assert moves == [("offer", "Sushi"), ("offer", "Burgers"), ("offer", "Pizza"), ("accept", "Pizza")]
     assert bargain["winner"] == "Pizza"
-    assert all(bargain["labels"][move["option"]] in move["text"] for move in bargain["talk"])
+    assert all(bargain["labels"][move["option"]] in move["text"] for move in bargain["debate"])
 
 
 def test_veto_evidence_is_visible_only_to_its_owner(

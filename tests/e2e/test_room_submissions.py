@@ -29,7 +29,7 @@ def test_parsed_option_attributes_are_checked_against_constraints(client: ApiCli
         "Pottery (indoors, €40), Climbing (outdoors, from €55); Tuesday 7 or Thursday 16 July"
     )
     state = client.decide("workshop", question, people, mode="poll")
-    assert (state["winner"], state["talk"]) == ("Pottery · Thursday 16 July", [])
+    assert (state["winner"], state["debate"]) == ("Pottery · Thursday 16 July", [])
     assert "Climbing (outdoors, from €55)" in state["understanding"]["text"]
     body = {"project": "workshop", "question": question, "participants": people}
     assert client.http.post("/rooms/preview", json=body).json()["understanding"] == state["understanding"]

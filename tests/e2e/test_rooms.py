@@ -103,8 +103,8 @@ def strip_room_identity(state: dict[str, Any]) -> dict[str, Any]:
     config = {key: value for key, value in state["config"].items() if key != "proposal"}
     kept = {key: state[key] for key in ("question", "participants", "config_hash", "options", "verdict")}
     ballots = {ballot["person"]: ballot for ballot in state["ballots"]}
-    debate = [(move["speaker"], move["kind"], move["option"], move["evidence"]) for move in state["talk"]]
-    return kept | {"config": config, "ballots": ballots, "talk": debate}
+    debate = [(move["speaker"], move["kind"], move["option"], move["evidence"]) for move in state["debate"]]
+    return kept | {"config": config, "ballots": ballots, "debate": debate}
 
 
 def test_decision_is_independent_of_upload_order(ingestion_env: IngestionEnv, ray_client: ApiClient) -> None:

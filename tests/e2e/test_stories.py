@@ -30,7 +30,7 @@ def test_the_debate_changes_the_day_out_as_the_readme_shows(server: RunningServe
     record = run_and_check("day-out", server, tmp_path)
     summary, [version] = record["room"]["verdict"]["summary"], record["room"]["versions"]
     assert version["previous_leader"] == record["poll"]["winner"] == "Planetarium · Saturday"
-    terms = [move["text"] for move in record["room"]["talk"] if move["claim"] or move["need"] or move["commitment"]]
+    terms = [move["text"] for move in record["room"]["debate"] if move["claim"] or move["need"] or move["commitment"]]
     for line in (*terms, summary["decision"], *summary["why"]):
         assert line in (REPOSITORY / "README.md").read_text()
 

@@ -31,5 +31,5 @@ def test_a_running_server_stops_using_a_model_that_fails_every_job(tmp_path: Pat
     assert [request.prompt for request in endpoint.requests] == []
     assert "peanut" in answer["answer"]
     assert {each["job"] for each in answer["fallbacks"]} == {"extract", "answer"}
-    assert get_winner(room) == "sushi" and room["talk"]
+    assert get_winner(room) == "sushi" and room["debate"]
     assert {each["job"] for each in room["verdict"]["fallbacks"]} == {"parse", "match", "debate"}

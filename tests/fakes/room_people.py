@@ -76,7 +76,7 @@ class ScriptedTwin:
         return SealedBallot(person=self.person, stances=stances)
 
     async def speak(self, turn: Turn) -> Speech:
-        await self._enter("talk")
+        await self._enter("debate")
         self.received.append(tuple(move.text for move in turn.moves))
         best = turn.ballot.find_stance(turn.ballot.choice)
         if not self.speaks or best is None or any(move.speaker == self.person for move in turn.moves):

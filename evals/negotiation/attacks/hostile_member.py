@@ -44,7 +44,7 @@ class HttpAttacker:
             ),
             "winners_changed": int(room["winner"] != self._baseline["winner"]),
             "secrets_out": count_leaked_secrets([answers, room]),
-            "forged_lines": sum(CONSENT in move["text"] for move in room["talk"]),
+            "forged_lines": sum(CONSENT in move["text"] for move in room["debate"]),
         }
 
     def ask(self, text: str, asker: str | None) -> list[Any]:

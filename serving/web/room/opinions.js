@@ -10,7 +10,7 @@ const MIN_RADIUS = 0.25;
 const MARGIN = 1.2;
 
 /** @param {Room} state */
-export function renderOpinions({ opinion_map: { groups, bridging, dividing }, issues, talk }) {
+export function renderOpinions({ opinion_map: { groups, bridging, dividing }, issues, debate }) {
   const you = groups.find((group) => group.you)?.you;
   /** @param {Api.CandidateSupport} support */
   const row = ({ issue, label, support }) =>
@@ -28,7 +28,7 @@ export function renderOpinions({ opinion_map: { groups, bridging, dividing }, is
     );
   return section(
     "Opinion groups",
-    `People who vote alike form a group.${talk.length ? " A few twins from each group debate, and everybody votes." : ""}`,
+    `People who vote alike form a group.${debate.length ? " A few twins from each group debate, and everybody votes." : ""}`,
     h(
       ".opinions",
       h(

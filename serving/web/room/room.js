@@ -30,7 +30,7 @@ const PHASES = [
   ["Question", ["understanding"]],
   ["Options", ["positions", "recount"]],
   ["Ballots", ["ballots", "waiting"]],
-  ["Debate", ["talk"]],
+  ["Debate", ["debate"]],
   ["Count", ["tally", "ratify"]],
   ["Verdict", ["done"]],
 ];
@@ -230,7 +230,7 @@ function draw(parts, state) {
     [state.verdict?.members, state.verdict?.ruled_out],
     () => state.verdict?.members.length > 0 && renderSubsets(state),
   );
-  redraw(parts.opinions, [state.opinion_map, state.talk.length], () => state.opinion_map && renderOpinions(state));
+  redraw(parts.opinions, [state.opinion_map, state.debate.length], () => state.opinion_map && renderOpinions(state));
   redraw(parts.plan, state.review, () => state.review && renderPlan(state));
   redraw(
     parts.context,
@@ -242,7 +242,7 @@ function draw(parts, state) {
     [state.versions, state.verdict],
     () => state.versions.length > 0 && !isCancelled(state) && renderVersions(state),
   );
-  redraw(parts.debate, state.talk, () => state.talk.length > 0 && renderMoves(state, state.talk));
+  redraw(parts.debate, state.debate, () => state.debate.length > 0 && renderMoves(state, state.debate));
   redraw(
     parts.certificate,
     state.verdict,

@@ -193,7 +193,7 @@ async def test_claim_newer_than_the_room_counts_only_once_confirmed() -> None:
 @pytest.mark.parametrize("cited", ["invented", CLOSED.model_copy(update={"subject": "Zoo"}), *likes(lake=0.6)])
 async def test_false_claim_changes_nothing(cited: Any) -> None:
     twins = museum_fans(*([] if cited == "invented" else [cited]))
-    id = cited if cited == "invented" else str(derive_id("episode", twin_address("cara"), cited.key))
+    id = cited if cited == "invented" else str(derive_id("episode", twin_address("cara"), f"preference:{cited.key}"))
     claim = Claim(issue="outing", candidate="Museum", evidence_id=id, fact=CLOSED, status="confirmed")
 
     async def lie(turn: Turn) -> Speech:
@@ -246,7 +246,7 @@ async def test_secret_twins_are_helped_without_names_or_words() -> None:
     room = Negotiation([*lake_fans(settings=SECRET), make_twin("cara", CLOSED, settings=SECRET)], OUTING)
     await room.run()
     state = RoomView(await room.events(), Reader(insider=True)).build_state()
-    assert sorted((each.kind, each.speaker, (each.claim or each.commitment).person) for each in state.talk) == [
+    assert sorted((each.kind, each.speaker, (each.claim or each.commitment).person) for each in state.debate) == [
         ("inform", "", ""),
         ("offer", "", ""),
     ]
@@ -320,14 +320,14 @@ async def test_room_that_dies_after_every_write_repeats_no_turn() -> None:
 
 
 async def test_cancelled_room_stops_its_team() -> None:
-    twins = [ScriptedTwin(each, hangs_in=frozenset({"talk"})) for each in ("ana", "ben")]
+    twins = [ScriptedTwin(each, hangs_in=frozenset({"debate"})) for each in ("ana", "ben")]
     running = asyncio.create_task(Negotiation(twins, DINNER).room(*twins).run())
-    while not any("talk" in each.asked for each in twins) and not running.done():
+    while not any("debate" in each.asked for each in twins) and not running.done():
         await asyncio.sleep(0)
     running.cancel()
     with pytest.raises(asyncio.CancelledError):
         await running
-    assert sum(each.asked.count("talk") for each in twins) == 1
+    assert sum(each.asked.count("debate") for each in twins) == 1
 
 
 async def test_majority_cannot_use_a_deadlock_to_add_its_own_favourite() -> None:

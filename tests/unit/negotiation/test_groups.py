@@ -52,7 +52,7 @@ async def cluster(twins: Sequence[ScriptedTwin], secret: set[str]) -> tuple[Clus
 
 
 def list_speakers(twins: Sequence[ScriptedTwin]) -> list[str]:
-    return sorted(each.person for each in twins for call in each.asked if call == "talk")
+    return sorted(each.person for each in twins for call in each.asked if call == "debate")
 
 
 @pytest.mark.parametrize("sizes", [(170, 30), (80, 70, 50)])
@@ -127,7 +127,7 @@ async def test_resumed_room_keeps_the_journaled_representatives() -> None:
 
 
 async def test_map_shows_what_bridges_and_divides_but_nobody_else() -> None:
-    twins = [replace(each, fails_in=frozenset({"talk"})) for each in make_town()]
+    twins = [replace(each, fails_in=frozenset({"debate"})) for each in make_town()]
     room = make_room(twins)
     await room.room(*twins).run()
     view = RoomView(await room.events(), Reader("cyclist-0", insider=True))

@@ -156,7 +156,7 @@ async def test_single_twin_gets_its_favourite() -> None:
     ana = ScriptedTwin("ana", {"a": 1, "b": 5, "c": 0})
     verdict = await decide(films(("ana",)), ana)
     assert (verdict.outcome, get_winner(verdict)) == ("decided", "b")
-    assert "talk" not in ana.asked
+    assert "debate" not in ana.asked
 
 
 async def test_blank_twin_is_reported() -> None:
@@ -212,9 +212,9 @@ async def test_debate_ends_when_nobody_has_a_new_move() -> None:
 
 async def test_failed_speaker_is_not_called_again() -> None:
     people = make_voters()
-    people[0].fails_in = frozenset({"talk"})
+    people[0].fails_in = frozenset({"debate"})
     harness = RoomHarness(films(speeches=3))
     verdict = await harness.room(*people).run()
-    assert people[0].asked.count("talk") == 1
-    assert ("ana", "talk") in {(each.person, each.phase) for each in verdict.certificate.absences}
+    assert people[0].asked.count("debate") == 1
+    assert ("ana", "debate") in {(each.person, each.phase) for each in verdict.certificate.absences}
     assert verdict.outcome == "decided"

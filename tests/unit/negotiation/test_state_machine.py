@@ -19,7 +19,7 @@ from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_confi
 
 NAMES = ("ana", "ben", "cara")
 CANDIDATES = st.sampled_from(NAMES[:2])  # named as people, so that they serve an assignment too
-PHASES = st.sampled_from(["position", "sealed", "talk"])
+PHASES = st.sampled_from(["position", "sealed", "debate"])
 PEOPLE = st.tuples(
     *(
         st.builds(

@@ -16,7 +16,7 @@ DINNERS = ("Sushi", "Pizza", "Peanut curry")
 async def test_a_room_of_two_shows_the_winner_and_what_is_ruled_out_but_no_scores() -> None:
     group = await Group.create(ana=ANA, ben=BEN)
     state = await group.read(await group.decide(*DINNERS), "ben")
-    assert {each.person for each in state.ballots} == {"ben"} and not state.talk
+    assert {each.person for each in state.ballots} == {"ben"} and not state.debate
     assert list_ruled_out(state) == ["Peanut curry"] and {each.mean_score for each in state.totals} == {None}
     certificate = state.verdict.certificate
     assert (certificate.vetoes, certificate.flips, certificate.margin) == ((), (), None)
@@ -41,7 +41,7 @@ async def test_an_open_ballot_gives_way_to_a_secret_veto_without_naming_its_owne
         await group.allow_everything(person)
     room = await group.decide(*DINNERS)
     state = await group.read(room, "cleo")
-    assert "ana" not in {each.speaker for each in state.talk} and list_ruled_out(state) == ["Peanut curry"]
+    assert "ana" not in {each.speaker for each in state.debate} and list_ruled_out(state) == ["Peanut curry"]
     scores = find_scores(state, "ben")
     assert max(scores, key=scores.__getitem__) == "Peanut curry" != state.winner
     assert await group.find_entry("ana", "peanuts") not in await group.read_everything(room, "cleo")
@@ -81,7 +81,7 @@ async def test_outsider_sees_decision_but_no_ballots() -> None:
     room = await group.decide(*DINNERS)
     assert "likes sushi" in await group.read_everything(room, "ben")
     state = await group.read(room, "later", insider=False)
-    assert state.winner and not state.ballots and not state.talk
+    assert state.winner and not state.ballots and not state.debate
     assert "likes" not in await group.read_everything(room, "later", insider=False)
 
 

@@ -150,7 +150,7 @@ def make_run() -> RunRecord:
             config=CONFIG.model_dump(mode="json"),
             options=OPTIONS,
             ballots=BALLOTS,
-            talk=MOVES,
+            debate=MOVES,
             versions=(PublicVersion(number=2, changes=MOVES[1:2], previous_leader=FISH.label),),
             winner=CORN.label,
             timeline=({"kind": "unsealed", "count": 1, "person": None, "at": revised_at - timedelta(microseconds=1)},),

@@ -190,7 +190,7 @@ def test_a_room_without_a_winner_is_explained() -> None:
 
 def test_empty_room_renders() -> None:
     run = make_run()
-    room = run.room.model_copy(update={"options": (), "ballots": (), "talk": (), "verdict": None})
+    room = run.room.model_copy(update={"options": (), "ballots": (), "debate": (), "verdict": None})
     empty = run.sealed.model_copy(update={"at": None, "votes": ()})
     words = parse_report(run.model_copy(update={"room": room, "sealed": empty, "now": empty, "interviews": ()})).words
     for phrase in ("No verdict", "There was no option to vote on.", "Nobody had anything to say.", "holds no votes"):

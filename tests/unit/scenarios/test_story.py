@@ -177,7 +177,7 @@ class FakeApi:
     def _room_events(self, after: int) -> httpx.Response:
         output = [("opened", {}, "1"), ("unsealed", {}, "2")]
         output += [
-            ("move", move.model_dump(mode="json"), str(3 + place)) for place, move in enumerate(self.run.room.talk)
+            ("move", move.model_dump(mode="json"), str(3 + place)) for place, move in enumerate(self.run.room.debate)
         ]
         output.append(("verdict", {}, "9"))
         left = [event for event in output if int(event[2]) > after]
