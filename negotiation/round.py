@@ -313,7 +313,8 @@ class VotingRound:
             except VoteError:
                 if person not in positions or not self._has_voted(person):
                     raise
-                ballot = infer_ballot(person, opinions, pool.options, self._journal.history.ballot_records)
+                earlier = self._journal.history.list_cast_stances(person, pool.options)
+                ballot = infer_ballot(person, opinions, pool.options, earlier)
             position = positions.get(person) or SealedPosition(person=person)
             counted = self._mandates[person].apply_to_ballot(ballot, opinions, pool.options)
             stored = SealedBallot(

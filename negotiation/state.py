@@ -5,7 +5,7 @@ positions, pool and ballots.
 """
 
 from bisect import bisect_right
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field, replace
 from typing import Literal, assert_never
 
@@ -14,7 +14,16 @@ from negotiation.options.candidates import fill_open_issues
 from negotiation.people.participation import apply_submissions
 from negotiation.people.submissions import Submissions
 from negotiation.vetoes import overrule_ballot
-from parley.ballots import Absence, Move, ProposalVersion, SealedBallot, SealedCandidates, SealedPosition, TwinPhase
+from parley.ballots import (
+    Absence,
+    Move,
+    ProposalVersion,
+    SealedBallot,
+    SealedCandidates,
+    SealedPosition,
+    SealedStance,
+    TwinPhase,
+)
 from parley.context import ProjectContext
 from parley.context_checks import apply_context, fill_shortlists
 from parley.events.room import (
@@ -301,6 +310,15 @@ class RoomHistory:
             if issue.name in lists:
                 added += [(issue.name, x.id) for x in issue.candidates if not filled.find_candidate(issue.name, x.id)]
         return merged.replace(added=added)
+
+    def list_cast_stances(self, person: str, options: Collection[Option]) -> list[SealedStance]:
+        """Return what a person's ballots said about these options, oldest first, unless one was edited since."""
+        stances: list[SealedStance] = []
+        for record in self.ballot_records:
+            if person in record.sealed_ballots:
+                unchanged = {option.id for option in record.options if option in options}
+                stances += (each for each in record.sealed_ballots[person].stances if each.option in unchanged)
+        return stances
 
     def find_question(self, id: str) -> Question | None:
         """Return the question with this ID as it was last asked, or None if no round asked it."""

@@ -6,7 +6,6 @@ from functools import partial
 from negotiation.options.opinions import Opinions
 from negotiation.people.own_input import OwnInput, OwnMark
 from negotiation.people.submissions import Submissions, Target
-from negotiation.state import RoundRecord
 from parley.ballots import IssueStance, SealedBallot, SealedPosition, SealedStance, Veto
 from parley.disclosure import OWN_VOTE_REASON
 from parley.options import NO_OPINION, Candidate, Choice, Option
@@ -213,31 +212,23 @@ def _apply_score(stance: SealedStance, score: float, evidence: str) -> SealedSta
 
 
 def infer_ballot(
-    person: str, opinions: Opinions, options: Sequence[Option], earlier: Sequence[RoundRecord] = ()
+    person: str, opinions: Opinions, options: Sequence[Option], earlier: Iterable[SealedStance] = ()
 ) -> SealedBallot:
     """Derive a sealed ballot from the person's stances on candidates, as their twin does.
 
     Args:
-        earlier: The room's ballots so far, oldest first. They hold what the twin found against each whole option.
+        earlier: Their stances on these options so far, oldest first, with what the twin found against each whole.
     """
 
     def list_members(choice: Choice) -> list[SealedStance]:
         ids = (each.id for each in choice.candidates)
         return [opinions.find_stance(person, choice.issue, id) or _make_neutral_stance(id) for id in ids]
 
+    joint = {each.option: JointCheck(each.joint_constraints, each.has_clash) for each in earlier}
     scorer, stances = _build_scorer(person, opinions), list[SealedStance]()
     for option in sorted(options, key=lambda option: option.id):
-        stances.append(scorer.combine(SealedStance, option, list_members, _find_joint_check(person, option, earlier)))
+        stances.append(scorer.combine(SealedStance, option, list_members, joint.get(option.id, JointCheck())))
     return SealedBallot(person=person, stances=tuple(stances))
-
-
-def _find_joint_check(person: str, option: Option, records: Sequence[RoundRecord]) -> JointCheck:
-    for record in reversed(records):
-        ballot = record.sealed_ballots.get(person)
-        stance = ballot.find_stance(option.id) if ballot else None
-        if stance and record.pool and option in record.pool.options:
-            return JointCheck(stance.joint_constraints, stance.has_clash)
-    return JointCheck()
 
 
 def _build_scorer(person: str, opinions: Opinions) -> OptionScorer:

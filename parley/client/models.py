@@ -1557,7 +1557,7 @@ class RoomState(Model):
     absences: list[parley.public.ballots.PublicAbsence]
     versions: list[parley.public.moves.PublicVersion] = Field(default_factory=list)
     """How the debate changed the proposal, oldest first"""
-    talk: list[parley.public.moves.PublicMove]
+    debate: list[parley.public.moves.PublicMove]
     verdict: parley.public.verdicts.PublicVerdict | None
     winner: str | None
     """The winning option's label, or null if there is none."""
