@@ -4,8 +4,8 @@ import asyncio
 from datetime import UTC, datetime, timedelta
 
 import pytest
+from graphiti_core.prompts.models import Message
 
-from evals.chat.runner import Message
 from graph.graphiti_graph import GraphitiGraph
 from graph.ontology import document, proposal, topic, twin, user, vote
 from parley.errors import RequestError, RetrievalError
