@@ -103,7 +103,8 @@ WHERE cited.id = %(id)s::text::uuid AND (
     e.version = cited.version
     OR e.kind = 'preference_stated' AND e.version < cited.version
        AND e.payload #> '{statement,value}' = cited.payload #> '{statement,value}'
-    OR e.kind IN ('retracted', 'forgotten', 'corrected') AND (e.payload -> 'ids' ? %(id)s OR e.payload -> 'restores' ? %(id)s))
+    OR e.kind IN ('retracted', 'forgotten', 'corrected')
+       AND (e.payload -> 'ids' ? %(id)s OR e.payload -> 'restores' ? %(id)s))
 ORDER BY e.version;
 
 -- name: last_turns
@@ -738,7 +739,8 @@ SELECT c.person, c.session_id, max(c.version), count(*)
 FROM chat_message c
 WHERE c.version > coalesce((
     SELECT max((e.payload ->> 'up_to')::bigint) FROM event e
-    WHERE e.stream = 'twin/' || c.person AND e.kind = 'session_summarised' AND item_of(e.payload) = 'session:' || c.session_id
+    WHERE e.stream = 'twin/' || c.person AND e.kind = 'session_summarised'
+      AND item_of(e.payload) = 'session:' || c.session_id
 ), 0)
 GROUP BY c.person, c.session_id
 ORDER BY c.person, c.session_id;

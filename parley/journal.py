@@ -80,7 +80,7 @@ def select(records: Iterable[Draft], *types: type[JournalEvent]) -> Sequence[Dra
     return [each for each in records if isinstance(each.event, types)]
 
 
-def has_event[Selected: JournalEvent](episode: Episode, type: type[Selected]) -> "TypeGuard[Episode[Selected]]":
+def has_event[Selected: JournalEvent](episode: Episode, type: type[Selected]) -> TypeGuard["Episode[Selected]"]:
     """Return whether an episode's event has this type. Unlike `isinstance`, this narrows the episode itself."""
     return isinstance(episode.event, type)
 

@@ -76,7 +76,7 @@ class Replica:
         return self.directory.twin(person)
 
     async def build_message_draft(self, turn: ChatTurnInput) -> Draft[MessageSent]:
-        """Build a chat turn's journal events in a thread, so that other streams keep flowing."""
+        """Build a chat message's event in a thread, so that other streams keep flowing."""
         return await asyncio.get_running_loop().run_in_executor(self._executor, build_message_draft, turn)
 
     async def close(self) -> None:

@@ -10,7 +10,8 @@ INSERT INTO import_backlog (person, version, upload, place, written_at, chars, t
 SELECT DISTINCT ON (e.version) u.person, e.version, f.upload, f.place, e.occurred_at,
        length(e.payload ->> 'text') + %(markup_chars)s, given.tier, given.outcome, f.transaction_id
 FROM unnest(%(keys)s::text[], %(tiers)s::text[], %(outcomes)s::text[]) AS given (key, tier, outcome)
-JOIN event e ON e.stream = 'twin/' || %(person)s AND e.key = given.key AND e.kind = 'item_imported' AND e.payload -> 'deferred' = 'true'
+JOIN event e ON e.stream = 'twin/' || %(person)s AND e.key = given.key
+            AND e.kind = 'item_imported' AND e.payload -> 'deferred' = 'true'
 JOIN upload_file f ON f.sha256 = e.payload ->> 'sha256'
 JOIN upload u ON u.id = f.upload AND u.person = %(person)s
 ORDER BY e.version, f.number

@@ -24,6 +24,7 @@ from tests.e2e.server import (
     summarise_entry,
     wait_for,
 )
+from tests.e2e.stores import disable_compression
 from tests.fakes.http_server import Answer, HttpServer
 from tests.raw_files import search_files
 
@@ -48,6 +49,7 @@ def isolated(tmp_path_factory: pytest.TempPathFactory, site: HttpServer) -> Iter
         | {f"PARLEY_WEBSITE__{name}": value for name, value in reach.items()}
     )
     with running_server(tmp_path_factory.mktemp("erasure"), **settings) as server:
+        disable_compression(server)
         yield server
 
 
@@ -85,7 +87,9 @@ def test_erased_person_is_in_no_file_and_verdicts_remain(owner: ApiClient, isola
     owner.ask(her, "I collect vuvuzelas.", session_id="wednesdayish")
     owner.ask(ben, "Do you like my flugelhorn?", asker=her)
     assert "didgeridoo" in owner.ask(ben, "Who can lend something?")["answer"]
-    owner.http.post("/recommendations/generate", json={"person": her, "context": "Dinner with Balthazar"})
+    owner.http.post(
+        "/recommendations/generate", json={"person": her, "context": "Dinner with Balthazar"}
+    ).raise_for_status()
     for uid in (her, ben):
         owner.opt_in(uid, "feast")
     issues = [{"name": "Dinner", "options": make_options("Pizza", "Peanut curry")}]
