@@ -35,7 +35,7 @@ def find_external_uses() -> set[str]:
         (Path("parley/client").glob("operations.py"), r"= ([A-Z_]+)\b"),
         (Path("scenarios/demo").glob("*.html"), r"\{\{ \w+\.(\w+)"),
         (Path("serving/web").rglob("*.js"), r"\b([a-z]+_[a-z_]+)\b"),
-        (Path("memory").rglob("*.sql"), r"->>? '(\w+)'"),
+        (Path("memory").rglob("*.sql"), r"(?:->>? '|#>>? '\{[\w,]*,)(\w+)"),
     )
     return {name for files, use in places for file in files for name in re.findall(use, file.read_text())}
 

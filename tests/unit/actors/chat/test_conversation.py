@@ -10,7 +10,7 @@ import pytest
 from actors.chat import retrieval
 from actors.chat.confirmation import IMPORT_RUNNING, NOTHING_RECORDED, VETOES_NOTHING
 from graph.ontology import Label, Relation, twin
-from parley.cost import Cost, report_cost
+from parley.cost import Cost
 from parley.errors import LlmError
 from parley.extraction import Extraction
 from parley.fallback import Fallback
@@ -100,8 +100,7 @@ async def test_fallbacks_and_rejections_of_both_jobs_are_journaled() -> None:
 
 async def test_the_cost_of_an_answer_includes_the_extraction_of_its_message(world: TwinWorld) -> None:
     async def extract(*_: object) -> Extraction:
-        report_cost(Cost(calls=1, tokens_read=700))
-        return Extraction()
+        return Extraction(cost=Cost(calls=1, tokens_read=700))
 
     world.dependencies = replace(world.dependencies, extractor=AsyncMock(extract=extract))
     assert (await send(world, ALLERGY)).cost == Cost(calls=1, tokens_read=700)

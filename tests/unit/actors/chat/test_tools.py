@@ -10,7 +10,7 @@ import pytest
 from actors.chat.tool_schemas import OpenRoom
 from actors.chat.toolbox import find_proposed
 from actors.chat.workspace import ToolResult, Workspace
-from parley.answers import Answer, PageLink
+from parley.answers import PageLink
 from parley.errors import SyncError
 from parley.records import Evidence
 from tests.unit.actors.chat.support import Script, ScriptedModel, make_world, read_items, send
@@ -66,7 +66,7 @@ async def test_a_guest_who_asks_for_an_action_is_told_who_can() -> None:
     world, model, _ = set_up("Only Ana can. [chat]")
     await world.chat("ana", "Vote for the dog", asker="ben")
     assert "If they ask you to act" in model.prompts[0]
-    assert Answer.from_turn((await world.journal.read_turns("ana", "talk"))[-1]).text == "Only Ana can."
+    assert (await world.journal.read_turns("ana", "talk"))[-1].event.answer.text == "Only Ana can."
 
 
 async def test_a_model_that_never_stops_calling_tools_falls_back() -> None:
@@ -129,5 +129,5 @@ async def test_a_guest_reaches_no_room_and_nothing_private(script: list[Script])
     world, model, workspace = set_up(*script, "[unknown]")
     await world.upload("ana", "notes.md", "My locker is 4711.", shared=False)
     await world.chat("ana", "Do it", asker="ben")
-    assert Answer.from_turn((await world.journal.read_turns("ana", "talk"))[-1]).kind == "unknown"
+    assert (await world.journal.read_turns("ana", "talk"))[-1].event.answer.kind == "unknown"
     assert (workspace.mock_calls, len(model.prompts)) == ([], 3) and "4711" not in str(model.prompts)
