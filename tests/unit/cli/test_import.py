@@ -36,7 +36,14 @@ class FakeServer:
             return {"upload_id": str(len(self.uploads) - 1)}
         if path.startswith("/uploads/"):
             return self.build_status(self.uploads[int(path.removeprefix("/uploads/"))], "ingested")
-        return {"person": "ana", "sources": {}, "connectors": [], "names_waiting": 0, "dead_letters": 0}
+        return {
+            "person": "ana",
+            "sources": {},
+            "connections": [],
+            "connectors": [],
+            "names_waiting": 0,
+            "dead_letters": 0,
+        }
 
     def build_status(self, names: list[str], state: str) -> dict[str, Any]:
         files = [{"name": name, "state": state, **self.details} for name in names]
