@@ -123,8 +123,6 @@ async def connect(
     For `ical` and `caldav` it is a label, and the secret URL goes into `wanted.url`.
     """
     await replica.adapters.registry.get_person(uid)
-    if kind == "telegram" and not (access.caller.owner or body.wanted.get("session")):
-        raise RequestError("Only the owner may use the server's Telegram account.", 403, "Give wanted.session.")
     wanted = body.wanted
     if body.consent:
         wanted = wanted | {"refresh_token": await redeem_consent(replica.settings, uid, kind, body.consent)}

@@ -189,10 +189,6 @@ def test_a_preview_needs_the_project_or_is_for_oneself_alone(signed_in: SignedIn
         assert assert_problem(eve.post("/rooms/preview", json=alone | change), 403)["code"] == "FORBIDDEN"
 
 
-def test_servers_telegram_account_is_restricted_to_the_owner(signed_in: SignedIn, club: dict[str, str]) -> None:
-    assert_problem(signed_in(EVE).http.put(f"/people/{EVE}/sources/telegram/@operators_family", json={}), 403)
-
-
 def test_former_member_loses_streams_and_is_not_polled(signed_in: SignedIn, club: dict[str, str]) -> None:
     ana, ben = signed_in(ANA), signed_in(BEN)
     membership = f"/projects/{ben.create_project('duo', BEN, ANA)}/members/{ANA}"
