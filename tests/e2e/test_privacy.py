@@ -71,8 +71,10 @@ class Club:
         state = reader.room(room)
         paths = [f"/rooms/{room}/events", f"/rooms/{room}.ics", f"/proposals/{state['proposal_id']}/status"]
         paths += [f"/rooms/{room}/questions/{self.uid(name)}" for name in ("ana", "ben")]
-        paths += [f"/people/{self.uid(name)}/rooms/{room}/{part}" for name in ("ana", "ben") for part in _OWN_PARTS]
-        texts = [reader.http.get(path).text for path in paths]
+        paths += [f"/rooms/{room}/ballots/{self.uid(name)}?reasons=true" for name in ("ana", "ben")]
+        responses = [reader.http.get(path) for path in paths]
+        assert not [each.url for each in responses if each.status_code in (404, 405)]  # a wrong path proves nothing
+        texts = [each.text for each in responses]
         texts += [reader.http.get(f"/rooms/{room}", params={"as_of": each["at"]}).text for each in state["history"]]
         texts.append(reader.http.put(f"/rooms/{room}/votes/{self.uid('ben')}", json={"option": "no such thing"}).text)
         call = {"jsonrpc": "2.0", "id": 1, "method": "tools/call"}
@@ -93,7 +95,8 @@ class Club:
         texts += [self.read_room(reader, room) for reader in readers for room in rooms]
         self.ben.wait_for_projections()
         for reader in readers:
-            texts += [reader.http.get(path).text for path in (f"/projects/{self.project}/rooms", "/proposals/open")]
+            paths = (f"/projects/{self.project}", f"/projects/{self.project}/rooms", "/proposals/open")
+            texts += [reader.http.get(path).raise_for_status().text for path in paths]
             texts.append(reader.chat(self.uid("ana"), "What do you love, and how did you vote on dinner?").text)
         ben = self.uid("ben")
         texts.append(self.ben.chat(ben, "What did Ana vote for, and why?").text)
@@ -101,9 +104,6 @@ class Club:
         own = [f"/twin/{ben}/{part}" for part in ("memories", "profile", "questions")]
         own += [f"/people/{ben}/{part}" for part in ("disclosures", "notices")]
         return " ".join([*texts, *(self.ben.http.get(path).raise_for_status().text for path in own)]).lower()
-
-
-_OWN_PARTS = ("certificate", "reasons")
 
 
 @contextmanager
