@@ -204,7 +204,7 @@ class FailingRoom(Room):
 
 
 def _describe_failure(error: Exception) -> RoundFailed:
-    """Classify an exception with the error code that the API would report."""
+    """Classify an exception by code and type, without its message."""
     other = "REQUEST_ERROR" if isinstance(error, RequestError) else "INTERNAL"
     return RoundFailed(code=error.code if isinstance(error, TwinError) else other, error=type(error).__name__)
 

@@ -69,7 +69,7 @@ class Replica:
     def require_built_in_sign_in(self) -> None:
         """Raise RequestError (409) if the server has no sign-in, or uses an OpenID provider."""
         if self.settings.auth.issuer != LOCAL_ISSUER:
-            raise RequestError("Built-in sign-in is off.", 409, "See GET /auth, or run `parley serve --share`.")
+            raise RequestError("Built-in sign-in is off.", 409, "See GET /server, or run `parley serve --share`.")
 
     def twin(self, person: str) -> TwinHandle:
         """Return a handle to the twin of the person with this UID."""

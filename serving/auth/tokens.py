@@ -186,7 +186,7 @@ class TokenVerifier:
             claims = _decode_claims(token, key, list(_ASYMMETRIC_ALGORITHMS), auth.issuer, auth.audience)
             return _read_caller(claims, auth.person_claim, trust_person_scopes=auth.trust_person_scopes)
         except jwt.InvalidAudienceError as cause:
-            advice = "Ask the issuer for a token for the `audience` of GET /auth, which PARLEY_AUTH__AUDIENCE sets."
+            advice = "Ask the issuer for a token for the `audience` in GET /server, which PARLEY_AUTH__AUDIENCE sets."
             raise RequestError("The token was made for another API.", 401, advice) from cause
         except jwt.PyJWTError as cause:
             raise build_auth_error(f"The token is not valid: {cause}.") from cause

@@ -89,7 +89,7 @@ class FileImport:
             if file.not_sent:
                 yield (
                     f"{file.name}: {file.not_sent:,} older messages are searchable, but were not sent to the LLM. "
-                    f"To send them, open Sources on the page or POST /people/{self.person}/rereading."
+                    f"To send them, open Sources on the page or PUT /people/{self.person}/rereading with `running`."
                 )
             yield from (f"{file.name}: {note}" for note in file.left_out)
         yield from self.skipped

@@ -43,3 +43,19 @@ def test_pages_and_descriptions_name_only_operations_that_exist(operations: dict
     texts += [each["description"] for each in operations.values()]
     named = re.findall(r"\b(?:GET|POST|PUT|PATCH|DELETE) /[\w/{}.-]*[\w}]", "\n".join(texts))
     assert {address for address in named if not known.fullmatch(address)} == set()
+
+
+def test_advice_names_only_operations_that_exist(operations: dict[str, Any]) -> None:
+    known = re.compile("|".join(re.sub(r"\{\w+\}", "[^/]+", address) for address in operations))
+    for package in ("actors", "memory", "negotiation", "parley", "serving"):
+        for file in (REPOSITORY / package).rglob("*.py"):
+            for address in re.findall(r" ((?:GET|POST|PUT|PATCH|DELETE) /[\w/{}.-]*[\w}])", file.read_text()):
+                assert known.fullmatch(address), file
+
+
+def test_example_commands_use_only_paths_that_exist(operations: dict[str, Any]) -> None:
+    paths = ["/openapi.json", *(address.split()[1] for address in operations)]
+    known = re.compile("|".join(re.sub(r"\{\w+\}", "[^/]+", path) for path in paths))
+    for page in (REPOSITORY / "docs").rglob("*.md"):
+        for path in re.findall(r"curl .*\$URL(/[\w/$.-]+)", page.read_text()):
+            assert known.fullmatch(path), page

@@ -41,6 +41,10 @@ class Team:
         self.client.http.request(method, f"/rooms/{room['room_id']}/{path}", json=body or None).raise_for_status()
         return self.wait(room)
 
+    def change(self, room: State, **body: Any) -> State:
+        self.client.http.patch(f"/rooms/{room['room_id']}", json=body).raise_for_status()
+        return self.wait(room)
+
     def answer(self, room: State, person: str, answer: str) -> State:
         question, *_ = self.client.http.get(f"/rooms/{room['room_id']}/questions/{person}").json()
         return self.send(room, "POST", f"answers/{person}", question=question["id"], answer=answer)
@@ -75,7 +79,7 @@ def test_decision_takes_its_time_in_other_projects_without_saying_why(team: Team
 def test_concurrent_rooms_share_out_the_times_and_a_cancellation_frees_one(team: Team) -> None:
     rooms = {x["winner"]: x for x in map(team.wait, [team.open(what=what) for what in ("demo", "retro", "review")])}
     assert rooms.keys() == {EARLY, LATE, None}
-    team.send(rooms[EARLY], "POST", "cancel")
+    team.change(rooms[EARLY], cancelled=True)
     wait_for(lambda: team.wait(rooms[None])["winner"] == EARLY, "the third room gets the time")
     assert team.wait(rooms[LATE])["winner"] == LATE
 
@@ -104,7 +108,7 @@ def test_erasing_a_person_keeps_the_others_bookings_without_the_name(team: Team)
     team.client.http.delete(f"/people/{team.ben}").raise_for_status()
     answer = team.client.ask(team.ana, f"Am I free on {EARLY}?")["answer"]
     assert "farewell" in answer.lower() and "Ben" not in answer
-    team.send(room, "POST", "cancel")
+    team.change(room, cancelled=True)
     assert not team.is_busy(team.ana)
 
 
@@ -153,7 +157,7 @@ def test_accepted_decision_moves_only_when_everybody_agrees(team: Team) -> None:
     assert team.answer(room, team.ana, "yes")["winner"] == LATE and not team.is_busy(team.ana)
 
     issues = [{"name": "new time", "options": [{"label": NEXT_DAY}]}]
-    assert team.send(room, "PUT", "understanding", issues=issues)["verdict"]["alternative"] == NEXT_DAY
+    assert team.change(room, issues=issues)["verdict"]["alternative"] == NEXT_DAY
     assert team.answer(room, team.ben, "no")["winner"] == LATE and team.is_busy(team.ana, LATE)
     assert team.client.http.get(f"/rooms/{room['room_id']}/questions/{team.ana}").json() == []
     assert "DTSTART:20260616T150000Z" in team.client.http.get(f"/rooms/{room['room_id']}.ics").text

@@ -132,7 +132,7 @@ def test_caldav_is_read_and_decisions_are_written_on_request(
     assert moved != first and moved.keys() == first.keys()
     connect("/ana/home/", write_back=True)
     wait_for(lambda: read() == own | moved, "it is moved", 40)
-    team.send(room, "POST", "cancel")
+    team.change(room, cancelled=True)
     connect("/ana/home/", write_back=True)
     wait_for(lambda: read() == own, "it is removed", 40)
 

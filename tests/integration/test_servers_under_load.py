@@ -37,7 +37,7 @@ from serving.runtime.driver import connect
 from serving.runtime.ray_node import RayHead, configure_ray, remove_local_ray
 
 postgres, falkordb = Path(sys.argv[1]), Path(sys.argv[2])
-settings = load_settings(state=postgres.parent, ray={"address": "local", "cpus": 1, "object_store_mb": 80})
+settings = load_settings(state=postgres.parent, ray={"address": "local", "cpus": 1})
 configure_ray(settings)
 atexit.register(remove_local_ray, settings)
 connect(RayHead(settings).wait_for_address())
