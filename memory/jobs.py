@@ -43,7 +43,7 @@ class NewJob(Value):
     priority: int = 0
 
 
-class Job(Value):
+class QueuedJob(Value):
     """A running job. `attempts` counts the earlier attempts."""
 
     id: int
@@ -60,7 +60,7 @@ class RetryJob(Exception):
         self.after_s = after_s
 
 
-JobHandler = Callable[[Job], Awaitable[None]]
+JobHandler = Callable[[QueuedJob], Awaitable[None]]
 
 
 async def enqueue(connection: AsyncConnection[Any], jobs: Sequence[NewJob]) -> None:
@@ -182,7 +182,7 @@ class JobRunner:
             if job.queueing_lock is not None:
                 await self._connector.execute_query_async(_CLEAR_DEDUPE_KEYS + " AND id = %(id)s", id=job.id)
             args.pop("timestamp", None)  # a periodic job's scheduled time
-            await handler(Job(id=job.id, task=name, args=args, attempts=job.attempts))
+            await handler(QueuedJob(id=job.id, task=name, args=args, attempts=job.attempts))
 
         task = self._app.task(name=name, queue=QUEUE, pass_context=True, retry=_create_retry_strategy())(run)
         if cron is not None:

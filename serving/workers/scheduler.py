@@ -7,7 +7,7 @@ from typing import Any
 
 from ingestion.pipeline import JobOutcome
 from memory.backlog.store import BACKLOG_TASK
-from memory.jobs import Job, JobHandler, JobRunner, RetryJob
+from memory.jobs import JobHandler, JobRunner, QueuedJob, RetryJob
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.uploads import READ_FILE_TASK
@@ -99,7 +99,7 @@ class Scheduler:
                     raise
                 log.warning("a scheduler step failed; retrying", extra={"step": step.__name__}, exc_info=error)
 
-    async def _handle(self, job: Job) -> None:
+    async def _handle(self, job: QueuedJob) -> None:
         outcome = await self._dispatch(job.task, job.args)
         if not outcome.again:
             if job.task in PERIODIC_TASKS and not outcome.reason:
@@ -113,7 +113,7 @@ class Scheduler:
         backoff = Backoff(initial_s=options.retry_s, max_s=MAX_BACKOFF_S)
         raise RetryJob(outcome.reason, backoff.compute_delay(job.attempts, outcome.after_s or None))
 
-    async def _dead_letter(self, job: Job, outcome: JobOutcome) -> None:
+    async def _dead_letter(self, job: QueuedJob, outcome: JobOutcome) -> None:
         """Dead-letter a job. File jobs never get here, because the pipeline counts their attempts."""
         person, source, name = job.args.get("person"), job.task, job.task
         if job.task == POLL_TASK:

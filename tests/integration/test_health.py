@@ -10,7 +10,7 @@ from unittest.mock import Mock
 import pytest
 
 from ingestion.pipeline import DONE, JobOutcome
-from memory.jobs import Job
+from memory.jobs import QueuedJob
 from memory.monitoring.metrics import MetricsStore
 from parley.errors import LlmError
 from serving.services.health import get_health
@@ -52,7 +52,7 @@ async def test_dead_lettered_periodic_job_is_counted_until_it_succeeds(harness: 
     adapters = harness.adapters
 
     async def count_dead_letters_after(outcome: JobOutcome, person: str) -> str:
-        job = Job(id=1, task="find_names", args={"person": person}, attempts=adapters.settings.ingestion.tries)
+        job = QueuedJob(id=1, task="find_names", args={"person": person}, attempts=adapters.settings.ingestion.tries)
         await Scheduler(adapters, lambda *_: asyncio.sleep(0, outcome))._handle(job)
         metrics = (await render_server_metrics(make_replica(harness), MetricsStore(adapters.postgres))).decode()
         return metrics.partition('parley_routine_dead_letters{task="find_names"} ')[2].partition("\n")[0]

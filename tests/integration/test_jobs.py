@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from memory.jobs import Job, JobHandler, JobRunner, NewJob, RetryJob, count_jobs, enqueue
+from memory.jobs import JobHandler, JobRunner, NewJob, QueuedJob, RetryJob, count_jobs, enqueue
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK, build_entity_job
 from memory.journal.uploads import READ_FILE_TASK, FileKey
@@ -47,9 +47,9 @@ async def wait_until(condition: Callable[[], bool | Awaitable[bool]]) -> None:
 
 
 async def test_job_runs_with_its_arguments(postgres: Postgres) -> None:
-    calls: list[Job] = []
+    calls: list[QueuedJob] = []
 
-    async def handle(job: Job) -> None:
+    async def handle(job: QueuedJob) -> None:
         calls.append(job)
 
     async with run_queue(postgres, {"greet": handle}):
@@ -63,7 +63,7 @@ async def test_job_runs_with_its_arguments(postgres: Postgres) -> None:
 async def test_files_run_before_older_polls(postgres: Postgres) -> None:
     tasks: list[str] = []
 
-    async def handle(job: Job) -> None:
+    async def handle(job: QueuedJob) -> None:
         tasks.append(job.task)
 
     site = ConnectionKey(person="ana", kind="website", name="https://ana.example")
@@ -78,7 +78,7 @@ async def test_files_run_before_older_polls(postgres: Postgres) -> None:
 async def test_retries_count_attempts(postgres: Postgres) -> None:
     attempts: list[int] = []
 
-    async def handle(job: Job) -> None:
+    async def handle(job: QueuedJob) -> None:
         attempts.append(job.attempts)
         if job.attempts < 2:
             raise RetryJob("not yet", 0.01)
@@ -92,7 +92,7 @@ async def test_retries_count_attempts(postgres: Postgres) -> None:
 async def test_missed_periodic_job_runs_once(postgres: Postgres) -> None:
     calls: list[str] = []
 
-    async def handle(job: Job) -> None:
+    async def handle(job: QueuedJob) -> None:
         calls.append(job.task)
 
     long_ago = datetime.now(UTC) - timedelta(hours=5)
@@ -108,10 +108,10 @@ async def test_missed_periodic_job_runs_once(postgres: Postgres) -> None:
 async def test_concurrency_limit(postgres: Postgres) -> None:
     active: list[int] = [0]
     peak: list[int] = [0]
-    done: list[Job] = []
+    done: list[QueuedJob] = []
     gate = asyncio.Event()
 
-    async def handle(job: Job) -> None:
+    async def handle(job: QueuedJob) -> None:
         active[0] += 1
         peak[0] = max(peak[0], active[0])
         await gate.wait()
@@ -133,9 +133,9 @@ async def test_concurrency_limit(postgres: Postgres) -> None:
 
 
 async def test_interrupted_job_is_recovered(postgres: Postgres) -> None:
-    ended: list[Job] = []
+    ended: list[QueuedJob] = []
 
-    async def works(job: Job) -> None:
+    async def works(job: QueuedJob) -> None:
         ended.append(job)
 
     await queue(postgres, NewJob(task="left", args={"n": 1}))
@@ -154,7 +154,7 @@ async def test_retry_beside_a_waiting_duplicate(postgres: Postgres) -> None:
     calls: list[tuple[int, int]] = []
     name = NewJob(task="twin", lock="twin", dedupe_key="twin")
 
-    async def handle(job: Job) -> None:
+    async def handle(job: QueuedJob) -> None:
         calls.append((job.id, job.attempts))
         if len(calls) == 1:
             await queue(postgres, name)
@@ -170,7 +170,7 @@ async def test_recovery_beside_a_waiting_duplicate(postgres: Postgres) -> None:
     calls: list[int] = []
     name = NewJob(task="pair", lock="pair", dedupe_key="pair")
 
-    async def handle(job: Job) -> None:
+    async def handle(job: QueuedJob) -> None:
         calls.append(job.attempts)
 
     async def mark_running(connection: Connection) -> None:
@@ -191,9 +191,9 @@ async def test_concurrent_enqueues_are_deduplicated(postgres: Postgres) -> None:
 
 
 async def test_duplicate_job_runs_once(postgres: Postgres) -> None:
-    calls: list[Job] = []
+    calls: list[QueuedJob] = []
 
-    async def handle(job: Job) -> None:
+    async def handle(job: QueuedJob) -> None:
         calls.append(job)
 
     duplicates: Sequence[NewJob] = [NewJob(task="single", dedupe_key="single")] * 2
