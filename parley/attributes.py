@@ -98,7 +98,7 @@ class RoomRules(Value):
     max_tasks_each: int | None = Field(default=None, ge=1)
     min_tasks_each: int | None = Field(default=None, ge=1)
     other_options_welcome: bool = False
-    options_closed: bool = Field(default=False, exclude_if=lambda closed: not closed)
+    options_closed: bool = False
 
 
 ConstraintStatus = Literal["met", "violated", "unknown"]

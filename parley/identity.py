@@ -61,7 +61,7 @@ def fit_title(text: str, max_length: int) -> str:
 
 
 def sanitize_title(title: str, default: str) -> str:
-    """Convert a stored, unvalidated title to a valid `Title`, or `default` if nothing visible remains."""
+    """Convert any text to a valid `Title`, or `default` if nothing visible remains."""
     try:
         return _validate_title("".join(char if _is_printable(char) else " " for char in title))
     except ValueError:

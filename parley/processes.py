@@ -60,11 +60,9 @@ class ProcessId:
     def read(cls, pid_file: Path) -> Self | None:
         """Return the process that a pid file names, running or not; None if the file is missing or invalid."""
         try:
-            pid, rest = pid_file.read_text().partition("\n")[0].split(maxsplit=1)
-            if ")" in rest:  # earlier versions stored the kernel's whole status line
-                rest = rest.rpartition(")")[2].split()[19]
-            return cls(int(pid), int(rest))
-        except (FileNotFoundError, ValueError, IndexError):
+            pid, started = pid_file.read_text().partition("\n")[0].split()
+            return cls(int(pid), int(started))
+        except (FileNotFoundError, ValueError):
             return None
 
     def write(self, pid_file: Path, note: str = "") -> None:

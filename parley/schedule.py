@@ -72,7 +72,7 @@ class Recurrence(Value):
     last_day: date | None = None
     start_time: time | None = None
     end_time: time | None = None
-    timezone: ZoneName | None = Field(default=None, exclude_if=lambda zone: zone is None)
+    timezone: ZoneName | None = None
 
     @field_validator("rrule")
     @classmethod

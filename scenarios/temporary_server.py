@@ -32,6 +32,23 @@ _NOT_INHERITED = (
 )
 
 
+@dataclass(frozen=True)
+class Installation:
+    """A version of Parley that can be started. By default, it is the running one.
+
+    Attributes:
+        folder: Its source folder.
+        python: The interpreter that has its dependencies.
+        info_file: The file in the state folder to which a server writes its pid and URL.
+    """
+
+    folder: Path = REPOSITORY
+    python: Path = Path(sys.executable)
+    start_command: str = "serve"
+    stop_command: str = "stop"
+    info_file: str = "server.json"
+
+
 @dataclass
 class TemporaryServer:
     """A server with its own state folder.
@@ -39,8 +56,7 @@ class TemporaryServer:
     Attributes:
         state: Its state folder.
         api: A client for it.
-        checkout: The folder whose code it runs.
-        python: The interpreter that runs it.
+        installation: The code that it runs.
         environment: Its environment variables.
         pid: The supervisor, from which all its processes except the embedded stores descend.
         url: Base URL of its API.
@@ -48,23 +64,21 @@ class TemporaryServer:
 
     state: Path
     api: Client
-    checkout: Path
-    python: Path
+    installation: Installation
     environment: Mapping[str, str]
     pid: int = 0
     url: str = ""
 
     def start(self) -> None:
         """Start the server, wait until it is ready and point `api` at it."""
-        self._run_command("up")
-        files = (self.state / "server.json", self.state / "house.json")  # the second is written by earlier commits
-        record = json.loads(next(filter(Path.exists, files)).read_text())
+        self._run_command(self.installation.start_command)
+        record = json.loads((self.state / self.installation.info_file).read_text())
         self.pid, self.url = record["pid"], record["url"]
         self.api.http.base_url = self.url
 
     def stop(self) -> None:
         """Stop the server and its embedded stores, keeping the state folder."""
-        self._run_command("down")
+        self._run_command(self.installation.stop_command)
 
     def restart(self, now: str, *, with_model: bool = False) -> None:
         """Restart with the clock at `now`, and optionally with the LLM that this process's environment configures."""
@@ -77,10 +91,10 @@ class TemporaryServer:
         self.start()
 
     def _run_command(self, command: str) -> None:
-        environment = {**self.environment, "PYTHONPATH": str(self.checkout)}
+        environment = {**self.environment, "PYTHONPATH": str(self.installation.folder)}
         result = subprocess.run(
-            [self.python, "-m", "serving", command],
-            cwd=self.checkout,
+            [self.installation.python, "-m", "serving", command],
+            cwd=self.installation.folder,
             env=environment,
             capture_output=True,
             text=True,
@@ -124,11 +138,6 @@ class TemporaryServer:
             if file.state != "ingested":
                 raise ValueError(f"{file.name} was dead-lettered: {file.reason}")
 
-    def wait_for_entities(self, person: str) -> None:
-        """Wait until the named entities in a person's texts are extracted and projected."""
-        wait_until(lambda: self.api.get_ingestion_status(person).names_waiting == 0, "entities are extracted", 0.5)
-        self.wait_for_projections()
-
     def wait_for_projections(self) -> None:
         """Wait until the projections have caught up with the journal."""
         wait_until(lambda: self.api.get_health().lag.rows == 0, "the projections catch up", 0.5)
@@ -153,8 +162,7 @@ def temporary_server(
     settings: Mapping[str, str] | None = None,
     *,
     with_model: bool = False,
-    checkout: Path = REPOSITORY,
-    python: Path = Path(sys.executable),
+    installation: Installation | None = None,
     endpoint: Mapping[str, str] | None = None,
 ) -> Generator[TemporaryServer]:
     """Run a server in a temporary state folder, which is removed afterwards.
@@ -164,8 +172,7 @@ def temporary_server(
     Args:
         settings: Environment variables, without their `PARLEY_` prefix.
         with_model: Use the LLM that this process's environment configures.
-        checkout: The folder whose code is run.
-        python: The interpreter that has its dependencies.
+        installation: Another version to run.
         endpoint: Variables for another LLM: `OPENAI_BASE_URL` and its key.
     """
     state = Path(tempfile.mkdtemp(prefix="parley-bench-"))
@@ -178,7 +185,7 @@ def temporary_server(
     if endpoint:  # the scripted endpoints of benchmarks do not recognise entities
         environment |= {**endpoint, "PARLEY_INGESTION__ENTITIES": "false"}
     with Client(timeouts=Timeouts(request_s=_TIMEOUT_S if with_model else 300, wait_s=_TIMEOUT_S, pause_s=0.1)) as api:
-        server = TemporaryServer(state, api, checkout, python, environment)
+        server = TemporaryServer(state, api, installation or Installation(), environment)
         failed = False
         try:
             server.start()

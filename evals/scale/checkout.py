@@ -3,23 +3,22 @@
 import io
 import os
 import subprocess
-import sys
 import tarfile
+from dataclasses import dataclass
 from pathlib import Path
-from typing import NamedTuple
 
 from parley.settings import REPOSITORY
+from scenarios.temporary_server import Installation
 
 BASELINE = "2dde97e"
 _NOT_INHERITED = ("PARLEY_", "PYTHONPATH", "OPENAI_", "GEMINI_", "GOOGLE_API_KEY", "MEM0_")
 
 
-class Checkout(NamedTuple):
-    """A version of Parley: its name in reports, its source folder and the interpreter that has its dependencies."""
+@dataclass(frozen=True, kw_only=True)
+class Checkout(Installation):
+    """A version of Parley, with its name in reports."""
 
     name: str
-    folder: Path
-    python: Path
 
     @property
     def is_baseline(self) -> bool:
@@ -36,7 +35,7 @@ class Checkout(NamedTuple):
             raise ValueError(f"`{' '.join(map(str, command))}` failed in {self.folder}: {result.stderr.strip()[-500:]}")
 
 
-CURRENT = Checkout("now", REPOSITORY, Path(sys.executable))
+CURRENT = Checkout(name="now")
 
 
 def install_baseline(repository: Path = REPOSITORY) -> Checkout:
@@ -46,7 +45,14 @@ def install_baseline(repository: Path = REPOSITORY) -> Checkout:
         ValueError: The commit is not in the local history, or the installation failed.
     """
     folder = repository / "out" / "bench" / BASELINE
-    baseline = Checkout(BASELINE, folder, folder / ".venv" / "bin" / "python")
+    baseline = Checkout(
+        name=BASELINE,
+        folder=folder,
+        python=folder / ".venv" / "bin" / "python",
+        start_command="up",
+        stop_command="down",
+        info_file="house.json",
+    )
     if (folder / ".venv" / ".ready").exists():
         return baseline
     archive = subprocess.run(["git", "archive", BASELINE], cwd=repository, capture_output=True)

@@ -103,9 +103,7 @@ def measure_tokens(checkout: Checkout, messages: int, seed: int) -> dict[str, fl
     settings = {"NOW": "", "RAY__ADDRESS": "none", "MODEL__TOKENS_PER_DAY": str(10**9), "MODEL__TIMEOUT_S": "300"}
     with (
         CountingEndpoint() as llm,
-        temporary_server(
-            settings, checkout=checkout.folder, python=checkout.python, endpoint=llm.environment
-        ) as server,
+        temporary_server(settings, installation=checkout, endpoint=llm.environment) as server,
     ):
         upload = server.upload(server.create_person("robin", name=OWNER), {FILE_NAME: _build_export(messages, seed)})
         for file in _follow_upload(server, upload):

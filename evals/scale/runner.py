@@ -59,7 +59,7 @@ def measure_checkout(checkout: Checkout, bench: Bench) -> dict[str, Figures]:
         @cache
         def get_server() -> TemporaryServer:
             stack.callback(get_server.cache_clear)
-            return stack.enter_context(temporary_server(_SETTINGS, checkout=checkout.folder, python=checkout.python))
+            return stack.enter_context(temporary_server(_SETTINGS, installation=checkout))
 
         for part in (each for each in PARTS if each in bench.options["only"]):
             if part not in _SERVER_PARTS:

@@ -100,7 +100,7 @@ class QuantisedEmbedder(LocalEmbedder):
 def _load_quantised() -> "InferenceSession | None":
     try:
         return open_onnx_session(ENGLISH_ENCODER.fetch("onnx/model_quantized.onnx"))
-    except DownloadError as error:  # The model folders of earlier releases do not have it.
+    except DownloadError as error:  # The file is optional.
         log.warning("Large imports use the slower embedding model", exc_info=error)
         return None
 

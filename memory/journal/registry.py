@@ -8,7 +8,7 @@ from pydantic import Field, field_validator
 
 from memory.postgres import SQL, Connection, Postgres
 from parley.errors import RequestError
-from parley.identity import PersonId, ProjectId, Title, sanitize_title
+from parley.identity import PersonId, ProjectId, Title
 from parley.records import Value
 
 _Name = Annotated[Title, Field(max_length=200)]
@@ -140,9 +140,8 @@ class Registry:
 
     async def _fetch_projects(self, statement: str, **parameters: object) -> list[Project]:
         rows = await self._postgres.fetch_all(statement, **parameters)
-        return [Project(id=id, title=sanitize_title(title, id), members=tuple(members)) for id, title, members in rows]
+        return [Project(id=id, title=title, members=tuple(members)) for id, title, members in rows]
 
 
 def _parse_person(uid: str, name: str, aliases: list[str], timezone: str) -> Person:
-    sanitized = tuple(sanitize_title(alias, uid) for alias in aliases)
-    return Person(uid=uid, name=sanitize_title(name, uid), aliases=sanitized, timezone=timezone)
+    return Person(uid=uid, name=name, aliases=tuple(aliases), timezone=timezone)

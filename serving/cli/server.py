@@ -20,8 +20,6 @@ app = Typer()
 command = partial(app.command, rich_help_panel=PANEL)
 
 
-# `up` and `down` are the names in earlier versions, which `python -m evals scale` also has to start.
-@command("up", hidden=True)
 @command()
 def serve(
     browser: Annotated[bool, Option(help="Open the web page when run from a terminal.")] = True,
@@ -51,7 +49,6 @@ def serve(
             webbrowser.get(None if sys.platform == "darwin" else "xdg-open").open(setup or url)
 
 
-@command("down", hidden=True)
 @command()
 def stop(as_json: Json = False) -> None:
     """Stop the server and its embedded databases. Data is kept."""

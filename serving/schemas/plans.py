@@ -48,10 +48,8 @@ class PlanIn(Schema):
     participants: list[PersonId] = Field(
         [], max_length=MAX_MEMBERS, description="Defaults to those of the revised plan, or else to all members."
     )
-    vetoes: Literal["any", "share"] | None = Field(
-        None, description="As for a room.", exclude_if=lambda policy: policy is None
-    )
-    veto_share: float | None = Field(None, ge=0, le=0.5, description="As for a room.", exclude_if=lambda x: x is None)
+    vetoes: Literal["any", "share"] | None = Field(None, description="As for a room.")
+    veto_share: float | None = Field(None, ge=0, le=0.5, description="As for a room.")
     revises: RoomId | None = Field(None, description="The `room_id` of the previous version.")
     deadline_s: float | None = Field(
         None, gt=0, le=3600, description="Time limit in seconds. Twins that miss it count as absent."

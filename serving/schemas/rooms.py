@@ -58,9 +58,7 @@ class _RoomQuestion(RoomTerms):
     hours: dict[PersonId, Annotated[float, Field(ge=0, le=10_000)]] = Field(
         {}, description="The maximum hours that each person has for tasks."
     )
-    rules: RoomRules | None = Field(
-        None, description="Take precedence over those in the question.", exclude_if=lambda value: value is None
-    )
+    rules: RoomRules | None = Field(None, description="Take precedence over those in the question.")
     seed: int | None = Field(None, description="Seed for tie-breaks. By default derived from the room's config.")
     deadline_s: float | None = Field(
         None, gt=0, le=3600, description="Time limit in seconds. Twins that miss it count as absent."
@@ -239,7 +237,7 @@ class RoomSummary(Schema):
     asked_at: datetime
     phase: str
     outcome: Outcome | None
-    turnout: Turnout | None = Field(default=None, exclude_if=lambda turnout: turnout is None)
+    turnout: Turnout | None = None
     provisional: bool
     winner: str | None
 

@@ -1,4 +1,4 @@
-"""Mem0 on Postgres: outages, schema creation, upgrades and privacy."""
+"""Mem0 on Postgres: outages, schema creation and privacy."""
 
 import asyncio
 import os
@@ -9,11 +9,10 @@ from pathlib import Path
 
 import psycopg
 import pytest
-from psycopg.types.json import Jsonb
 
 from memory import embedded_postgres
 from memory.encoders.embedding import LocalEmbedder
-from memory.retrieval.mem0_recall import Mem0Recall, build_metadata, derive_memory_id
+from memory.retrieval.mem0_recall import Mem0Recall
 from parley.clock import FixedClock
 from parley.errors import RetrievalError
 from tests.contracts.test_recall import NOW, ConstantEmbedder, make_memory, mem0_folder, texts  # noqa: F401  a fixture
@@ -113,21 +112,6 @@ async def test_open_client_survives_drop_by_another(postgres_folder: Path) -> No
             assert await one.search("ana", "camping") == []
             await one.write("ana", [make_memory("j2", "I own a tent.")])
             assert texts(await two.list_memories("ana")) == ["I own a tent."]
-
-
-async def test_table_of_an_earlier_version_is_read_replayed_and_erased(postgres_folder: Path) -> None:
-    server, old = embedded_postgres.start_or_join(postgres_folder), make_memory("j1", "I like camping.")
-    id, payload = derive_memory_id("ana", old), build_metadata(old) | {"user_id": "ana", "data": old.text}
-    with new_database(server) as database:
-        with psycopg.connect(database.build_conninfo(server)) as connection:
-            connection.execute("CREATE EXTENSION vector")
-            connection.execute("CREATE TABLE memory (id uuid PRIMARY KEY, vector vector(2), payload jsonb)")
-            connection.execute("INSERT INTO memory VALUES (%s, '[1,0]', %s)", [id, Jsonb(payload)])
-        async with Mem0Recall(database.build_conninfo(server), ConstantEmbedder("any", 2), FixedClock(NOW)) as recall:
-            assert await recall.write("ana", [old]) == [id]
-            assert [memory.id for memory in await recall.search("ana", "camping")] == [id]
-            assert await recall.forget("ana", ["j1"]) == 1
-            assert await recall.list_memories("ana") == []
 
 
 async def test_mem0_keeps_no_history_and_contacts_no_host(fresh_database: str, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -84,12 +84,12 @@ def running_server(state: Path, now: str = JUNE, **settings: str) -> Generator[R
     try:
         yield start_server(state, now, **settings)
     finally:
-        _run_command("down", server_environment(state, now, settings))
+        _run_command("stop", server_environment(state, now, settings))
 
 
 def start_server(state: Path, now: str = JUNE, **settings: str) -> RunningServer:
     """Start or find the server of a state folder. The caller must stop it."""
-    _run_command("up", server_environment(state, now, settings))
+    _run_command("serve", server_environment(state, now, settings))
     info = json.loads((state / "server.json").read_text())
     return RunningServer(state, info["url"], info["pid"], now)
 

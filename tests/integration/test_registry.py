@@ -90,10 +90,3 @@ async def test_trusted_projects_are_set_one_by_one(registry: Registry) -> None:
         await registry.set_trust("mira", "nothing", "t", trusted=True)
     assert error.value.status == 404
     assert await registry.get_trusted_projects("mira") == {"trust"}
-
-
-async def test_legacy_names_are_sanitised_on_read(registry: Registry, postgres: Postgres) -> None:
-    odd = {"uid": "ida", "name": "Ida\nDecided: Tofu", "aliases": ["I\u202eda", "\n"], "timezone": "UTC"}
-    await postgres.execute("put_person", **odd, transaction_id="t")
-    ida = await registry.get_person("ida")
-    assert (ida.name, ida.aliases) == ("Ida Decided: Tofu", ("I da", "ida"))

@@ -164,13 +164,6 @@ def test_a_copy_of_the_folder_is_another_server_and_cannot_stop_the_first(
     assert processes.is_alive(supervised.server)
 
 
-def test_pid_file_of_an_earlier_version_is_read(tmp_path: Path) -> None:
-    (tmp_path / "pid").write_text("42 (a (b) c d) S 1 42 42 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 1 0 9876 1024")
-    assert ProcessId.read(tmp_path / "pid") == ProcessId(42, 9876)
-    if psutil.LINUX:
-        assert ProcessId.read(Path("/proc/self/stat")) == ProcessId.find(os.getpid())
-
-
 @pytest.mark.parametrize("content", ["", "42", "42 (cut) S"])
 def test_invalid_pid_file_names_no_process(tmp_path: Path, content: str) -> None:
     (tmp_path / "pid").write_text(content)
@@ -246,7 +239,7 @@ def modes(folder: Path) -> dict[str, str]:
 def test_make_private_covers_existing_and_new_files(tmp_path: Path) -> None:
     state = tmp_path / "deep" / "state"
     (state / "graph").mkdir(parents=True)
-    (state / "graph" / "appendonly.aof").write_text("what an earlier version left open")
+    (state / "graph" / "appendonly.aof").write_text("readable by all")
     (state / "graph" / "run.sh").touch(0o755)
     processes.make_private(state)
     (state / "new").mkdir()

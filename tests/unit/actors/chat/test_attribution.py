@@ -161,7 +161,7 @@ async def test_only_the_authors_twin_uses_first_person() -> None:
     assert f'Otto wrote: "{LIVES}' in await world.ask("nora", "Who lives in Porto?", "m1", "pia")
 
 
-# --- events of earlier versions, without attribution
+# --- events without an author
 
 
 async def test_text_without_a_known_author_is_not_attributed_to_owner() -> None:
