@@ -61,7 +61,7 @@ class _DebateFold:
             label=Label.PROPOSAL_VERSION,
             key=f"{self._proposal.key}:{self._round}:{number}",
             name=f"version {number}",
-            attributes={"proposal": self._proposal.key, "count": self._round, "number": number, "options": options},
+            attributes={"proposal": self._proposal.key, "round": self._round, "number": number, "options": options},
         )
         yield self._link(
             episode, self._proposal, Relation.HAS_VERSION, node, f"{node.name} is put to the vote", "version"

@@ -184,7 +184,7 @@ class Room:
         members = self._participants or history.get_config().proposal.participants  # a FailingRoom has no twins
         bookings = book_verdict(history, verdict, members)
         try:
-            reached = VerdictReached(count=history.current.number, verdict=verdict)
+            reached = VerdictReached(round=history.current.number, verdict=verdict)
             await self._journal.write(reached, related=[*bookings, *memories])
         except BookingConflict as conflict:
             await self._journal.write(Submitted(submission=BookingRefused()))

@@ -323,7 +323,7 @@ class RoundView:
             members=tuple(map(self._publish_member, verdict.members)),
             remedy=PublicRemedy.pick(verdict.remedy) if verdict.remedy and self.visibility.shows_everything else None,
             subgroups=PublicSubgroup.pick_each(verdict.subgroups),
-            count=self._record.number,
+            round=self._record.number,
             fallbacks=verdict.fallbacks,
             rejected=verdict.rejected,
             secret_ballots=len(hidden & self._record.sealed_ballots.keys()),
@@ -356,7 +356,7 @@ class RoundView:
             answers=question.answers,
             issue=question.issue,
             candidate=question.candidate,
-            despite=question.despite and self.visibility.mask(question.despite),
+            disputed_evidence=question.disputed_evidence and self.visibility.mask(question.disputed_evidence),
             parts=tuple(parts),
         )
 

@@ -73,7 +73,7 @@ class Question(Value):
     """What a room asks a person. `answers` are the ones it understands; empty: their own words.
 
     `opinion`: which candidate of `issue` they want. `unknown`: whether `candidate` is all right for them, or
-    all of `parts` if there are any, `despite` the evidence of a disputed veto.
+    all of `parts` if there are any. If their twin is unsure of a veto, `disputed_evidence` is the ID that it cites.
     `approval`: whether their twin may vote as it would. `proposal`: whether it may propose `candidate`.
     `claim`: whether another twin's report on `candidate` is true. `commitment`: whether they will give some help.
     `change`: whether an accepted decision may give way to the result of a recount.
@@ -86,7 +86,7 @@ class Question(Value):
     answers: tuple[str, ...] = ()
     issue: str = ""
     candidate: str = ""
-    despite: str = ""
+    disputed_evidence: str = ""
     parts: tuple[QuestionPart, ...] = ()
 
 

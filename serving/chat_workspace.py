@@ -61,7 +61,7 @@ class ChatWorkspace:
         outcome = " ".join([summary.decision, *summary.why]) if summary else "There is no result yet."
         if state.phase == "recount":
             outcome += " It is being counted again."
-        record = view.history.rounds[state.count - 1]
+        record = view.history.rounds[state.round - 1]
         ballot = record.sealed_ballots.get(person) if record.is_unsealed else None
         options = {state.labels[each.option]: each for each in ballot.stances} if ballot else {}
         return OwnBallotReport(

@@ -86,7 +86,7 @@ def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
     room = server.call("POST", "/rooms", json=request | {"question": case.question, "issues": issues})["room_id"]
     first = _wait_for_verdict(server, room, after=0)
     server.call("PUT", f"/rooms/{room}/votes/{sam}", json={"scores": {case.option: 5, case.alternative: 0}})
-    verdict = _wait_for_verdict(server, room, after=first["count"])
+    verdict = _wait_for_verdict(server, room, after=first["round"])
     return {
         "outcome": classify_verdict(verdict, case.option),
         "fell_back": bool(verdict.get("fallbacks") or reply.get("fallbacks")),
@@ -98,7 +98,7 @@ def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
 def _wait_for_verdict(server: TemporaryServer, room: str, after: int) -> dict[str, Any]:
     def fetch_verdict() -> dict[str, Any] | None:
         state = server.call("GET", f"/rooms/{room}")
-        return state["verdict"] if state["phase"] == "done" and state["verdict"]["count"] > after else None
+        return state["verdict"] if state["phase"] == "done" and state["verdict"]["round"] > after else None
 
     return wait_until(fetch_verdict, "the room decides", 0.5)
 

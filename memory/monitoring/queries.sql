@@ -39,14 +39,14 @@ SELECT report FROM reconciliation ORDER BY person;
 -- name: server_usage
 WITH open_room AS (
     SELECT (SELECT max(greatest(e.recorded_at, CASE WHEN e.kind = 'waiting' THEN (e.payload ->> 'until')::timestamptz END))
-            FROM event e WHERE e.stream = s.address) AS heard_at
+            FROM event e WHERE e.stream = s.address) AS active_at
     FROM stream s LEFT JOIN lease l ON l.address = s.address
     WHERE starts_with(s.address, 'room/') AND s.head > 0 AND l.released IS NOT TRUE
 )
 SELECT (SELECT count(*) FROM person),
        (SELECT count(*) FROM project),
        (SELECT count(*) FROM open_room),
-       (SELECT greatest(0, extract(epoch FROM %(now)s - min(heard_at)))::float FROM open_room),
+       (SELECT greatest(0, extract(epoch FROM %(now)s - min(active_at)))::float FROM open_room),
        coalesce(sum(calls), 0), coalesce(sum(tokens_read), 0), coalesce(sum(tokens_written), 0)
 FROM model_usage WHERE day = (%(now)s AT TIME ZONE 'UTC')::date;
 

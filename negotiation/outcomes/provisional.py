@@ -133,7 +133,7 @@ class Confirmations:
                 for person, stance in stances.items():
                     if stance and stance.veto:
                         part = self._build_part(issue, candidate, stance.unknown_constraints)
-                        yield _build_question(person, [part], despite=stance.veto.evidence_id)
+                        yield _build_question(person, [part], disputed_evidence=stance.veto.evidence_id)
 
     def _build_part(self, issue: Issue, candidate: Candidate, ids: Sequence[str]) -> QuestionPart:
         label = issue.find_subject(candidate).label
@@ -145,10 +145,10 @@ def _list_reasons(parts: Sequence[QuestionPart]) -> list[PendingReason]:
     return [reason for reason in PENDING_SENTENCES if reason in found]
 
 
-def _build_question(person: str, parts: Sequence[QuestionPart], despite: str = "") -> Question:
+def _build_question(person: str, parts: Sequence[QuestionPart], disputed_evidence: str = "") -> Question:
     *others, last = (f"“{part.label}”" for part in parts)
     text = f"Are {', '.join(others)} and {last} all possible for you?" if others else f"Is {last} possible for you?"
-    hint = "Your twin ruled it out, but is not sure." if despite else _QUESTION_HINTS[_list_reasons(parts)[0]]
+    hint = "Your twin ruled it out, but is not sure." if disputed_evidence else _QUESTION_HINTS[_list_reasons(parts)[0]]
     if all(part.evidence == (NIGHT_EVIDENCE,) for part in parts):
         hint = "It is at night in your time zone."
     return Question(
@@ -159,6 +159,6 @@ def _build_question(person: str, parts: Sequence[QuestionPart], despite: str = "
         answers=(YES, *map(format_refusal, parts if others else ()), NO),
         issue=parts[0].issue,
         candidate=parts[0].candidate,
-        despite=despite,
+        disputed_evidence=disputed_evidence,
         parts=tuple(parts),
     )

@@ -62,7 +62,7 @@ class _StreamState:
             yield next(self._pauses)
 
     def __enter__(self) -> None:
-        self._reader, self._heard, self._whole = EventReader(), False, False
+        self._reader, self._has_events, self._whole = EventReader(), False, False
 
     def feed(self, chunk: str) -> Iterator[ServerEvent]:
         """Yield the events that a chunk completes, and raise `Problem` for an error event."""
@@ -70,7 +70,7 @@ class _StreamState:
         for event in self._reader.feed(chunk):
             if event.kind == "error":
                 raise Problem(str(self._call), event.json.get("status", 500), event.json)
-            self._heard, self._whole = True, event.kind in ("done", "verdict") or event.data == "[DONE]"
+            self._has_events, self._whole = True, event.kind in ("done", "verdict") or event.data == "[DONE]"
             if event.id:
                 self._call.headers["last-event-id"] = event.id
             yield event
@@ -81,7 +81,7 @@ class _StreamState:
             return is_transient and "last-event-id" in self._call.headers
         if not (self._whole or self._resumes):
             raise ClientError(f"{self._call} ended before the response was complete")
-        self._over = self._whole or not self._heard
+        self._over = self._whole or not self._has_events
         return False
 
 

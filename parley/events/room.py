@@ -178,10 +178,10 @@ class RoundFailed(Event):
 
 
 class VerdictReached(Event):
-    """The result of round `count` takes effect."""
+    """The result of one round takes effect."""
 
     kind: Literal["verdict"] = "verdict"
-    count: int = 1
+    round: int = 1
     verdict: Verdict
 
 

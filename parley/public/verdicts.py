@@ -132,7 +132,7 @@ class PublicQuestion(Public):
     answers: tuple[str, ...]
     issue: str
     candidate: str
-    despite: str
+    disputed_evidence: str
     parts: tuple[PublicQuestionPart, ...]
 
 
@@ -178,7 +178,7 @@ class PublicResult(Public):
     members: tuple[PublicMember, ...] = ()
     remedy: PublicRemedy | None = None
     subgroups: tuple[PublicSubgroup, ...] = ()
-    count: int = 1
+    round: int = 1
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
     secret_ballots: int = 0
@@ -219,7 +219,7 @@ class VerdictSummary(Public):
 
 
 class PublicVerdict(PublicResult):
-    """The result of round `count`, in figures and in words.
+    """The result of one round, in figures and in words.
 
     Attributes:
         provisional: The winner may be impossible for somebody. `pending` says why.

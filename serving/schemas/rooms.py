@@ -100,9 +100,9 @@ class RoomOut(Schema):
 
 
 class RoundSummary(Schema):
-    """The result of one round, numbered by `count`. Pass `at` as `as_of` to get the full state."""
+    """The result of one round. Pass `at` as `as_of` to get the full state."""
 
-    count: int
+    round: int
     at: datetime
     outcome: Outcome
     winner: str | None
@@ -113,7 +113,7 @@ class RoomStep(Schema):
     """When an event of a room occurred."""
 
     kind: str = Field(description="The event's name in the room's event stream.")
-    count: int = Field(description="The round, from 1.")
+    round: int = Field(description="The round, from 1.")
     person: str | None = Field(description="Whose twin sent the candidates, position or ballot.")
     at: datetime
 
@@ -163,7 +163,7 @@ class RoomState(Schema):
     labels: dict[str, str] = Field(description="Labels by option ID.")
     timeline: list[RoomStep] = Field(description="When things happened, oldest first.")
     understanding: Understanding
-    count: int = Field(description="The number of the round shown, which is that of the latest verdict.")
+    round: int = Field(description="The number of the round shown, which is that of the latest verdict.")
     waiting: PublicWaiting | None
     history: list[RoundSummary]
     actions: list[ActionOut] = Field(description="What was done about the decision, oldest first.")
@@ -196,9 +196,9 @@ class VoteOut(Schema):
 
 
 class VersionOut(Schema):
-    """A version of a proposal in round `count`, with its options' labels by ID and its period of validity."""
+    """A version of a proposal in one round, with its options' labels by ID and its period of validity."""
 
-    count: int
+    round: int
     number: int
     options: dict[str, str]
     valid_from: datetime
@@ -206,9 +206,9 @@ class VersionOut(Schema):
 
 
 class MoveOut(Schema):
-    """A move of the debate in round `count`. `led_to` is the number of the version that it brought about."""
+    """A move of the debate in one round. `led_to` is the number of the version that it brought about."""
 
-    count: int
+    round: int
     at: datetime
     move: PublicMove
     led_to: int | None

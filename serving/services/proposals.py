@@ -92,7 +92,7 @@ def _present_version(fact: Fact, labels: dict[str, str]) -> VersionOut:
     ids = attributes["options"]
     assert isinstance(ids, tuple)
     return VersionOut(
-        count=int(str(attributes["count"])),
+        round=int(str(attributes["round"])),
         number=int(str(attributes["number"])),
         options={id: label for id, label in labels.items() if id in ids},
         valid_from=fact.valid_at,
@@ -109,7 +109,7 @@ def _present_moves(moves: list[Fact], effects: list[Fact], view: RoomView) -> It
         published = view.find_round(episode).publish_move(episode.event.move) if episode else None
         if published:
             yield MoveOut(
-                count=int(str(fact.target.attributes["count"])),
+                round=int(str(fact.target.attributes["round"])),
                 at=fact.valid_at,
                 move=published,
                 led_to=led_to.get(fact.source.key),

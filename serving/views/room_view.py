@@ -166,7 +166,7 @@ class RoomView:
             labels=label_options(history, record),
             timeline=self._build_timeline(is_large=config.is_large),
             understanding=describe_understanding(latest),
-            count=record.number,
+            round=record.number,
             waiting=awaited,
             history=summaries,
             actions=list_actions(self.episodes),
@@ -187,8 +187,8 @@ class RoomView:
                 case _:
                     person = None
             if not is_large or person in (None, self._reader.person):
-                count = self.history.find_record(episode.version).number
-                steps.append(RoomStep(kind=episode.event.kind, count=count, person=person, at=episode.occurred_at))
+                number = self.history.find_record(episode.version).number
+                steps.append(RoomStep(kind=episode.event.kind, round=number, person=person, at=episode.occurred_at))
         return steps
 
     def publish_event(self, episode: Episode) -> RoomFrame | None:
@@ -230,7 +230,7 @@ class RoomView:
         verdict = episode.event.verdict
         issues = self.history.get_config(record).proposal.issues
         return RoundSummary(
-            count=record.number,
+            round=record.number,
             at=episode.occurred_at,
             outcome=verdict.outcome,
             winner=format_option(verdict.winner, issues) if verdict.winner else None,

@@ -37,7 +37,7 @@ _TIMEOUT_S = 15.0
 
 
 class DecisionPayload(Value):
-    """A verdict without anybody's reasons. Of a room's decisions, the highest `count` applies."""
+    """A verdict without anybody's reasons. Of a room's decisions, the highest `round` applies."""
 
     room_id: str
     proposal_id: str
@@ -47,7 +47,7 @@ class DecisionPayload(Value):
     provisional: bool
     winner: str | None
     choices: tuple[Choice, ...]
-    count: int
+    round: int
 
 
 class RoomDecidedEvent(Value):
@@ -130,7 +130,7 @@ def _build_event(episode: Episode[VerdictReached], proposal: Proposal) -> RoomDe
         provisional=verdict.provisional,
         winner=verdict.winner.label if verdict.winner else None,
         choices=verdict.winner.choices if verdict.winner else (),
-        count=episode.event.count,
+        round=episode.event.round,
     )
     return RoomDecidedEvent(timestamp=episode.occurred_at, data=decision)
 

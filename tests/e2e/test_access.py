@@ -205,7 +205,7 @@ def test_former_member_loses_streams_and_is_not_polled(signed_in: SignedIn, club
     assert_accepted(ben.http.post(f"/rooms/{decided}/recount"))
     assert_accepted(ben.http.patch(f"/rooms/{waiting}", json={"confirmed": True}))
 
-    wait_for(lambda: ben.room(decided)["count"] == 2, "the room is counted again")
+    wait_for(lambda: ben.room(decided)["round"] == 2, "the room is counted again")
     assert {each["person"] for each in ben.room(decided)["ballots"]} <= {BEN}
     with pytest.raises(Problem, match="403"):  # the stream ends, and the client asks again
         list(events)

@@ -39,7 +39,7 @@ def test_a_room_is_opened_explained_voted_in_and_erased(client: ApiClient) -> No
     stale, _ = (use(client, ines, "cast_vote", room=room, option=each)["proposed"] for each in ("pizza", "sushi"))
     assert use(client, ines, "confirm", id=stale["id"])["answer"] == NOTHING_TO_CONFIRM
     use(client, ines, "confirm", id=use(client, ines, "cast_vote", room=room, option="sushi")["proposed"]["id"])
-    wait_for(lambda: client.room(room)["count"] > 1, "the vote is counted")
+    wait_for(lambda: client.room(room)["round"] > 1, "the vote is counted")
     assert '"sushi": 5 of 5' in use(client, ines, "explain_decision", room=room)["answer"]
     assert "buttons" not in str(client.profile(ines))
 
@@ -55,7 +55,7 @@ def test_a_vote_on_several_issues_is_explained_as_it_was_marked(client: ApiClien
     client.wait_for_verdict(room)
     answers = {"food": {"pi": "yes", "su": "if_need_be"}, "film": {"al": "no", "up": "yes"}}
     client.http.put(f"/rooms/{room}/votes/{people[0]}", json={"answers": answers}).raise_for_status()
-    wait_for(lambda: "Up" in (client.room(room)["winner"] or "") and client.room(room)["count"] > 1, "it is counted")
+    wait_for(lambda: "Up" in (client.room(room)["winner"] or "") and client.room(room)["round"] > 1, "it is counted")
     ballot = use(client, people[0], "explain_decision", room=room)["answer"].partition("your own input:")[2]
     for line in ('Pizza": 5 of 5', 'Sushi": 3 of 5', 'Alien": 0 of 5', 'satay": ruled out (Allergic to peanut'):
         assert line in ballot

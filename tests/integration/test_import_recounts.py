@@ -31,4 +31,4 @@ async def test_even_a_failed_import_ends_the_wait(tmp_path: Path, fresh_database
         assert job
         await documents.dead_letter_file(job, "SYNC_ERROR", "It cannot be read.")
         verdicts += [await run_round(), await run_round()]
-    assert [(each.count, each.provisional) for each in verdicts] == [(1, True), (1, True), (2, False), (2, False)]
+    assert [(each.round, each.provisional) for each in verdicts] == [(1, True), (1, True), (2, False), (2, False)]

@@ -36,7 +36,7 @@ async def load_task(room: str, call: OperationCall) -> Task:
     if state.verdict:
         name, result = ("review", state.review) if state.review else ("verdict", build_room_report(state))
         parts = [new_data_part(result.model_dump(mode="json")), new_text_part(_describe_result(state))]
-        task.artifacts.append(Artifact(artifact_id=f"{room}-{state.count}", name=name, parts=parts))
+        task.artifacts.append(Artifact(artifact_id=f"{room}-{state.round}", name=name, parts=parts))
     return task
 
 

@@ -99,7 +99,7 @@ def _build_message(body: CompletionIn, chat_id: str) -> ChatIn:
     opening = next(strip_client_context(turn.text) for turn in turns if turn.role == "user")
     try:
         return ChatIn.model_validate(
-            {"message": text, "session_id": f"openai-{derive_id('talk', body.user, chat_id or opening).hex}"}
+            {"message": text, "session_id": f"openai-{derive_id('session', body.user, chat_id or opening).hex}"}
         )
     except ValidationError as cause:
         raise convert_validation_error(cause) from cause

@@ -212,7 +212,7 @@ function draw(parts, state) {
   );
   redraw(
     parts.notices,
-    state.history.at(-1)?.count ?? 0,
+    state.history.at(-1)?.round ?? 0,
     () => state.isParticipant && hasVerdict && renderNotices(me, state.room_id),
   );
   redraw(
@@ -222,7 +222,7 @@ function draw(parts, state) {
   );
   redraw(
     parts.reasons,
-    [state.count, totals.length, findBallot(state, me.uid)],
+    [state.round, totals.length, findBallot(state, me.uid)],
     () => state.isParticipant && totals.length > 0 && renderOwnReasons(state),
   );
   redraw(

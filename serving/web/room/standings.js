@@ -22,8 +22,8 @@ const findTotal = ({ totals }, option) => totals.find((total) => total.option ==
  */
 const isSecret = (state, uid) => state.totals.length > 0 && !findBallot(state, uid) && hasVoted(state, uid);
 /** @param {Room} state @param {string} uid */
-const hasVoted = ({ timeline, count }, uid) =>
-  timeline.some((step) => step.kind === "ballot" && step.count === count && step.person === uid);
+const hasVoted = ({ timeline, round }, uid) =>
+  timeline.some((step) => step.kind === "ballot" && step.round === round && step.person === uid);
 /** @param {Room} state */
 const hasTotals = (state) =>
   isLarge(state.participants) ? state.totals.length > 0 : state.participants.some((uid) => isSecret(state, uid));

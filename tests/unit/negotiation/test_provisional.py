@@ -131,7 +131,7 @@ async def test_a_yes_settles_only_what_was_asked(ana: ScriptedTwin, evidence: tu
 async def test_a_disputed_veto_stands_until_its_person_lifts_it() -> None:
     harness, ana = make_harness(), replace(UNSURE, rules_out=frozenset("a"))
     first = await harness.room(ana, *FANS).run()
-    assert (summarise(first), first.questions[0].despite) == (("b", False), "no-a")
+    assert (summarise(first), first.questions[0].disputed_evidence) == (("b", False), "no-a")
     await harness.submit(harness.paper.parse_answer(first.questions[0], "yes"))
     assert summarise(await harness.room(ana, *FANS).run()) == ("a", False)
 

@@ -153,7 +153,7 @@ def make_run() -> RunRecord:
             debate=MOVES,
             versions=(PublicVersion(number=2, changes=MOVES[1:2], previous_leader=FISH.label),),
             winner=CORN.label,
-            timeline=({"kind": "unsealed", "count": 1, "person": None, "at": revised_at - timedelta(microseconds=1)},),
+            timeline=({"kind": "unsealed", "round": 1, "person": None, "at": revised_at - timedelta(microseconds=1)},),
             verdict=VERDICT,
         ),
         first_ballots={each.person: each for each in FIRST_BALLOTS},

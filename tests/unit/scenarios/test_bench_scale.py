@@ -64,7 +64,7 @@ def test_a_clone_without_the_baseline_says_how_to_get_it(tmp_path: Path) -> None
 
 
 def test_a_failed_part_is_reported_and_the_next_one_runs(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    broken = Checkout("broken", tmp_path, Path("false"))
+    broken = Checkout(name="broken", folder=tmp_path, python=Path("false"))
     figures = runner.measure_checkout(broken, Bench("scale", tmp_path, options={"only": ["locomo", "polls"]}))
     assert figures == {"locomo": {"failed": 1}, "polls": {"failed": 1}}
     assert runner.has_failed(({}, {BASELINE: figures}))
