@@ -92,7 +92,6 @@ def build_room_config(
         answer_s=environment.answer_s * max(issue.time_factor for issue in parsed.issues),
         deadline_s=_resolve_deadline(request, environment),
         seed=0 if request.seed is None else request.seed,
-        disclosure=request.disclosure,
         speeches=environment.speeches,
         model=environment.model,
         names=parse_request.participants,
@@ -129,6 +128,7 @@ def _make_proposal(
         names=dict(parse_request.participants),
         hours={**(parsed.hours if has_tasks else {}), **request.hours},
         optional=request.optional,
+        disclosure=request.disclosure,
         bargaining=request.mode == "bargain",
         rules=_merge_rules(parsed.rules, request.rules),
     )

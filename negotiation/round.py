@@ -157,7 +157,7 @@ class VotingRound:
         await self._collect_candidates()
         await self._parse_added_candidates()
         await self._context.judge_new_options()
-        proposal = self._add_terms(self._journal.history.build_proposal(self._record))
+        proposal = self._journal.history.build_proposal(self._record)
         twins = await self._collect_positions(proposal)
         positions = {person: self._mandates[person].apply_to_position(each, proposal) for person, each in twins.items()}
         counted = overrule_positions(self._config, proposal, positions)
@@ -221,7 +221,7 @@ class VotingRound:
         LLMs word one idea differently, and a set would take every wording. So for a set they propose in turn, each
         seeing the labels so far, for up to a quarter of the room's time. In a large room, only the first 24 do.
         """
-        proposal = self._add_terms(fill_shortlists(self._config.proposal))
+        proposal = fill_shortlists(self._config.proposal)
         if not proposal.open_issues or self._record.is_incremental:
             return
         deadline, first = self._limit_phase(_PHASE_SHARE / 2), proposal.participants[:MAX_SMALL_ROOM]
@@ -256,10 +256,6 @@ class VotingRound:
         parsed = tuple(issue for issue in completed.issues if issue not in merged.issues)
         if parsed != self._record.parsed:
             await self._journal.write(CandidatesParsed(issues=parsed))
-
-    def _add_terms(self, proposal: Proposal) -> Proposal:
-        """Tell the twins how much the room shows, and to whom."""
-        return proposal.replace(disclosure=self._config.disclosure, opened_by=self._config.opened_by)
 
     async def _collect_positions(self, proposal: Proposal) -> Mapping[str, SealedPosition]:
         """Return everybody's stances on the candidates, by person."""

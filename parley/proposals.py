@@ -34,8 +34,8 @@ class Proposal(Value):
         names: Display names by person ID.
         hours: The most hours of tasks that each person may be assigned.
         bargaining: The debate consists of alternating offers.
-        disclosure: The room's disclosure tier, copied from its configuration when a twin is called.
-        opened_by: Who opened the room, copied likewise.
+        disclosure: The most that the room shows of an open ballot.
+        opened_by: The signed-in person who opened the room.
         optional: The participants who need not attend.
         proposed: The labels that other twins have already proposed for open issues.
         version: The number of the version, which the debate raises.

@@ -114,7 +114,7 @@ SELECT id FROM erased;
 -- name: room_configs
 SELECT id FROM event
 WHERE kind = 'opened'
-  AND (stream IN (SELECT stream FROM room_participant WHERE person = %(person)s) OR payload -> 'config' ->> 'opened_by' = %(person)s
+  AND (stream IN (SELECT stream FROM room_participant WHERE person = %(person)s) OR payload -> 'config' -> 'proposal' ->> 'opened_by' = %(person)s
        OR 'project/' || (payload -> 'config' -> 'proposal' ->> 'project') = ANY(%(projects)s));
 
 -- name: stream_events

@@ -21,7 +21,6 @@ ReadBy = Literal["planner", "rules", "model"]
 _NOT_HASHED = (
     "title",
     "read_by",
-    "opened_by",
     "opener",
     "unused",
     "fallbacks",
@@ -129,6 +128,8 @@ class RoomConfig(RoomTerms):
         unused: Parts of the question that the room does not apply. They make the verdict provisional.
         fallbacks: Set if an LLM is configured but the question was parsed offline.
         rejected: The number of LLM results that code refused or corrected, by reason.
+        opener: A hash of the program that opened the room, if no person did.
+        redacted_from: The original hash, if an erasure has changed the configuration.
     """
 
     proposal: Proposal
@@ -137,10 +138,9 @@ class RoomConfig(RoomTerms):
     answer_s: float = Field(gt=0)
     deadline_s: float = Field(gt=0)
     seed: int
-    disclosure: DisclosureTier
     speeches: int = Field(ge=0)
     model: str | None = None
-    names: Mapping[str, str] = Field(default_factory=dict)  # display names by person ID
+    names: Mapping[str, str] = Field(default_factory=dict)
     read_by: ReadBy = "planner"
     title: str = ""
     open_to_members: bool = False
@@ -151,9 +151,18 @@ class RoomConfig(RoomTerms):
     unused: tuple[str, ...] = ()
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
-    opened_by: str | None = None  # the person who was signed in
-    opener: str | None = None  # else a hash of the program
-    redacted_from: str | None = None  # the original hash
+    opener: str | None = None
+    redacted_from: str | None = None
+
+    @property
+    def disclosure(self) -> DisclosureTier:
+        """The most that the room shows of an open ballot."""
+        return self.proposal.disclosure
+
+    @property
+    def opened_by(self) -> str | None:
+        """The signed-in person who opened the room."""
+        return self.proposal.opened_by
 
     @property
     def has_erased_people(self) -> bool:
@@ -218,7 +227,7 @@ class RoomConfig(RoomTerms):
             mode="json",
             exclude={
                 **dict.fromkeys(_NOT_HASHED, True),
-                "proposal": {"id", "room", "asked_at", "names", "project_context"},
+                "proposal": {"id", "room", "asked_at", "names", "opened_by", "project_context"},
             },
         )
         terms["proposal"]["context"] = sorted(terms["proposal"]["context"])

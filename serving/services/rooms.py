@@ -113,9 +113,11 @@ async def create_room(
     with bind_scope(transaction=(transaction := new_transaction()), room=room):
         stored = await replica.adapters.journal.read(room_address(room), limit=1) if key else []
         if not stored:  # a retry is not parsed again; of concurrent requests, the journal keeps the first
-            caller = access.caller
-            opener = {"opened_by": caller.person} if caller.person else {"opener": identify_caller(caller)}
-            config = (await configure(room)).replace(**opener)
+            config = await configure(room)
+            if access.caller.person:
+                config = config.replace(proposal=config.proposal.replace(opened_by=access.caller.person))
+            else:
+                config = config.replace(opener=identify_caller(access.caller))
             stored = await replica.adapters.journal.append([build_opening(config)], transaction)
         await replica.hosts.start_room(room)
     return stored[0].narrow(RoomOpened).event.config

@@ -54,7 +54,7 @@ class Group:
     def configure(self, **request: Any) -> None:
         request = {"project": self.id, "question": "Café?", "issues": [WHEN], "mode": "poll", **request}
         config = make_config([self.ana, self.ben], request, room=self.id)
-        self.room = RoomHarness(config.model_copy(update={"opened_by": self.ana}))
+        self.room = RoomHarness(config.replace(proposal=config.proposal.replace(opened_by=self.ana)))
         self.room.journal, self.room.leases = self.journal, PostgresLeases(self.postgres)
 
     async def count(self, *liked: str, submission: Submission | None = None, **anas: Any) -> None:
