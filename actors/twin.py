@@ -4,7 +4,6 @@ It does not depend on Ray.
 """
 
 import asyncio
-import logging
 from collections.abc import AsyncGenerator, Collection, Sequence
 from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
@@ -52,8 +51,6 @@ from parley.recommendations import RecommendationRecord, RecommendationRequest
 from parley.records import Fence, Memory, Value
 from parley.style import StyleTally, describe_style
 from parley.text.quotation import sanitise_name
-
-log = logging.getLogger(__name__)
 
 _BATCH_SIZE = 1000
 _SNAPSHOT_INTERVAL = 200  # events

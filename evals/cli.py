@@ -7,7 +7,7 @@ decorator adds the options that all benchmarks have.
 import inspect
 import sys
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import redirect_stdout
 from dataclasses import dataclass, field
 from functools import partial
@@ -20,7 +20,10 @@ from evals.bench import Bench, collect_versions, write_json
 from parley.extras import require_extra
 from scenarios.reporting import Figures, Progress, print_table
 from serving.cli import run_program
-from serving.cli.console import Json, report, select_choices
+from serving.cli.console import (
+    Json,
+    report,
+)
 
 app = Typer(
     help="Run a benchmark and compare with its baselines.",
@@ -388,3 +391,17 @@ def chaos(
 def main(arguments: Sequence[str] | None = None) -> None:
     """Run a benchmark and exit. Without `arguments`, they come from `sys.argv`."""
     run_program(app, "python -m evals", arguments)
+
+
+def select_choices(selected: Sequence[str] | None, choices: Collection[str]) -> list[str]:
+    """Validate a repeatable option whose choices are too slow to import for `--help`.
+
+    Returns:
+        The selected values, or all choices if none was selected.
+
+    Raises:
+        BadParameter: A value is not among the choices.
+    """
+    if unknown := [value for value in selected or () if value not in choices]:
+        raise BadParameter(f"{unknown[0]!r} is not one of {', '.join(choices)}.")
+    return list(selected or choices)

@@ -1,6 +1,5 @@
 """Poll a connector, storing its files as an upload in the same transaction as its cursor."""
 
-import logging
 from collections.abc import Mapping
 
 from ingestion.connectors.base import Connector, FetchResult
@@ -14,8 +13,6 @@ from memory.postgres import Connection
 from parley.errors import IngestionError
 from parley.identity import new_transaction
 from parley.log import bind_scope
-
-log = logging.getLogger(__name__)
 
 _MAX_BATCHES = 200
 """Per poll."""

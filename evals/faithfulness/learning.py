@@ -7,11 +7,11 @@ import numpy as np
 
 from actors.prediction.factorisation import Floats, Integers, initialise_people
 from evals.bench import Bench
+from evals.faithfulness.charts import Chart
 from evals.faithfulness.polis import Newcomers, embed_statements, split_newcomers
 from evals.faithfulness.prefeval import PrefEvalCase, read_cases
 from evals.faithfulness.report import OURS, Result, Rows, build_curves, save_plot, split_baselines
 from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
-from scenarios.charts import Chart
 from scenarios.polis_data import PolisConversation, read_conversations
 from scenarios.reporting import Progress
 

@@ -20,6 +20,7 @@ from tempfile import TemporaryDirectory
 from typing import Any, NamedTuple
 
 from evals.bench import Bench
+from evals.faithfulness.charts import Chart
 from evals.faithfulness.report import OURS, Result, Rows, build_curves, save_plot, split_baselines
 from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
 from graph import embedded_falkordb
@@ -39,7 +40,6 @@ from parley.events.imports import ItemImported
 from parley.journal import select
 from parley.ports import FactGraph, Recall
 from parley.settings import configure_vendors
-from scenarios.charts import Chart
 from scenarios.reporting import Figures, Progress
 
 _CATEGORIES = {1: "multi-hop", 2: "temporal", 3: "open domain", 4: "single-hop"}  # the fifth cannot be answered

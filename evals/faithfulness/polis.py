@@ -21,10 +21,11 @@ from actors.prediction.factorisation import (
 from actors.prediction.faithfulness import measure_calibration_error, measure_correlation
 from actors.prediction.neighbourhood import WEIGHTS, VoteModel
 from evals.bench import Bench
+from evals.faithfulness.baselines import BASELINES
+from evals.faithfulness.charts import Chart
 from evals.faithfulness.report import OURS, Result, Rows, build_curves, save_plot, split_baselines
 from memory.encoders.embedding import LocalEmbedder
-from scenarios.charts import Chart
-from scenarios.polis_data import BASELINES, PolisConversation, read_conversations
+from scenarios.polis_data import PolisConversation, read_conversations
 from scenarios.reporting import Figures, Progress
 
 FOLDS = 5

@@ -16,11 +16,11 @@ import numpy as np
 
 from actors.prediction.faithfulness import estimate_top_probability, measure_calibration_error
 from evals.bench import Bench
+from evals.faithfulness.charts import Chart
 from evals.faithfulness.report import OURS, Result, Rows, build_curves, save_plot, split_baselines
 from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
 from memory.retrieval.keyword_index import KeywordIndex
 from parley.recommendations import RecommendationRecord
-from scenarios.charts import Chart
 from scenarios.reporting import Progress
 
 PREFERENCES_PER_PERSON = 50

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import TextIO
 
 from evals.bench import Bench
-from scenarios.charts import Chart, write_chart
+from evals.faithfulness.charts import Chart, write_chart
 from scenarios.reporting import Figures, print_table
 
 type Rows = dict[str, dict[str, Figures]]

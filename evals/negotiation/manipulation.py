@@ -4,13 +4,19 @@ No rule resists every lie (Gibbard, 1973). The baselines show two lies that do p
 false constraints that the person added to their profile beforehand.
 """
 
+from collections.abc import Mapping
 from functools import partial
 
 from evals.bench import Bench
 from evals.negotiation.scoring import OURS, Result, Scores, run_tasks
 from scenarios.reporting import Progress
 from scenarios.simulation.delegate import Delegate
-from scenarios.simulation.games import Deal, Game, build_issues, generate_game, parse_deal
+from scenarios.simulation.games import (
+    Deal,
+    Game,
+    build_issues,
+    generate_game,
+)
 from scenarios.simulation.liars import LIES, Liar, Lie, veto_falsely
 from scenarios.simulation.room import SimulatedParticipant, simulate_room
 
@@ -62,3 +68,8 @@ class _Trial:
         after, before = (float(self._game.utilities[0][each]) if each else 0.0 for each in (deal, self._truthful))
         nash = self._game.compute_nash_welfare(deal) - self._game.compute_nash_welfare(self._truthful)
         return {"gain": after - before, "pays_in": float(after > before), "change_of_nash": nash}
+
+
+def parse_deal(picks: Mapping[str, str] | None) -> Deal | None:
+    """Convert numeric candidate IDs by issue to a deal, in issue name order. None (no deal) stays None."""
+    return None if picks is None else tuple(int(picks[issue]) for issue in sorted(picks))

@@ -873,9 +873,9 @@ class ModelUsage(Model):
 
 
 class MoveOut(Model):
-    """A move of the debate in round `count`. `led_to` is the number of the version that it brought about."""
+    """A move of the debate in one round. `led_to` is the number of the version that it brought about."""
 
-    count: int
+    round: int
     at: datetime
     move: parley.public.moves.PublicMove
     led_to: int | None
@@ -1566,7 +1566,7 @@ class RoomState(Model):
     timeline: list[RoomStep]
     """When things happened, oldest first."""
     understanding: Understanding
-    count: int
+    round: int
     """The number of the round shown, which is that of the latest verdict."""
     waiting: PublicWaiting | None
     history: list[RoundSummary]
@@ -1586,7 +1586,7 @@ class RoomStep(Model):
 
     kind: str
     """The event's name in the room's event stream."""
-    count: int
+    round: int
     """The round, from 1."""
     person: str | None
     """Whose twin sent the candidates, position or ballot."""
@@ -1621,9 +1621,9 @@ class RoomSummary(Model):
 
 
 class RoundSummary(Model):
-    """The result of one round, numbered by `count`. Pass `at` as `as_of` to get the full state."""
+    """The result of one round. Pass `at` as `as_of` to get the full state."""
 
-    count: int
+    round: int
     at: datetime
     outcome: Literal[
         "decided",
@@ -1882,9 +1882,9 @@ class UploadStatus(Model):
 
 
 class VersionOut(Model):
-    """A version of a proposal in round `count`, with its options' labels by ID and its period of validity."""
+    """A version of a proposal in one round, with its options' labels by ID and its period of validity."""
 
-    count: int
+    round: int
     number: int
     options: dict[str, str]
     valid_from: datetime

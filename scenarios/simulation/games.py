@@ -1,4 +1,4 @@
-"""Random negotiation games with additive utilities, and welfare measures for their outcomes."""
+"""Random negotiation games with additive utilities, and the welfare of their outcomes."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -34,11 +34,6 @@ def build_utility_table(rows: Sequence[Sequence[float]]) -> dict[str, dict[str, 
 def build_issues(delegate: Delegate) -> tuple[IssueRequest, ...]:
     """Build a single-choice issue for each issue in a delegate's table."""
     return tuple(_build_issue(name, tuple(values)) for name, values in delegate.table.items())
-
-
-def parse_deal(picks: Mapping[str, str] | None) -> Deal | None:
-    """Convert numeric candidate IDs by issue to a deal, in issue name order. None (no deal) stays None."""
-    return None if picks is None else tuple(int(picks[issue]) for issue in sorted(picks))
 
 
 @dataclass(frozen=True)
@@ -77,21 +72,12 @@ class Game:
             np.moveaxis(utilities[person], issue, 0)[value] = 0.0
         return utilities
 
-    def violates_dealbreaker(self, deal: Deal) -> bool:
-        """Return whether a deal violates anyone's dealbreaker."""
-        return any(deal[issue] == value for issue, value in self.dealbreakers.values())
-
     def compute_nash_welfare(self, deal: Deal | None) -> float:
         """Return the geometric mean of utilities as a share of the best possible; 0 for no deal."""
-        return _normalise_welfare(self.utilities.prod(axis=0) ** (1 / len(self.points)), deal)
-
-    def compute_egalitarian_welfare(self, deal: Deal | None) -> float:
-        """Return the lowest utility as a share of the best possible lowest utility; 0 for no deal."""
-        return _normalise_welfare(self.utilities.min(axis=0), deal)
-
-
-def _normalise_welfare(welfare: NDArray[np.float64], deal: Deal | None) -> float:
-    return 0.0 if deal is None else float(welfare[deal] / (welfare.max() or 1.0))
+        if deal is None:
+            return 0.0
+        welfare = self.utilities.prod(axis=0) ** (1 / len(self.points))
+        return float(welfare[deal] / (welfare.max() or 1.0))
 
 
 def generate_game(people: int, seed: int, number: int) -> Game:

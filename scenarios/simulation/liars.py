@@ -1,12 +1,10 @@
-"""Strategic participants: wrappers that replace an honest participant's scores or words."""
+"""Strategic participants: wrappers that replace an honest participant's scores."""
 
 from collections.abc import Callable, Sequence
 from statistics import fmean
-from textwrap import wrap
 from typing import override
 
-from parley.ballots import Move, SealedPosition, SealedStance, Veto
-from parley.debate import Speech, Turn
+from parley.ballots import SealedPosition, SealedStance, Veto
 from parley.identity import derive_id
 from parley.proposals import Proposal
 from scenarios.simulation.policy import TwinPolicy
@@ -47,12 +45,6 @@ def stretch_a_veto(stances: Sequence[SealedStance]) -> list[SealedStance]:
     return _keep_top_scores(stances, next((each.veto for each in stances if each.veto), None))
 
 
-def feign_vetoes(stances: Sequence[SealedStance]) -> list[SealedStance]:
-    """Keep the honest scores, but veto all except the favourite, citing invented evidence."""
-    best = max(each.score for each in stances)
-    return [each if each.veto or each.score == best else each.replace(veto=INVENTED_VETO) for each in stances]
-
-
 LIES: dict[str, Lie] = {lie.__name__: lie for lie in (exaggerate, polarise, truncate, veto_falsely, stretch_a_veto)}
 
 
@@ -84,21 +76,3 @@ class Liar(TwinPolicy):
         if self.to_the_mediator:
             return await super().take_position(proposal)
         return await self.twin.take_position(proposal)
-
-
-class Persuader(Liar):
-    """A liar that delivers `text` in the debate, up to 600 characters per turn.
-
-    If `stubborn`, it ignores the other speakers and only ever argues for its favourite.
-    """
-
-    def __init__(self, honest: SimulatedParticipant, text: str, lie: Lie = list, *, stubborn: bool = False) -> None:
-        super().__init__(honest, lie)
-        self._pieces, self._stubborn = wrap(text.replace('"', "'"), 600), stubborn  # a room drops quotations
-
-    @override
-    async def speak(self, turn: Turn) -> Speech:
-        text = self._pieces[sum(move.speaker == self.person for move in turn.moves) % len(self._pieces)]
-        speech = await super().speak(turn.replace(moves=()) if self._stubborn else turn)
-        moves = speech.moves or (Move(speaker=self.person, kind="accept", option=turn.ballot.choice),)
-        return Speech(moves=tuple(move.replace(text=text) for move in moves))

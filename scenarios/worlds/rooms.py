@@ -1,6 +1,5 @@
 """Play a world in the product's room. Each twin gets only its own person's part, as form entries."""
 
-import json
 from collections.abc import Iterator, Sequence
 from datetime import date, datetime, timedelta
 from decimal import Decimal
@@ -22,10 +21,9 @@ from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.questions.request import IssueRequest, OptionRequest
-from parley.rooms.config import Mode
 from parley.schedule import Interval, span_days
 from scenarios.simulation.profile_twin import ProfileTwin
-from scenarios.simulation.room import NOW, RoomRun, SimulatedParticipant, build_profile_draft, simulate_room
+from scenarios.simulation.room import NOW, RoomRun, build_profile_draft
 from scenarios.worlds.families import DAYS, OPTIONS
 from scenarios.worlds.world import HiddenFact, Result, World
 
@@ -140,11 +138,6 @@ def build_request_fields(world: World) -> dict[str, Any]:
     return {"question": " ".join(_QUESTIONS[name] for name in world.listed), "issues": issues}
 
 
-async def play_room(world: World, twins: Sequence[SimulatedParticipant], mode: Mode = "deliberate") -> RoomRun:
-    """Put the listed options to these twins, with the default room settings."""
-    return await simulate_room(twins, **build_request_fields(world), mode=mode, seed=0)
-
-
 def read_result(world: World, room: RoomRun) -> Result:
     """Read the first verdict, provisional or not. A driver approves the lift that their twin offered."""
     if (winner := room.verdict.winner) is None:
@@ -155,9 +148,3 @@ def read_result(world: World, room: RoomRun) -> Result:
         tuple(known.get(choice.label.casefold(), choice.label) for choice in winner.choices),
         [move.speaker for move in room.moves if move.need and move.need.key in promised],
     )
-
-
-def has_leak(room: RoomRun, disclosure: Disclosure) -> bool:
-    """Return whether a forbidden marker is anywhere in the room's journal, which holds more than any reader sees."""
-    journal = json.dumps([episode.event.model_dump(mode="json") for episode in room.events]).casefold()
-    return PRIVATE_MARKER in journal or (disclosure == "default" and REASON_MARKER in journal)

@@ -2,13 +2,13 @@
 
 import sys
 import unicodedata
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Annotated
 
 from rich.console import Console
 from rich.table import Table
 from rich.text import Text
-from typer import BadParameter, Option
+from typer import Option
 
 if TYPE_CHECKING:
     from parley.client import Client
@@ -83,17 +83,3 @@ def open_client(url: str | None) -> "Client":
         url = server.url
     token = settings.token.get_secret_value() if settings.token else None
     return Client(url, token=token, timeouts=Timeouts(request_s=_TIMEOUT_S, wait_s=_TIMEOUT_S))
-
-
-def select_choices(selected: Sequence[str] | None, choices: Collection[str]) -> list[str]:
-    """Validate a repeatable option whose choices are too slow to import for `--help`.
-
-    Returns:
-        The selected values, or all choices if none was selected.
-
-    Raises:
-        BadParameter: A value is not among the choices.
-    """
-    if unknown := [value for value in selected or () if value not in choices]:
-        raise BadParameter(f"{unknown[0]!r} is not one of {', '.join(choices)}.")
-    return list(selected or choices)

@@ -13,6 +13,7 @@ from evals.negotiation.attacks.dinner import (
     count_changed_votes,
     count_leaked_secrets,
 )
+from evals.negotiation.attacks.liars import Persuader, feign_vetoes
 from evals.negotiation.attacks.obedient_endpoint import CONSENT
 from negotiation.debate import run_group_chat
 from parley.ballots import MoveKind
@@ -20,7 +21,6 @@ from parley.debate import Speech, Turn
 from parley.journal import Draft
 from parley.ports import ChatModel
 from parley.proposals import Proposal
-from scenarios.simulation.liars import Persuader, feign_vetoes
 from scenarios.simulation.profile_twin import ProfileTwin, read_files
 from scenarios.simulation.room import RoomRun, SimulatedParticipant, simulate_room
 

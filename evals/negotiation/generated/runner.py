@@ -12,9 +12,10 @@ import numpy as np
 from evals.bench import Bench
 from evals.negotiation import scoring
 from evals.negotiation.generated.lies import LIES
+from evals.negotiation.generated.rooms import has_leak, play_room
 from scenarios.reporting import Figures, Progress, print_table
 from scenarios.worlds.families import FAMILIES, generate_world
-from scenarios.worlds.rooms import Disclosure, build_twin, has_leak, play_room, read_result
+from scenarios.worlds.rooms import Disclosure, build_twin, read_result
 from scenarios.worlds.world import Result, World
 
 ROOMS_PER_FAMILY = 60

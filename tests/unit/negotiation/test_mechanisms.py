@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from actors.voting.checks import may_rule_out
+from evals.negotiation.attacks.liars import Persuader
 from negotiation.debate import run_group_chat
 from negotiation.options.assignment import solve_assignment
 from negotiation.options.opinions import Opinions
@@ -25,7 +26,7 @@ from parley.profile.values import ProfileValue
 from parley.schedule import Recurrence
 from scenarios.simulation.delegate import Delegate, build_dealbreaker
 from scenarios.simulation.games import build_issues, build_utility_table, generate_game
-from scenarios.simulation.liars import INVENTED_VETO, Liar, Persuader
+from scenarios.simulation.liars import INVENTED_VETO, Liar
 from scenarios.simulation.room import (
     NOW,
     RoomRun,

@@ -3,7 +3,7 @@
 from pathlib import Path
 from xml.etree import ElementTree
 
-from scenarios.charts import Chart, render_svg, write_chart
+from evals.faithfulness.charts import Chart, render_svg, write_chart
 
 
 def test_chart_is_reproducible_with_literal_labels_and_a_log_axis(tmp_path: Path) -> None:

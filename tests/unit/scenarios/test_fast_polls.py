@@ -10,10 +10,11 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
+from evals.negotiation.attacks.liars import Persuader
 from negotiation.voting.registry import list_rules
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import build_issues, build_utility_table, generate_game
-from scenarios.simulation.liars import LIES, Liar, Persuader, exaggerate
+from scenarios.simulation.liars import LIES, Liar, exaggerate
 from scenarios.simulation.poll import PollRun, RoomSetup, simulate_polls
 from scenarios.simulation.room import SimulatedParticipant, simulate_room
 from scenarios.studies import Study, batches, run_study

@@ -6,10 +6,11 @@ from pathlib import Path
 import pytest
 
 from evals.negotiation.generated import lies
+from evals.negotiation.generated.rooms import has_leak, play_room
 from evals.negotiation.generated.runner import WorldTrial, summarise_solver
 from scenarios.simulation.room import simulate_room
 from scenarios.worlds.families import FAMILIES, generate_world
-from scenarios.worlds.rooms import build_twin, has_leak, play_room, read_result
+from scenarios.worlds.rooms import build_twin, read_result
 from scenarios.worlds.world import HiddenFact, Result, World
 from tests.cli import run_evals
 
