@@ -201,7 +201,8 @@ async def test_speaker_receives_earlier_moves() -> None:
     assert sorted(speakers[:3]) == list(PEOPLE)
     by_name = {person.person: person for person in people}
     assert by_name[speakers[0]].received[0] == ()
-    assert by_name[speakers[2]].received[0] == ("I accept a.", "I accept c.")
+    favourites = {each.person: max(each.likes, key=each.likes.__getitem__) for each in people}
+    assert by_name[speakers[2]].received[0] == tuple(f"I accept {favourites[each]}." for each in speakers[:2])
 
 
 async def test_debate_ends_when_nobody_has_a_new_move() -> None:
