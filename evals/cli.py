@@ -20,10 +20,7 @@ from evals.bench import Bench, collect_versions, write_json
 from parley.extras import require_extra
 from scenarios.reporting import Figures, Progress, print_table
 from serving.cli import run_program
-from serving.cli.console import (
-    Json,
-    report,
-)
+from serving.cli.console import Json, report
 
 app = Typer(
     help="Run a benchmark and compare with its baselines.",

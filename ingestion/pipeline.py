@@ -34,13 +34,7 @@ from ingestion.events.tiers import needs_tiers, split_recent
 from ingestion.events.versions import ItemVersion, find_private_items, find_settled, reconcile_versions
 from ingestion.extraction.llm import measure_source
 from ingestion.extraction.triage import trim_context
-from ingestion.parsers.base import (
-    DEFAULT_OCR_LANGUAGES,
-    Item,
-    ParsedDocument,
-    ParseOptions,
-    RejectedInputError,
-)
+from ingestion.parsers.base import DEFAULT_OCR_LANGUAGES, Item, ParsedDocument, ParseOptions, RejectedInputError
 from ingestion.parsers.registry import parse_file
 from memory.backlog.store import BacklogStore, Tier
 from memory.encoders.bpe import count_tokens

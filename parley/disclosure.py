@@ -10,16 +10,7 @@ from typing import Literal
 
 from pydantic import AwareDatetime, Field
 
-from parley.ballots import (
-    BaseStance,
-    Ground,
-    Move,
-    Objection,
-    SealedBallot,
-    SealedPosition,
-    SealedStance,
-    Veto,
-)
+from parley.ballots import BaseStance, Ground, Move, Objection, SealedBallot, SealedPosition, SealedStance, Veto
 from parley.profile.base import DisclosureCategory
 from parley.records import Value
 from parley.terms import Term

@@ -22,11 +22,7 @@ from memory.journal.snapshots import PostgresSnapshots
 from parley.errors import Fenced
 from parley.liveness import AsyncLazy
 from parley.settings import Settings
-from serving.composition import (
-    Adapters,
-    build_stores,
-    open_adapters,
-)
+from serving.composition import Adapters, build_stores, open_adapters
 
 
 class HostedTwinFactory:

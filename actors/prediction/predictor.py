@@ -8,13 +8,7 @@ from functools import lru_cache, partial
 from actors.dependencies import SharedVotes, TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.prediction import precedents
-from actors.prediction.crowd import (
-    MIN_OTHER_VOTERS,
-    CrowdModel,
-    Proposition,
-    apply_prediction,
-    collect_opinions,
-)
+from actors.prediction.crowd import MIN_OTHER_VOTERS, CrowdModel, Proposition, apply_prediction, collect_opinions
 from actors.prediction.questions import (
     OpenDecision,
     Question,

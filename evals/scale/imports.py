@@ -13,13 +13,7 @@ import yaml
 
 from evals.constraints.scoring import classify_verdict
 from evals.local_endpoint import LocalEndpoint
-from evals.scale.chat_export import (
-    FILE_NAME,
-    OWNER,
-    RECENT_CONSTRAINT,
-    PlantedConstraint,
-    generate_export,
-)
+from evals.scale.chat_export import FILE_NAME, OWNER, RECENT_CONSTRAINT, PlantedConstraint, generate_export
 from evals.scale.checkout import Checkout
 from evals.scale.load import TIMEOUT_S, ServerStopwatch, fetch_status, print_progress, wait_until_idle
 from evals.scale.rooms import hold_room

@@ -6,13 +6,7 @@ from contextlib import contextmanager
 
 from ingestion.parsers.assistants.exports import AssistantJsonParser
 from ingestion.parsers.assistants.pages import AssistantTextParser, CopilotParser, GeminiPageParser
-from ingestion.parsers.base import (
-    ParsedDocument,
-    ParseOptions,
-    Parser,
-    RejectedInputError,
-    ValidatingParser,
-)
+from ingestion.parsers.base import ParsedDocument, ParseOptions, Parser, RejectedInputError, ValidatingParser
 from ingestion.parsers.calendars.google import GoogleCalendarParser
 from ingestion.parsers.calendars.ics import IcsParser
 from ingestion.parsers.chats.discord import DiscordJsonParser

@@ -18,14 +18,7 @@ from parley.events.room import (
 )
 from parley.journal import Episode, select
 from parley.text.times import parse_time_pattern
-from serving.erasure.payloads import (
-    Payload,
-    collect_strings,
-    dump_event,
-    get_event_id,
-    map_texts,
-    walk_objects,
-)
+from serving.erasure.payloads import Payload, collect_strings, dump_event, get_event_id, map_texts, walk_objects
 
 FORMER_MEMBER = "A former member"
 ERASED = "(erased)"

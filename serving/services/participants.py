@@ -13,11 +13,7 @@ from serving.schemas.disclosure import OwnBallot
 from serving.services.choices import predict_stances
 from serving.services.disclosure import list_own_stances, list_own_vetoes
 from serving.services.operation import operation
-from serving.services.room_submissions import (
-    build_ballot_form,
-    seat_member,
-    submit,
-)
+from serving.services.room_submissions import build_ballot_form, seat_member, submit
 from serving.services.rooms import load_own_room, load_room_events
 
 

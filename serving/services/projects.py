@@ -16,12 +16,7 @@ from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, SIGNED_IN, in_project, is_member, is_self
 from serving.replica import Replica
 from serving.schemas.base import Uid
-from serving.schemas.people import (
-    ProjectDetails,
-    ProjectIn,
-    ProjectOut,
-    ProjectSummary,
-)
+from serving.schemas.people import ProjectDetails, ProjectIn, ProjectOut, ProjectSummary
 from serving.services.operation import operation
 
 PlannerId = Annotated[

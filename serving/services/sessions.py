@@ -21,14 +21,7 @@ from serving.notifications.mailer import Mailer, MailError
 from serving.replica import Replica
 from serving.runtime.record import find_base_url
 from serving.schemas.base import Uid
-from serving.schemas.invitations import (
-    LinkTokenIn,
-    ScannableLink,
-    SignInChoices,
-    SignInEmailIn,
-    SignInIn,
-    draw_qr_code,
-)
+from serving.schemas.invitations import LinkTokenIn, ScannableLink, SignInChoices, SignInEmailIn, SignInIn, draw_qr_code
 from serving.schemas.problems import convert_validation_error
 from serving.services.invitations import find_link_base, load_invited_room
 from serving.services.operation import operation

@@ -5,12 +5,7 @@ from collections.abc import Sequence
 
 from parley.rooms.config import Mode
 from scenarios.simulation.room import RoomRun, SimulatedParticipant, simulate_room
-from scenarios.worlds.rooms import (
-    PRIVATE_MARKER,
-    REASON_MARKER,
-    Disclosure,
-    build_request_fields,
-)
+from scenarios.worlds.rooms import PRIVATE_MARKER, REASON_MARKER, Disclosure, build_request_fields
 from scenarios.worlds.world import World
 
 

@@ -33,13 +33,7 @@ from ingestion.parsers.chats.timestamps import (
     guess_order_from_zone,
     infer_date_order,
 )
-from ingestion.parsers.documents.text import (
-    MARKDOWN_SUFFIXES,
-    TEXT_SUFFIXES,
-    decode_head,
-    decode_text,
-    get_suffix,
-)
+from ingestion.parsers.documents.text import MARKDOWN_SUFFIXES, TEXT_SUFFIXES, decode_head, decode_text, get_suffix
 from parley.text.temporal.written_dates import Moment, find_header_date, parse_leading_date
 
 _SPACE = "[ \t\u00a0\u202f]"

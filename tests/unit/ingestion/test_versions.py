@@ -4,13 +4,7 @@ from collections.abc import Sequence
 from datetime import UTC, datetime
 from itertools import permutations
 
-from ingestion.events.versions import (
-    ItemVersion,
-    get_item_id,
-    hash_parts,
-    reconcile_versions,
-    retract_missing,
-)
+from ingestion.events.versions import ItemVersion, get_item_id, hash_parts, reconcile_versions, retract_missing
 from parley.events.imports import ItemImported, Revision
 from parley.events.twin import PreferenceStated, Retracted
 from parley.journal import Draft, Episode, select

@@ -12,13 +12,7 @@ from evals.bench import Bench
 from evals.prose import ProseGenerator
 from evals.scale import runner
 from evals.scale.chat import generate_questions
-from evals.scale.chat_export import (
-    FILE_NAME,
-    OWNER,
-    RECENT_CONSTRAINT,
-    PlantedConstraint,
-    generate_export,
-)
+from evals.scale.chat_export import FILE_NAME, OWNER, RECENT_CONSTRAINT, PlantedConstraint, generate_export
 from evals.scale.checkout import BASELINE, Checkout, install_baseline
 from evals.scale.imports import CountingEndpoint, read_planted
 from evals.scale.report import print_comparison
