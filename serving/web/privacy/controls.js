@@ -62,6 +62,7 @@ export function settingsFields({ open_ballot = false, categories = {} } = {}) {
 /**
  * The body of a PATCH, from the data of a form with `settingsFields`.
  * @param {Fields} data
+ * @returns {Api.DisclosureIn}
  */
 export const readSettings = (data) => ({
   open_ballot: data.get("ballot") === "open",

@@ -37,7 +37,12 @@ export async function privacyView({ me, id }) {
   ]);
   const entries = createEntryLevels(me, project, overview, profile);
   /** @param {Fields} data */
-  const save = (data) => entries.change({ ...readSettings(data), trusted: data.has("trusted") });
+  const save = async (data) => {
+    const trusted = data.has("trusted");
+    const stored = await get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project.id });
+    // Sending `trusted` makes the twin review its rooms, so it is sent only if it changes.
+    await entries.change({ ...readSettings(data), trusted: trusted === stored.trusted ? undefined : trusted });
+  };
   /** @param {Api.ProjectSummary} project */
   const projectLink = ({ id, title }) =>
     h("a", { href: path`#/privacy/${id}`, "aria-current": id === project.id && "page" }, title);

@@ -23,7 +23,7 @@ const line = (label, name, value, attributes) => field(label, input(name, { valu
 const lines = (label, values = [], required) =>
   field(label, h("textarea", { name: "options", rows: 3, required }, values.join("\n")), "One per line.");
 
-/** @param {string} label @param {Partial<Api.PriceOutput | Api.PriceLimitOutput>} limit @param {boolean} [required] */
+/** @param {string} label @param {Partial<Api.PriceOutput >} limit @param {boolean} [required] */
 const priceFields = (label, { amount, currency, per = "group" } = {}, required) => [
   line(label, "amount", amount, { type: "number", min: 0, step: "any", required }),
   field("Currency", select("currency", Object.entries(CURRENCIES), { chosen: currency })),
@@ -38,7 +38,7 @@ const priceFields = (label, { amount, currency, per = "group" } = {}, required) 
  * @property {(value: Partial<Value>, text: string) => Child} render The fields for a current value and text.
  * @property {(given: FormValues, value: Partial<Value>) => Value} [read] The value that a filled form gives.
  */
-/** @typedef {Record<string, string> & { per?: Api.PriceOutput["per"] & Api.PriceLimitOutput["per"] }} FormValues */
+/** @typedef {Record<string, string> & { per?: Api.PriceOutput["per"]  }} FormValues */
 
 /** @type {{ [Value in ContextValue as Value["type"]]: EntryType<Value> } & { note: EntryType<never> }} */
 const TYPES = {
@@ -48,6 +48,7 @@ const TYPES = {
       priceFields("At most", limit, true),
       line("Only for", "topic", topic, { placeholder: "Everything" }),
     ],
+    /** @returns {Api.ProjectBudgetOutput} */
     read: ({ amount, currency, per, topic }) => ({
       type: "budget",
       limit: { amount, currency, per },
@@ -60,6 +61,7 @@ const TYPES = {
       line("Topic", "topic", topic, { placeholder: "destination" }),
       lines("The only options", options, true),
     ],
+    /** @returns {Api.ProjectShortlist} */
     read: ({ options = "", topic }) => ({ type: "shortlist", options: splitItems(options), topic }),
   },
   exclusion: {
@@ -69,6 +71,7 @@ const TYPES = {
       line("From", "first_day", first_day, { type: "date" }),
       line("Until", "last_day", last_day, { type: "date" }),
     ],
+    /** @returns {Api.ProjectExclusion} */
     read: ({ options = "", first_day, last_day }) => ({
       type: "exclusion",
       options: splitItems(options),
@@ -83,6 +86,7 @@ const TYPES = {
       line("What is known", "text", text, { required: true, placeholder: "The cottage has a pool" }),
       priceFields("Its price, if known", attributes?.prices[0]),
     ],
+    /** @returns {Api.ProjectFactOutput} */
     read: ({ option, amount, currency, per }, { attributes }) => ({
       type: "fact",
       option,
@@ -95,6 +99,7 @@ const TYPES = {
       line("Topic", "topic", topic, { required: true, placeholder: "destination" }),
       line("Choice", "choice", choice, { required: true }),
     ],
+    /** @returns {Api.ProjectDecision} */
     read: ({ topic, choice }) => ({ type: "decision", topic, choice }),
   },
   note: {

@@ -87,7 +87,7 @@ export function createBallot() {
     );
   };
 
-  /** Return the body of `PUT /rooms/{id}/votes/{uid}`. */
+  /** @returns {Api.VoteIn} */
   const read = () => {
     /** @param {Api.BallotSection} section */
     const listAnswers = ({ issue, rows }) =>

@@ -17,7 +17,7 @@ const KINDS = [
 /** @param {Api.OptionRequest} candidate */
 const formatOption = ({ label, facts }) => (facts?.length ? `${label} (${facts.join(", ")})` : label);
 
-/** @param {Api.Candidate} candidate */
+/** @param {Api.Candidate} candidate @returns {Api.OptionRequest} */
 const toOptionRequest = ({ id, label, start, end, facts, attributes }) => ({
   id,
   label,

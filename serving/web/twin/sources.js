@@ -90,6 +90,7 @@ function renderDropZone(me, projects, reload) {
   const sending = h(".stack");
   /** @param {File} file @param {string} project */
   const sendOne = async (file, project) => {
+    /** @type {Api.BodyUploadUploadPost} */
     const body = { person: me.uid, project, files: [file] };
     const progress = h("progress", { value: 0 });
     const row = sending.appendChild(field(`Sending ${file.name}`, progress));
