@@ -178,7 +178,7 @@ WHERE e.kind = 'choice_made' AND e.payload #>> '{decision,shared_in}' = %(projec
   AND NOT EXISTS (
     SELECT FROM event later
     WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('choice_made', 'corrected')
-      AND (later.payload #>> '{decision,subject}' = e.payload #>> '{decision,subject}'
+      AND (later.kind = 'choice_made' AND later.payload #>> '{decision,subject}' = e.payload #>> '{decision,subject}'
            OR later.payload -> 'ids' ? e.id::text AND later.payload ->> 'change' IN ('not_me', 'not_any_more', 'private')))
   AND NOT EXISTS (
     SELECT FROM event gone WHERE gone.stream = e.stream AND gone.key = 'retracted:withdrawn:' || e.id)
@@ -197,7 +197,8 @@ FROM (SELECT u.stream, u.version
       ORDER BY u.recorded_at DESC, u.stream LIMIT %(most)s) first_count
 JOIN event b ON b.stream = first_count.stream AND b.kind = 'ballot' AND b.version < first_count.version,
      jsonb_extract_path(b.payload, 'ballot') AS ballot
-WHERE ballot -> 'own' IS DISTINCT FROM 'true';
+WHERE ballot -> 'own' = 'false'
+ORDER BY b.stream, b.version;
 
 -- ──────────────────────────────────────────────────────────────── listings ──
 

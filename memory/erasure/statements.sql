@@ -248,11 +248,16 @@ ON CONFLICT DO NOTHING;
 
 -- ────────────────────────────────────────────────────────── export and import ──
 
+-- Only events with a single author. A `waiting` event names the person too, but holds the questions to everybody.
 -- name: room_contributions
 SELECT id FROM event
-WHERE stream = ANY(%(rooms)s) AND (
-    %(person)s IN (payload ->> 'person', payload ->> 'speaker', payload ->> 'by', payload -> 'move' ->> 'speaker')
-    OR jsonb_path_query_array(payload, '$.*.person') ? %(person)s);
+WHERE stream = ANY(%(rooms)s) AND %(person)s = CASE
+    WHEN kind IN ('position', 'ballot', 'absence', 'submission') THEN payload -> kind ->> 'person'
+    WHEN kind = 'candidates' THEN payload #>> '{proposed,person}'
+    WHEN kind = 'move' THEN payload #>> '{move,speaker}'
+    WHEN kind = 'turn' THEN payload ->> 'speaker'
+    WHEN kind = 'action' THEN payload ->> 'person'
+END;
 
 -- name: files_by
 SELECT f.sha256 FROM upload_file f JOIN upload u ON u.id = f.upload WHERE u.person = %(person)s;
