@@ -4,8 +4,6 @@ from collections.abc import Callable, Iterator, Mapping
 from enum import Enum
 from typing import Any, TypeAliasType, cast, get_args
 
-from pydantic.fields import FieldInfo
-
 from parley.events.base import Event
 from parley.records import Value
 
@@ -49,22 +47,24 @@ def map_texts[Record: Value](
     `rename` replaces the keys of mappings.
     """
 
-    def convert(value: object, name: str, field: FieldInfo) -> object:
+    def convert(value: object, name: str, annotation: object) -> object:
         if isinstance(value, Value):
             return map_texts(value, transform, rename)
         if isinstance(value, Mapping):
-            return {rename(key): convert(each, name, field) for key, each in value.items()}
+            keys = [key if _enumerates(annotation, key) else rename(key) for key in value]
+            return {key: convert(each, name, annotation) for key, each in zip(keys, value.values(), strict=True)}
         if isinstance(value, (tuple, list, frozenset)):
-            return [convert(each, name, field) for each in value]
-        if not isinstance(value, str) or isinstance(value, Enum) or _enumerates(field.annotation, value):
+            return [convert(each, name, annotation) for each in value]
+        if not isinstance(value, str) or isinstance(value, Enum) or _enumerates(annotation, value):
             return value
-        return transform(name, value)
+        return transform(name, value)[: _find_max_length(annotation)]
 
     model: type[Value] = type(record)
     changes = {}
     for name, field in model.model_fields.items():
-        value = convert(getattr(record, name), name, field)
-        changes[name] = value[: _find_max_length(field)] if isinstance(value, str) else value
+        value = getattr(record, name)
+        # The field's own limit is on the number of items, unless it holds a single text.
+        changes[name] = convert(value, name, field.rebuild_annotation() if isinstance(value, str) else field.annotation)
     return record.replace(**changes)
 
 
@@ -75,8 +75,10 @@ def _enumerates(annotation: object, value: str) -> bool:
     return annotation == value or any(_enumerates(each, value) for each in get_args(annotation))
 
 
-def _find_max_length(field: FieldInfo) -> int | None:
-    return next((each.max_length for each in field.metadata if hasattr(each, "max_length")), None)
+def _find_max_length(annotation: object) -> int | None:
+    """Return the first length limit in a type, at any depth."""
+    inner = filter(None, map(_find_max_length, get_args(annotation)))
+    return getattr(annotation, "max_length", None) or next(inner, None)
 
 
 def collect_strings(value: object) -> list[str]:

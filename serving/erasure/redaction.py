@@ -97,6 +97,7 @@ class RoomRedaction:
         for candidate in list(_find_candidates(payload)):
             if candidate["id"] in self._ids:
                 candidate.pop("attributes", None)
+                candidate.pop("facts", None)
         redacted = map_texts(event.model_validate(payload), self._redact_text, self._redact_key)
         return _make_secret(redacted) if parts else redacted
 

@@ -8,14 +8,16 @@ import pytest
 from negotiation.state import RoomHistory
 from negotiation.tally.certificate import build_blank_certificate
 from parley.ballots import SealedBallot, SealedCandidates, SealedStance
-from parley.events.room import BallotCast, CandidatesProposed, RoomOpened, VerdictReached
+from parley.events.room import BallotCast, CandidatesParsed, CandidatesProposed, RoomOpened, VerdictReached
+from parley.events.twin import ChoiceMade
 from parley.journal import Episode
 from parley.options import Candidate
 from parley.verdicts import Verdict
 from serving.erasure.logs import erase_from_logs
+from serving.erasure.payloads import dump_event
 from serving.erasure.redaction import RoomRedaction
 from serving.erasure.sentences import SentenceRedactor
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, make_room_stream
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, issue, make_config, make_room_stream
 
 
 def erase(person: str, room: Sequence[Episode]) -> RoomHistory:
@@ -61,6 +63,30 @@ def test_timed_option_is_redacted_or_withdrawn() -> None:
     room = erase("ana", make_room_stream(RoomOpened(config=config), CandidatesProposed(proposed=proposed)))
     assert room.get_config().proposal.issues[0].candidates[0].label == "At A former member's place"
     assert room.current.candidates["former"].candidates["place"][0].label == "Withdrawn option 1"
+
+
+def test_attributes_of_an_option_cannot_block_an_erasure() -> None:
+    option = {"label": "Stew", "attributes": {"contains": ["Al " * 99], "diets": {"vegan": True}}}
+    request = {"issues": [{"name": "food", "options": [option, {"label": "Rice"}]}]}
+    room = erase("vegan", make_room_stream(RoomOpened(config=make_config(["vegan"], request, names={"vegan": "Al"}))))
+    attributes = room.get_config().proposal.issues[0].candidates[0].attributes
+    assert attributes.diets == {"vegan": True} and attributes.contains[0].startswith("A former member " * 18)
+
+
+def test_no_word_of_a_withdrawn_option_remains() -> None:
+    config = make_config(["ana"], {"issues": [issue("place", "Park", "Pub")]})
+    hers = Candidate(id="karaoke", label="Karaoke", facts=["my cellar"], attributes={"contains": ["yodelling"]})
+    proposed = CandidatesProposed(proposed=SealedCandidates(person="ana", candidates={"place": (hers,)}))
+    parsed = CandidatesParsed(issues=[config.proposal.issues[0].with_candidates([hers])])
+    left = repr(erase("ana", make_room_stream(RoomOpened(config=config), proposed, parsed)).current).lower()
+    assert left.count("withdrawn option 1") == 2
+    assert not [word for word in ("karaoke", "cellar", "yodelling") if word in left]
+
+
+def test_sentence_is_found_in_the_own_words_of_a_choice() -> None:
+    decision = {"subject": "s", "question": "Tea?", "options": [{"label": "no", "score": 5}], "at": OPENED_AT}
+    choice = ChoiceMade(decision=decision, own_words="I have an ulcer.")
+    assert "ulcer" not in str(SentenceRedactor([choice.own_words]).redact(dump_event(choice), near=False))
 
 
 def test_sentence_is_blanked_bytewise_and_only_when_complete() -> None:
