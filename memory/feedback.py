@@ -1,6 +1,6 @@
 """Journal queries across streams: twins' recommendations and votes, and people's own decisions."""
 
-from memory.journal.rows import parse_episode
+from memory.journal.rows import parse_valid_episodes
 from memory.postgres import Postgres
 from parley.events.chat import AnswerRated
 from parley.events.twin import ChoiceMade, Corrected, Disclosed, Recommended, TwinEvent
@@ -61,4 +61,4 @@ class FeedbackStore:
         return list(rooms.values())
 
     async def _fetch[E: TwinEvent](self, kind: type[E], query: str, /, **parameters: object) -> list[Episode[E]]:
-        return select(map(parse_episode, await self._postgres.fetch_all(query, **parameters)), kind)
+        return select(parse_valid_episodes(await self._postgres.fetch_all(query, **parameters)), kind)

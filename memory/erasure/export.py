@@ -28,7 +28,7 @@ async def export_shared_events(person: str, connection: Connection) -> list[Epis
     notes = await journal.fetch_ids(
         "notes_by", person=person, projects=await journal.fetch_ids("projects_of", person=person)
     )
-    rooms = [each.stream for each in await journal.fetch_events("room_configs", person=person, projects=[])]
+    rooms = await journal.fetch_ids("rooms_of", person=person, projects=[])
     contributions = await journal.fetch_ids("room_contributions", person=person, rooms=rooms)
     return await journal.load_events(
         [*messages, *await journal.fetch_ids("answers_to", ids=messages), *notes, *contributions]

@@ -111,11 +111,28 @@ WITH RECURSIVE note AS (
 )
 SELECT id FROM erased;
 
--- name: room_configs
-SELECT id FROM event
+-- Rooms are selected without parsing their events, so that an invalid one stops only an erasure that must change it.
+-- name: rooms_of
+SELECT stream FROM event
 WHERE kind = 'opened'
   AND (stream IN (SELECT stream FROM room_participant WHERE person = %(person)s) OR payload -> 'config' -> 'proposal' ->> 'opened_by' = %(person)s
        OR 'project/' || (payload -> 'config' -> 'proposal' ->> 'project') = ANY(%(projects)s));
+
+-- name: rooms_naming
+SELECT DISTINCT stream FROM event
+WHERE stream = ANY(%(rooms)s)
+  AND jsonb_path_exists(payload, 'strict $.** ? (@ == $uid)', jsonb_build_object('uid', %(person)s::text));
+
+-- name: openings_quoting
+SELECT id FROM event
+WHERE stream = ANY(%(rooms)s) AND kind = 'opened' AND payload #> '{config,proposal,context}' ?| %(notes)s::text[];
+
+-- name: projects_of_rooms
+SELECT DISTINCT 'project/' || (payload #>> '{config,proposal,project}') FROM event
+WHERE stream = ANY(%(rooms)s) AND kind = 'opened';
+
+-- name: twins_of_room
+SELECT 'twin/' || person FROM room_participant WHERE stream = %(stream)s;
 
 -- name: stream_events
 SELECT id FROM event WHERE stream = %(stream)s;
@@ -139,7 +156,7 @@ SELECT id FROM event WHERE stream = %(stream)s AND kind = 'forgotten' AND payloa
 -- Requests to forget that can no longer be undone: the next message was answered, or a day has passed. An undone
 -- request waits for the projections, because erasing it removes the list of what they must restore.
 -- name: final_retractions
-SELECT e.id FROM event e
+SELECT e.stream, e.id::text FROM event e
 WHERE e.payload -> 'awaits_erasure' = 'true' AND (e.recorded_at < %(now)s - interval '1 day' OR EXISTS (
     SELECT FROM chat_message question JOIN chat_message answer USING (person, session_id, message_id)
     WHERE question.person = split_part(e.stream, '/', 2) AND question.role = 'person' AND answer.role = 'twin'

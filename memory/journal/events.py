@@ -12,7 +12,7 @@ from typing import get_args
 from psycopg.errors import UniqueViolation
 from psycopg.types.json import Jsonb
 
-from memory.journal.rows import encode_payload, normalise_event, parse_episode
+from memory.journal.rows import encode_payload, normalise_event, parse_episode, parse_valid_episodes
 from memory.postgres import SQL, Connection, Postgres
 from parley.batching import Batcher
 from parley.errors import Fenced, RequestError
@@ -281,11 +281,13 @@ class PostgresJournal:
             undecided: Only rooms without a verdict.
             proposal: Only the room of this proposal ID.
         """
-        return select(await self._query_events("room_configs", undecided=undecided, proposal=proposal), RoomOpened)
+        rows = await self._postgres.fetch_all("room_configs", undecided=undecided, proposal=proposal)
+        return select(parse_valid_episodes(rows), RoomOpened)
 
     async def list_positions_awaiting_import(self) -> list[Episode[CandidatesProposed | PositionTaken]]:
         """List the positions taken during an import, in rooms that have not been asked to count again since."""
-        return select(await self._query_events("positions_awaiting_import"), CandidatesProposed, PositionTaken)
+        rows = await self._postgres.fetch_all("positions_awaiting_import")
+        return select(parse_valid_episodes(rows), CandidatesProposed, PositionTaken)
 
     async def list_person_rooms(self, person: str, limit: int) -> list[str]:
         """List the addresses of a person's rooms in their current projects, newest first."""

@@ -1,8 +1,9 @@
 """Reads a project's context entries, earlier verdicts and open rooms from the journal."""
 
+import logging
 from typing import NamedTuple
 
-from pydantic import Field
+from pydantic import Field, ValidationError
 
 from memory.journal.rows import parse_episode
 from memory.postgres import Postgres
@@ -11,6 +12,8 @@ from parley.events.project import NoteAdded
 from parley.journal import select
 from parley.records import Value
 from parley.verdicts import Verdict
+
+log = logging.getLogger(__name__)
 
 
 class ProjectNote(Value):
@@ -56,7 +59,13 @@ class ContextStore:
         A rejected plan is no decision: "no" to one draft of "Nice" does not rule out Nice.
         """
         rows = await self._postgres.fetch_all("list_decisions", project=project, room=before_room, limit=limit)
-        return [StoredVerdict(id, Verdict.model_validate(verdict), *rest) for id, verdict, *rest in reversed(rows)]
+        decisions: list[StoredVerdict] = []
+        for id, verdict, *rest in reversed(rows):
+            try:
+                decisions.append(StoredVerdict(id, Verdict.model_validate(verdict), *rest))
+            except ValidationError:  # It must not stop the project's later rooms.
+                log.warning("Event %s is not a valid verdict; it is left out", id)
+        return decisions
 
     async def list_open_rooms(self, project: str, limit: int) -> list[str]:
         """List the addresses of the rooms that are running or have no firm result, newest first."""

@@ -1,6 +1,7 @@
 """How an event is stored in Postgres. This is the only place where a stored event is parsed."""
 
-from collections.abc import Sequence
+import logging
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from pydantic import TypeAdapter, ValidationError
@@ -10,6 +11,8 @@ from parley.errors import RequestError, SyncError
 from parley.events import JournalEvent
 from parley.events.base import Event
 from parley.journal import Episode
+
+log = logging.getLogger(__name__)
 
 _EVENTS = TypeAdapter[JournalEvent](JournalEvent)
 _MAX_REPORTED_DEPTH = 3  # Deeper parts of an error's location may be keys that a user wrote.
@@ -40,6 +43,15 @@ def parse_episode(row: Sequence[Any]) -> Episode:
         transaction_id=transaction_id,
         event=event,
     )
+
+
+def parse_valid_episodes(rows: Iterable[Sequence[Any]]) -> Iterator[Episode]:
+    """Parse rows from many streams. An invalid event is logged and left out, so that it does not hide the others."""
+    for row in rows:
+        try:
+            yield parse_episode(row)
+        except InvalidEventError as error:
+            log.warning("%s; it is left out", error)
 
 
 def encode_payload(event: Event) -> str:

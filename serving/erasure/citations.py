@@ -20,7 +20,7 @@ async def erase_citations(rewrite: JournalRewrite, projects: list[str], sources:
     """
     if not sources:
         return
-    rooms = {each.stream for each in await rewrite.fetch_events("room_configs", person="", projects=projects)}
+    rooms = set(await rewrite.fetch_ids("rooms_of", person="", projects=projects))
     streams = [*rooms, *await rewrite.fetch_ids("every_twin")]
     citing = await rewrite.fetch_events("citing", ids=list(sources), streams=streams)
     groups = [[each] for each in citing if isinstance(each.event, Recommended)]

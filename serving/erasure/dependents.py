@@ -3,7 +3,6 @@
 from collections.abc import Collection, Sequence
 
 from memory.erasure.rewrite import JournalRewrite
-from negotiation.people.participation import list_all_participants
 from parley.answers import Answer
 from parley.events import JournalEvent
 from parley.events.base import Event
@@ -114,26 +113,23 @@ async def redact_room(
     """
     room = await rewrite.fetch_events("stream_events", stream=stream)
     changed = {*rewrite.touched.get(twin_address(person), ()), *forgotten}
-    if not any(person in collect_strings(dump_event(each.event)) for each in room):
-        return
     redaction = RoomRedaction(room, person, changed.__contains__, new_pseudonym() if pseudonymise else None)
     if redaction.is_empty:
         return
     for episode in room:
         await replace_room_event(rewrite, episode, redaction.redact(episode.event))
-    twins = [twin_address(participant) for participant in list_all_participants(room)]
+    twins = await rewrite.fetch_ids("twins_of_room", stream=stream)
     for episode in await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins):
         await replace_room_event(rewrite, episode, redaction.redact(episode.event))
 
 
-async def redact_room_notes(rewrite: JournalRewrite, openings: Sequence[Episode], notes: Collection[str]) -> None:
+async def redact_room_notes(rewrite: JournalRewrite, rooms: list[str], notes: Collection[str]) -> None:
     """Remove erased project notes, given by their text, from the configs of these rooms."""
-    for opening in openings if notes else ():
-        for episode in select(await rewrite.fetch_events("stream_events", stream=opening.stream), RoomOpened):
-            config = episode.event.config
-            context = [text for text in config.proposal.context if text not in notes]
-            redacted = config.replace(proposal=config.proposal.replace(context=context))
-            await replace_room_event(rewrite, episode, RoomOpened(config=redacted))
+    for episode in select(await rewrite.fetch_events("openings_quoting", rooms=rooms, notes=list(notes)), RoomOpened):
+        config = episode.event.config
+        context = [text for text in config.proposal.context if text not in notes]
+        redacted = config.replace(proposal=config.proposal.replace(context=context))
+        await replace_room_event(rewrite, episode, RoomOpened(config=redacted))
 
 
 async def replace_room_event(rewrite: JournalRewrite, episode: Episode, event: JournalEvent) -> None:

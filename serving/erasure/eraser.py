@@ -18,6 +18,7 @@ from actors.profile.memories import build_memories, make_style_memory_id
 from graph.projection import build_personal_facts
 from memory.erasure.compaction import compact
 from memory.erasure.rewrite import JournalRewrite
+from memory.journal.rows import InvalidEventError
 from parley.errors import RequestError, SyncError, TwinError, translate_errors
 from parley.events.imports import ChunkImported, ItemImported
 from parley.identity import parse_owner, person_group, twin_address
@@ -78,9 +79,12 @@ class Eraser:
         """Erase what twins have forgotten and can no longer restore, and finish interrupted erasures."""
         async with self._lock:
             now = self.adapters.clock.now()
-            for each in await self._transact(lambda rewrite: rewrite.fetch_events("final_retractions", now=now)):
-                target = ErasureTarget(what="forgotten", of=parse_owner(each.stream), name=str(each.id))
-                await self._transact(partial(self._begin, target))
+            for stream, id in await self._transact(lambda rewrite: rewrite.fetch_all("final_retractions", now=now)):
+                target = ErasureTarget(what="forgotten", of=parse_owner(stream), name=id)
+                try:
+                    await self._transact(partial(self._begin, target))
+                except InvalidEventError as error:  # It must not stop other people's erasures.
+                    log.warning("%s; a request to forget waits for it", error)
             for failure in (await self._finish()).values():
                 raise failure
 

@@ -9,13 +9,12 @@ from actors.profile.memories import build_memories
 from ingestion.events.versions import get_item_id
 from memory.erasure.rewrite import JournalRewrite
 from memory.files.originals import OriginalStore
-from negotiation.people.participation import list_all_participants
 from parley.errors import RequestError
 from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, ChunkImported, EntitiesFound, FileEvent, ItemImported
 from parley.events.project import NoteAdded, PassageShared
-from parley.events.room import RoomOpened, VerdictReached
+from parley.events.room import VerdictReached
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked, VerdictRemembered
 from parley.identity import project_address, room_address, twin_address
 from parley.journal import Episode, select, select_events
@@ -73,10 +72,10 @@ class JournalErasure:
             if not await rewrite.run("lock_person", person=self._person):
                 return None
             self._projects = await rewrite.fetch_ids("projects_of", person=self._person)
-        openings = await rewrite.fetch_events("room_configs", person=self._person, projects=self._projects)
-        await rewrite.lock([twin_address(self._person), *self._projects, *(opening.stream for opening in openings)])
+        rooms = await rewrite.fetch_ids("rooms_of", person=self._person, projects=self._projects)
+        await rewrite.lock([twin_address(self._person), *self._projects, *rooms])
         await self._erase_target(target)
-        return await self._propagate(openings) if rewrite.removed.total() else None
+        return await self._propagate(rooms) if rewrite.removed.total() else None
 
     async def _erase_target(self, target: ErasureTarget) -> None:
         match target.what:
@@ -95,54 +94,52 @@ class JournalErasure:
             case "context":
                 await self._erase_notes(target.of, target.name or None)
 
-    async def _propagate(self, openings: list[Episode]) -> PendingErasure:
+    async def _propagate(self, rooms: list[str]) -> PendingErasure:
         rewrite, pending = self._rewrite, self._pending
-        await redact_room_notes(rewrite, openings, self._notes)
-        for opening in openings if self._person else ():
-            await redact_room(rewrite, opening.stream, self._person, self._forgotten_ids, pseudonymise=pending.gone)
-        rooms = [opening for opening in openings if opening.stream in rewrite.touched]
+        await redact_room_notes(rewrite, rooms, self._notes)
+        if self._person:
+            for room in await rewrite.fetch_ids("rooms_naming", rooms=rooms, person=self._person):
+                await redact_room(rewrite, room, self._person, self._forgotten_ids, pseudonymise=pending.gone)
+        redacted = [room for room in rooms if room in rewrite.touched]
         changed = (id for ids in rewrite.touched.values() for id, kind in ids.items() if kind in _CITED_KINDS)
         await erase_citations(rewrite, self._projects, set(changed))
-        if rooms and self._person:
+        if redacted and self._person:
             self.remains += [_KEPT_OF_PERSON if pending.gone else _KEPT_IN_ROOMS, _DELIVERED]
         projects = {project for project in self._projects if project in rewrite.touched}
-        projects |= {project_address(room.event.config.proposal.project) for room in select(rooms, RoomOpened)}
+        projects.update(await rewrite.fetch_ids("projects_of_rooms", rooms=redacted))
         await rewrite.fence([twin_address(self._person), *await rewrite.fetch_ids("twins_in", projects=list(projects))])
         await erase_dependents(rewrite)
         await remove_erased_keys(rewrite, self._person)
         await rewrite.fence(rewrite.touched)
         await rewrite.delete_personal_rows(self._person, caches_only=True)
         rewrite.removed["snapshot"] += await rewrite.run("drop_snapshots", addresses=list(rewrite.touched))
-        rewrite.removed["rooms_redacted"] += len(rooms)
+        rewrite.removed["rooms_redacted"] += len(redacted)
         for project in projects:
-            found = await rewrite.fetch_events("room_configs", person="", projects=[project])
-            pending.rooms[project] = [each.stream for each in found]
+            pending.rooms[project] = await rewrite.fetch_ids("rooms_of", person="", projects=[project])
         pending.person = self._person or None
         pending.twins = sorted(each for each in rewrite.fenced if each.startswith("twin/") and each != "twin/")
         pending.streams = {stream: ids for stream, ids in rewrite.touched.items() if stream.startswith("twin/")}
         return pending
 
     async def _erase_room(self, room: str) -> None:
-        """Delete the room's stream and each twin's memory and booking of its verdict."""
+        """Delete the room's stream and each twin's memory and booking of its verdict, even if it cannot be read."""
         rewrite, stream = self._rewrite, room_address(room)
-        if not (events := await rewrite.fetch_events("stream_events", stream=stream)):
+        ids = await rewrite.fetch_ids("stream_events", stream=stream)
+        if not ids:
             return
-        proposal = events[0].narrow(RoomOpened).event.config.proposal
-        twins = [twin_address(participant) for participant in list_all_participants(events)]
+        self._projects = await rewrite.fetch_ids("projects_of_rooms", rooms=[stream])
+        twins = await rewrite.fetch_ids("twins_of_room", stream=stream)
         await rewrite.lock([*twins, stream])
         await rewrite.run("add_tombstones", names=[stream])
         twin_events = await rewrite.fetch_events("twin_events_of_room", room=room, twins=twins)
         await rewrite.blank([str(each.id) for each in twin_events if isinstance(each.event, _WRITTEN_BY_ROOMS)])
-        await erase_answers(rewrite, twins, [str(event.id) for event in events])
+        await erase_answers(rewrite, twins, ids)
         rewrite.removed["journal"] += await rewrite.run("drop_room", stream=stream)
         await rewrite.run("drop_stream", stream=stream)
         if any(not isinstance(each.event, _WRITTEN_BY_ROOMS) for each in twin_events):
             self.remains.append(_KEPT_BY_TWINS)
         self.remains.append(_DELIVERED)
-        self._projects = [project_address(proposal.project)]
-        await erase_citations(
-            rewrite, self._projects, {str(each.id) for each in events if each.event.kind in _CITED_KINDS}
-        )
+        await erase_citations(rewrite, self._projects, set(ids))
         rewrite.touched.setdefault(self._projects[0], {})  # so that its part of the graph is rebuilt
 
     async def _erase_person(self) -> None:

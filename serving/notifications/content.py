@@ -21,7 +21,7 @@ from parley.ports import Journal
 from parley.profile.description import describe_interval
 from parley.records import Value
 from parley.schedule import Interval
-from serving.projection.recounts import read_stream
+from serving.projection.recounts import read_listed_room
 from serving.views.calendar_events import FeedEvent, RoomCalendar
 from serving.views.room_view import RoomView
 
@@ -64,10 +64,10 @@ class ContentBuilder:
         self._rooms: dict[str, NotifiedRoom | None] = {}
 
     async def load_room(self, stream: str) -> NotifiedRoom | None:
-        """Return a room, or None if it has been deleted. It is read again once it has new events."""
+        """Return a room, or None if it is deleted or unreadable. It is read again once it has new events."""
         known = self._rooms.get(stream)
         if known is None or known.history.version != await self._journal.head(stream):
-            episodes = await read_stream(self._journal, stream)
+            episodes = await read_listed_room(self._journal, stream)
             self._rooms[stream] = NotifiedRoom(episodes) if episodes else None
         return self._rooms[stream]
 

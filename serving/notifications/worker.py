@@ -18,7 +18,7 @@ from serving.notifications.content import ContentBuilder, NotificationContent
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.messages import attach_invitation, compose_notification
 from serving.notifications.rules import derive_notifications
-from serving.projection.recounts import read_stream
+from serving.projection.recounts import read_listed_room
 from serving.runtime.record import find_base_url
 from serving.views.calendar_events import FeedEvent
 
@@ -53,7 +53,7 @@ class NotificationWorker:
         for _ in range(_MAX_ROOMS_PER_STEP):
             if (room := await self._outbox.claim_room()) is None:
                 break
-            if episodes := await read_stream(self._journal, room.stream):
+            if episodes := await read_listed_room(self._journal, room.stream):
                 current = derive_notifications(episodes, self._settings.clock.now())
                 await self._outbox.settle_room(room, current, _MERGE_DELAY_S * self._settings.pause_scale)
         if self._mailer.is_configured and (self.sending is None or self.sending.done()):

@@ -26,7 +26,7 @@ from parley.identity import parse_owner, project_address, project_group, twin_ad
 from parley.journal import Episode, select
 from parley.ports import FactGraph, Observer
 from parley.text.quotation import sanitise_name
-from serving.projection.recounts import RecountScheduler, read_stream
+from serving.projection.recounts import RecountScheduler, read_rooms, read_stream
 
 log = logging.getLogger(__name__)
 
@@ -124,9 +124,10 @@ class Projector:
         journal = self._deps.journal
         await self._deps.graph.clear(project_group(project))
         await self._write_shared_facts(project, await read_stream(journal, project_address(project)))
-        for opening in await journal.list_room_configs():
-            if opening.event.config.proposal.project == project:
-                await self._project_room(opening.stream)
+        openings = await journal.list_room_configs()
+        rooms = [each.stream for each in openings if each.event.config.proposal.project == project]
+        async for episodes in read_rooms(journal, rooms):
+            await self._write_shared_facts(project, episodes, [*list_all_participants(episodes)])
 
     async def _project(self, batch: OutboxBatch) -> int:
         try:
@@ -149,7 +150,7 @@ class Projector:
         await self._deps.outbox.acknowledge(batch.ids)
         return len(batch.ids)
 
-    async def _project_room(self, stream: str, since: int = 0) -> None:
+    async def _project_room(self, stream: str, since: int) -> None:
         """Project a room. The whole stream is needed to know its labels and which ballots are open."""
         episodes = await read_stream(self._deps.journal, stream)
         opening = next(iter(select(episodes, RoomOpened)), None)

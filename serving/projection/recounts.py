@@ -1,7 +1,7 @@
 """Decides which rooms to recount when a twin learns something new."""
 
 import logging
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
@@ -11,6 +11,7 @@ from actors.directory import TwinHandle
 from actors.matching.similarity import SimilarityService
 from actors.twin import Twin
 from memory.journal.events import PostgresJournal
+from memory.journal.rows import InvalidEventError
 from negotiation.outcomes.changes import needs_recount
 from negotiation.state import RoomHistory, RoundRecord
 from parley.ballots import SealedBallot, SealedPosition
@@ -78,6 +79,23 @@ async def read_stream(journal: Journal, stream: str) -> list[Episode]:
     return episodes
 
 
+async def read_listed_room(journal: Journal, stream: str) -> list[Episode]:
+    """Read one of many rooms. It has no events if it was deleted meanwhile, or if one is invalid, which is logged."""
+    try:
+        return await read_stream(journal, stream)
+    except InvalidEventError as error:
+        log.warning("%s; its room is left out", error)
+        return []
+
+
+async def read_rooms(journal: Journal, streams: Iterable[str]) -> AsyncIterator[list[Episode]]:
+    """Yield the events of each of these rooms that can be read."""
+    for stream in streams:
+        episodes = await read_listed_room(journal, stream)
+        if episodes:
+            yield episodes
+
+
 def build_submission_draft(submission: Submission, name: str, history: RoomHistory, clock: Clock) -> Draft:
     """Build a submission's event, with `name` as its idempotency key. Storing it triggers a round."""
     assert history.last is not None
@@ -96,11 +114,11 @@ async def build_context_recounts(rooms: Sequence[str], change_id: str, journal: 
         rooms: The rooms' stream addresses, such as "room/4f2a".
         change_id: Identifies the change. It is the submissions' idempotency key.
     """
-    histories = [RoomHistory(await read_stream(journal, room)) for room in rooms]
+    histories = [RoomHistory(episodes) async for episodes in read_rooms(journal, rooms)]
     return [
         build_submission_draft(ContextChanged(), change_id, history, clock)
         for history in histories
-        if history.last and not _is_final(history, clock.now())
+        if not _is_final(history, clock.now())
     ]
 
 
@@ -122,7 +140,7 @@ class RecountScheduler:
         """One verdict books all of its people, who mostly share their other rooms too."""
 
         async def load(room: str) -> RoomHistory:
-            return RoomHistory(await read_stream(self.journal, room))
+            return RoomHistory(await read_listed_room(self.journal, room))
 
         return share_calls(load)
 
@@ -163,7 +181,7 @@ class RecountScheduler:
                 continue
             visited.add(position.stream)
             history = await self._load_room(position.stream)
-            if _is_final(history, self.clock.now()):
+            if history.last is None or _is_final(history, self.clock.now()):
                 self._closed.add(position.stream)
             elif not history.has_new_submissions:
                 draft = build_submission_draft(ProfileChanged(person=person), position.id.hex, history, self.clock)

@@ -20,7 +20,7 @@ from parley.proposals import Proposal, format_option
 from parley.records import Evidence
 from serving.auth.access import Access
 from serving.auth.rules import is_self
-from serving.projection.recounts import RecountScheduler, has_ended, read_stream
+from serving.projection.recounts import RecountScheduler, has_ended, read_rooms
 from serving.replica import Replica
 from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.disclosure import (
@@ -209,8 +209,8 @@ async def _list_probes(uid: str, descriptions: dict[str, str], replica: Replica)
 
 async def _list_conflicts(uid: str, descriptions: dict[str, str], replica: Replica) -> list[Notice]:
     journal, notices = replica.adapters.journal, list[Notice]()
-    for room in await journal.list_person_rooms(uid, _MAX_CHECKED_ROOMS):
-        history = RoomHistory(await read_stream(journal, room))
+    async for episodes in read_rooms(journal, await journal.list_person_rooms(uid, _MAX_CHECKED_ROOMS)):
+        history = RoomHistory(episodes)
         record = (history.completed_rounds or history.rounds)[-1]
         if (
             record.verdict is None

@@ -13,7 +13,7 @@ from parley.identity import SessionId
 from parley.journal import Episode
 from serving.auth.access import Access
 from serving.auth.rules import LOCAL_OWNER, in_project, is_self
-from serving.projection.recounts import read_stream
+from serving.projection.recounts import read_rooms
 from serving.replica import Replica
 from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.chat import TurnOut
@@ -116,10 +116,8 @@ async def list_rooms(
 ) -> list[RoomSummary]:
     """List a project's rooms, newest first."""
     await replica.adapters.registry.get_project(id)
-    return [
-        _summarise_room(await read_stream(replica.adapters.journal, stream))
-        for stream in await Listings(replica.adapters.postgres, limit, offset).list_rooms(id)
-    ]
+    streams = await Listings(replica.adapters.postgres, limit, offset).list_rooms(id)
+    return [_summarise_room(episodes) async for episodes in read_rooms(replica.adapters.journal, streams)]
 
 
 def _summarise_room(episodes: list[Episode]) -> RoomSummary:

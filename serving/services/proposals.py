@@ -19,7 +19,7 @@ from parley.rooms.config import RoomConfig
 from parley.schedule import Timestamp
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, in_proposal
-from serving.projection.recounts import read_stream
+from serving.projection.recounts import read_listed_room, read_stream
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.rooms import MoveOut, OpenProposal, ProposalStatus, VersionOut, VoteOut
@@ -36,7 +36,9 @@ async def list_open_proposals(replica: Replica, access: Access, project: Uid | N
         config = opening.event.config
         if config.proposal.project not in project_ids:
             continue
-        phase = RoomHistory(await read_stream(replica.adapters.journal, opening.stream)).phase
+        episodes = await read_listed_room(replica.adapters.journal, opening.stream)
+        if not episodes:
+            continue
         proposal = config.proposal
         proposals.append(
             OpenProposal(
@@ -44,7 +46,7 @@ async def list_open_proposals(replica: Replica, access: Access, project: Uid | N
                 room_id=proposal.room,
                 project=proposal.project,
                 question=proposal.question,
-                phase=phase,
+                phase=RoomHistory(episodes).phase,
             )
         )
     return proposals

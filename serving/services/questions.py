@@ -17,7 +17,7 @@ from parley.profile.decisions import Decision, RatedOption
 from parley.proposals import Proposal
 from serving.auth.access import Access
 from serving.auth.rules import is_self
-from serving.projection.recounts import read_stream
+from serving.projection.recounts import read_rooms
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.profiles import TwinAnswer, TwinAnswerIn, TwinAnswerOut, TwinQuestion, TwinQuestions
@@ -142,9 +142,9 @@ async def _list_unsettled_proposals(uid: str, decided: set[str], replica: Replic
     """List the person's rooms that are running, undecided, or were decided without their opinion."""
     journal, found = replica.adapters.journal, list[Proposal]()
     projects = {each.id for each in await replica.adapters.registry.list_person_projects(uid)}
-    for room in await journal.list_person_rooms(uid, _MAX_RECENT_DECISIONS):
-        view = await RoomView.load(await read_stream(journal, room), Reader(uid, insider=True), replica.twin)
-        history = view.history
+    async for episodes in read_rooms(journal, await journal.list_person_rooms(uid, _MAX_RECENT_DECISIONS)):
+        view = await RoomView.load(episodes, Reader(uid, insider=True), replica.twin)
+        room, history = episodes[0].stream, view.history
         proposal, verdict = history.build_proposal(history.current), history.current.verdict
         settled = verdict is not None and verdict.outcome == "decided" and uid not in verdict.without_opinion
         if not (settled or history.is_cancelled) and room not in decided and proposal.project in projects:

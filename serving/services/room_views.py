@@ -9,7 +9,7 @@ from memory.journal.listings import Listings
 from negotiation.visibility import Reader
 from serving.auth.access import Access
 from serving.auth.rules import in_project, in_room, is_self
-from serving.projection.recounts import read_stream
+from serving.projection.recounts import read_rooms
 from serving.replica import Replica
 from serving.services.operation import operation
 from serving.services.rooms import load_own_room, load_room_events
@@ -42,7 +42,5 @@ async def view_project_rooms(replica: Replica, access: Access, id: str, limit: i
 
 
 async def _load_views(streams: Sequence[str], replica: Replica) -> AsyncGenerator[RoomView]:
-    for stream in streams:
-        episodes = await read_stream(replica.adapters.journal, stream)
-        if episodes:  # unless deleted meanwhile
-            yield RoomView(episodes)
+    async for episodes in read_rooms(replica.adapters.journal, streams):
+        yield RoomView(episodes)

@@ -97,6 +97,13 @@ def disable_compression(server: RunningServer) -> None:
         connection.execute("ALTER TABLE event ALTER COLUMN payload SET STORAGE EXTERNAL")
 
 
+def damage_events(server: RunningServer, stream: str, kind: str, field: str) -> None:
+    """Overwrite a field, such as "config.seed", with an empty object in a stream's events of one kind."""
+    with psycopg.connect(_conninfo(server)) as connection:
+        damage = "UPDATE event SET payload = jsonb_set(payload, %s, '{}') WHERE stream = %s AND kind = %s"
+        connection.execute(damage, [field.split("."), stream, kind])
+
+
 def _conninfo(server: RunningServer) -> str:
     return embedded_postgres.start_or_join(server.state / "postgres")
 
