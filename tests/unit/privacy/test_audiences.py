@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator
 from functools import cache
+from inspect import get_annotations
+from pathlib import Path
 from typing import Any, TypeAliasType, get_args
 
 import pytest
@@ -20,6 +22,8 @@ from tests.fakes.room_people import issue, view_openly
 from tests.unit.negotiation.test_debate import CLOSED, OUTING, Negotiation, lake_fans, make_twin, museum_fans
 from tests.unit.voting.fixtures import PEANUT
 
+ROOM_VIEWS = (RoomState, RoomFrame, ProposalStatus, RoomReport)
+PUBLISHED_FIELDS = Path(__file__).with_name("published_fields.txt")
 MARKER = "not for readers"
 SEALED_MODULES = (
     "parley.ballots",
@@ -56,6 +60,8 @@ def find_models(annotation: Any) -> Iterator[type]:
         yield from annotation.__mro__
         for field in annotation.model_fields.values():
             yield from find_models(field.annotation)
+    elif isinstance(annotation, type) and get_annotations(annotation):  # such as a dataclass
+        yield annotation
     for argument in get_args(annotation):
         yield from find_models(argument)
 
@@ -81,11 +87,28 @@ def has_marker(*values: object) -> bool:
     return MARKER in repr(values)
 
 
-@pytest.mark.parametrize("response", [RoomState, RoomFrame, ProposalStatus, RoomReport])
+@pytest.mark.parametrize("response", ROOM_VIEWS)
 def test_views_of_a_room_hold_no_sealed_or_twin_type(response: Any) -> None:
     models = set(find_models(response))
     assert Public in models
     assert not set(filter(is_private, models))
+
+
+def list_published_fields() -> list[str]:
+    """Return a line for each type outside `parley.public` that a view of a room can contain."""
+    lines = []
+    for model in {each for view in ROOM_VIEWS for each in find_models(view)}:
+        assert issubclass(model, BaseModel) or not get_annotations(model), "Only the fields of models are checked."
+        if issubclass(model, BaseModel) and model.model_fields and not model.__module__.startswith("parley.public."):
+            fields = sorted([*model.model_fields, *model.model_computed_fields])
+            lines.append(f"{model.__name__}: {' '.join(fields)}")
+    return sorted(lines)
+
+
+def test_a_new_field_of_a_shared_type_must_be_declared_public() -> None:
+    assert list_published_fields() == PUBLISHED_FIELDS.read_text().splitlines(), (
+        f"Readers of a room get every field of these types. If they may, update {PUBLISHED_FIELDS.name}."
+    )
 
 
 def test_no_response_holds_a_sealed_type_except_own_questions() -> None:
