@@ -19,11 +19,12 @@ async def test_even_a_failed_import_ends_the_wait(tmp_path: Path, fresh_database
         config = make_config(("ana", "ben"), {"issues": [issue("film", "a", "b")]})
         recounts = RecountScheduler(adapters.journal, adapters.clock, cast(Any, None), cast(Any, None))
 
-        async def run_round() -> Verdict:
+        async def run_round() -> tuple[int, bool]:
             await recounts.follow_imports(documents.has_unfinished_import)
             ana = ScriptedTwin("ana", importing=await documents.has_unfinished_import("ana"))
             room_journal = RoomJournal("r1", adapters.journal, adapters.leases, adapters.clock, "test")
-            return await Room(config, {"ana": ana, "ben": ScriptedTwin("ben", {"a": 5})}, room_journal).run()
+            verdict = await Room(config, {"ana": ana, "ben": ScriptedTwin("ben", {"a": 5})}, room_journal).run()
+            return room_journal.history.current.number, verdict.provisional
 
         upload = await documents.create_upload(NewUpload("ana", None, [NewFile("n.md", "text/plain", b"Hello")], "t"))
         verdicts = [await run_round(), await run_round()]
@@ -31,4 +32,4 @@ async def test_even_a_failed_import_ends_the_wait(tmp_path: Path, fresh_database
         assert job
         await documents.dead_letter_file(job, "SYNC_ERROR", "It cannot be read.")
         verdicts += [await run_round(), await run_round()]
-    assert [(each.round, each.provisional) for each in verdicts] == [(1, True), (1, True), (2, False), (2, False)]
+    assert verdicts == [(1, True), (1, True), (2, False), (2, False)]

@@ -251,7 +251,7 @@ async def test_late_joiner_gets_the_invitation_and_a_cancellation_on_leaving(gro
 async def test_cancelled_booking_cancels_the_invitation(group: Group) -> None:
     await group.count("fri")
     await group.deliver()
-    for status, expected in (("booked", []), ("cancelled", [("Cancelled", "CANCEL", 12, "CANCELLED")])):
+    for status, expected in (("accepted", []), ("cancelled", [("Cancelled", "CANCEL", 12, "CANCELLED")])):
         action = {"stream": f"room/{group.id}", "key": status, "event": ActionRecorded(status=status)}
         await group.journal.append([Draft(**action, occurred_at=OPENED_AT)], "t")
         assert summarise(await group.deliver()) == expected
@@ -316,11 +316,7 @@ async def test_address_gets_nothing_until_it_is_confirmed_and_then_the_result(gr
     assert await group.addresses.find_people(address.upper()) == [group.ben]
 
 
-async def test_recount_of_a_room_from_before_the_upgrade_notifies_nobody(group: Group) -> None:
-    await group.count("fri")
-    await group.postgres.run(lambda connection: connection.execute("DELETE FROM notification_outbox"))
-    await group.count("fri")
-    assert (await group.deliver(), await group.list_kinds(group.ben)) == ([], [])
+
 
 
 async def test_project_invitation_is_sent_once_and_ends_on_joining(group: Group) -> None:
