@@ -68,11 +68,10 @@ WITH given AS (
     SELECT stream, version, id, kind, key, occurred_at, %(at)s, %(transaction_id)s, body FROM placed
 ), messages AS (
     INSERT INTO chat_message (
-        id, person, session_id, message_id, sender, role, turn, ts, content, project, version, transaction_id
+        id, person, session_id, message_id, sender, role, turn, ts, project, version, transaction_id
     )
     SELECT id, split_part(stream, '/', 2), body ->> 'session_id', body ->> 'message_id', coalesce(body ->> 'sender', stream),
-           body ->> 'role', (body ->> 'turn')::int, occurred_at, coalesce(body ->> 'content', body #>> '{answer,text}'),
-           body ->> 'project', version, %(transaction_id)s
+           body ->> 'role', (body ->> 'turn')::int, occurred_at, body ->> 'project', version, %(transaction_id)s
     FROM placed WHERE kind IN ('message_sent', 'message_answered')
 ), queued AS (
     INSERT INTO outbox (stream, version, transaction_id)
@@ -203,9 +202,9 @@ ORDER BY b.stream, b.version;
 -- ──────────────────────────────────────────────────────────────── listings ──
 
 -- name: list_sessions
-SELECT session_id, (array_agg(left(content, 120) ORDER BY version))[1], max(ts)
-FROM chat_message WHERE person = %(person)s AND role = 'person' AND content <> ''
-GROUP BY session_id ORDER BY max(version) DESC LIMIT %(limit)s OFFSET %(offset)s;
+SELECT session_id, (array_agg(left(payload ->> 'content', 120) ORDER BY e.version))[1], max(ts)
+FROM chat_message JOIN event e USING (id) WHERE person = %(person)s AND role = 'person' AND payload ->> 'content' <> ''
+GROUP BY session_id ORDER BY max(e.version) DESC LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: list_uploads
 SELECT u.id FROM upload u JOIN upload_file f ON f.upload = u.id WHERE u.person = %(person)s

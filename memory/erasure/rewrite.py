@@ -13,7 +13,6 @@ from memory.journal.rows import encode_payload, normalise_event, parse_episode
 from memory.journal.uploads import FileKey
 from memory.postgres import Connection, parse_statements
 from parley.events.base import Event
-from parley.events.chat import ChatTurn
 from parley.identity import new_transaction
 from parley.journal import Episode
 
@@ -97,8 +96,7 @@ class JournalRewrite:
         if event == original.event:
             return
         updated = original.replace(event=normalise_event(event))
-        content = event.content if isinstance(event, ChatTurn) else ""
-        if await self.run("replace", id=original.id, payload=encode_payload(event), content=content):
+        if await self.run("replace", id=original.id, payload=encode_payload(event)):
             self.touched[original.stream][str(original.id)] = original.event.kind
             self.replaced[str(original.id)] = updated
             self.removed["journal_redacted"] += 1

@@ -33,7 +33,6 @@ WHERE e.id = target.id
 RETURNING e.stream, target.id::text, was.kind;
 
 -- name: replace
-WITH message AS (UPDATE chat_message SET content = %(content)s WHERE id = %(id)s)
 UPDATE event SET payload = %(payload)s::jsonb WHERE id = %(id)s;
 
 -- name: drop_snapshots

@@ -47,7 +47,7 @@ CREATE TABLE event (
     UNIQUE (stream, key)
 );
 
--- The chat turns of the journal, by session. Written and erased in the transaction of their events.
+-- An index of the journal's chat turns by session. Written and erased in the transaction of their events.
 CREATE TABLE chat_message (
     id             uuid PRIMARY KEY REFERENCES event (id),
     person         text NOT NULL,
@@ -57,7 +57,6 @@ CREATE TABLE chat_message (
     role           text NOT NULL,
     turn           int,
     ts             timestamptz NOT NULL,
-    content        text NOT NULL,
     project        text,
     version        bigint NOT NULL,
     transaction_id text NOT NULL,

@@ -70,7 +70,7 @@ async def test_invalid_unicode_is_rejected(journal: PostgresJournal) -> None:
     assert error.value.status == 422
 
 
-async def test_chat_content_is_stored_in_chat_message(journal: PostgresJournal, postgres: Postgres) -> None:
+async def test_a_chat_turn_is_indexed_by_session(journal: PostgresJournal, postgres: Postgres) -> None:
     stream = new_stream()
     draft = turn(stream, "m1", "I can't stand coriander", turn=3, project="bbq")
     (written,) = await journal.append([draft], "t1")
@@ -80,7 +80,7 @@ async def test_chat_content_is_stored_in_chat_message(journal: PostgresJournal, 
 
     async def look(connection: Connection):
         message = await connection.execute(
-            "SELECT person, session_id, message_id, sender, role, turn, ts, content, project, transaction_id"
+            "SELECT person, session_id, message_id, sender, role, turn, ts, project, transaction_id"
             " FROM chat_message WHERE id = %s",
             [written.id],
         )
@@ -88,8 +88,7 @@ async def test_chat_content_is_stored_in_chat_message(journal: PostgresJournal, 
 
     message = await postgres.run(look)
     person = stream.removeprefix("twin/")
-    content = "I can't stand coriander"
-    assert message == (person, "s1", "m1", "ana", "person", 3, OCCURRED_AT, content, "bbq", "t1")
+    assert message == (person, "s1", "m1", "ana", "person", 3, OCCURRED_AT, "bbq", "t1")
 
 
 async def test_the_last_turns_of_a_session_come_oldest_first(journal: PostgresJournal) -> None:

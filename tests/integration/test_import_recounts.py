@@ -6,7 +6,6 @@ from typing import Any, cast
 from memory.journal.uploads import FileKey, NewFile, NewUpload
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from parley.verdicts import Verdict
 from serving.projection.recounts import RecountScheduler
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.integration.twin_fixtures import open_harness

@@ -316,9 +316,6 @@ async def test_address_gets_nothing_until_it_is_confirmed_and_then_the_result(gr
     assert await group.addresses.find_people(address.upper()) == [group.ben]
 
 
-
-
-
 async def test_project_invitation_is_sent_once_and_ends_on_joining(group: Group) -> None:
     members = MembershipStore(group.postgres)
     for expected in (["Invited: Choir"], []):
