@@ -63,13 +63,11 @@ class _Slot:
 
 
 class TwinActor:
-    """Wakes a twin on its first call, and evicts it after `idle_s` idle seconds or beyond `capacity` twins."""
+    """Wakes a twin on its first call, and evicts it after `idle_s` idle seconds or when the host is full."""
 
-    def __init__(
-        self, settings: Settings, name: str, open_factory: OpenFactory, *, idle_s: float = 900.0, capacity: int = 1000
-    ) -> None:
+    def __init__(self, settings: Settings, name: str, open_factory: OpenFactory, *, idle_s: float = 900.0) -> None:
         start_tracing(settings)
-        self._idle_s, self._capacity = idle_s, capacity
+        self._idle_s, self._capacity = idle_s, settings.ray.twins_per_host
         self._factory = AsyncLazy(partial(open_factory, settings, name))
         self._slots: OrderedDict[str, _Slot] = OrderedDict()  # least recently used first
         self._releasing: set[asyncio.Task[None]] = set()

@@ -34,7 +34,14 @@ from ingestion.events.tiers import needs_tiers, split_recent
 from ingestion.events.versions import ItemVersion, find_private_items, find_settled, reconcile_versions
 from ingestion.extraction.llm import measure_source
 from ingestion.extraction.triage import trim_context
-from ingestion.parsers.base import DEFAULT_OCR_LANGUAGES, Item, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import (
+    DEFAULT_OCR_LANGUAGES,
+    DEFAULT_SPEECH_MODEL,
+    Item,
+    ParsedDocument,
+    ParseOptions,
+    RejectedInputError,
+)
 from ingestion.parsers.registry import parse_file
 from memory.backlog.store import BacklogStore, Tier
 from memory.encoders.bpe import count_tokens
@@ -108,6 +115,7 @@ class IngestionStores:
     tries: int = MAX_ATTEMPTS
     retry_s: float = 1.0
     ocr_languages: str = DEFAULT_OCR_LANGUAGES
+    speech_model: str = DEFAULT_SPEECH_MODEL
 
     def build_parse_options(self, person: Person, now: datetime) -> ParseOptions:
         """Return the options for a file that a person uploaded at `now`."""
@@ -117,6 +125,7 @@ class IngestionStores:
             names=(person.name, *person.aliases),
             limit_bytes=self.limit_bytes,
             ocr_languages=self.ocr_languages,
+            speech_model=self.speech_model,
         )
 
 

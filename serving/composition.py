@@ -115,11 +115,11 @@ def move_originals(settings: Settings) -> None:
             folder.delete(key)
 
 
-async def open_adapters(settings: Settings, connections: int = 6) -> Adapters:
+async def open_adapters(settings: Settings, connections: int | None = None) -> Adapters:
     """Connect this process to the stores, using embedded servers where no URL is configured.
 
     Args:
-        connections: Maximum size of the Postgres pool.
+        connections: Maximum size of the Postgres pool. None uses the configured size.
 
     Raises:
         SyncError: Postgres is unavailable.
@@ -130,7 +130,7 @@ async def open_adapters(settings: Settings, connections: int = 6) -> Adapters:
     start_cache_sweeper()
     load_server_rules(settings.room.voting_rules)
     stores, clock = settings.stores, settings.clock
-    postgres = await Postgres(postgres_source(settings), connections=connections).open()
+    postgres = await Postgres(postgres_source(settings), connections=connections or stores.connections).open()
     redis = stores.redis_url or partial(embedded_falkordb.start_or_join, graph_folder(settings))
     return Adapters(
         settings=settings,

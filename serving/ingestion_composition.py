@@ -48,6 +48,7 @@ def build_ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -
         tries=adapters.settings.ingestion.tries,
         retry_s=adapters.settings.ingestion.retry_s,
         ocr_languages=adapters.settings.ingestion.ocr_languages,
+        speech_model=adapters.settings.ingestion.speech_model,
     )
 
 

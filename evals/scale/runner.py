@@ -24,7 +24,7 @@ _SERVER_PARTS = ("chat", "import", "rooms")
 PARTS = (*_SERVER_PARTS, "tokens", "locomo", "polls", "retrieval")
 _LEAP_DAY = "0 0 29 2 *"
 # The defaults, except that no scheduled maintenance falls into a measurement.
-_SETTINGS = {"NOW": "", "STORES__RECONCILE": _LEAP_DAY}
+_SETTINGS = {"NOW": "", "STORES__RECONCILE": _LEAP_DAY, "INGESTION__NIGHTLY": _LEAP_DAY}
 
 
 def run(bench: Bench, _: Progress) -> Result:

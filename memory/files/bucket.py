@@ -24,8 +24,7 @@ class _NotFound(SyncError):
 class S3Store:
     """An `ObjectStore` on S3. In a versioned bucket, old versions are deleted too."""
 
-    def __init__(self, settings: S3Settings, prefix: str = "originals/") -> None:
-        self._prefix = prefix
+    def __init__(self, settings: S3Settings) -> None:
         require_extra("s3")
         self._settings = settings
         self._breaker = CircuitBreaker(MAX_FAILURES, COOLDOWN_S, time.monotonic)
@@ -58,7 +57,7 @@ class S3Store:
         """List all keys, without the configured prefix."""
         with self._guard_request():
             objects = self._paginate("list_objects_v2", "").search("Contents || `[]`")
-            return [entry["Key"].removeprefix(self._prefix) for entry in objects]
+            return [entry["Key"].removeprefix(self._settings.prefix) for entry in objects]
 
     def _delete_versions(self, key: str) -> None:
         """Delete all but the current version. Delete markers go last, or an old version would reappear."""
@@ -79,11 +78,11 @@ class S3Store:
             return False
 
     def _paginate(self, operation: str, start: str) -> Any:
-        prefix = self._prefix + start
+        prefix = self._settings.prefix + start
         return self._client.get_paginator(operation).paginate(Bucket=self._settings.bucket, Prefix=prefix)
 
     def _locate(self, key: str) -> dict[str, Any]:
-        return {"Bucket": self._settings.bucket, "Key": self._prefix + key}
+        return {"Bucket": self._settings.bucket, "Key": self._settings.prefix + key}
 
     @cached_property
     def _client(self) -> Any:

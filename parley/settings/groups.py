@@ -30,14 +30,14 @@ class StoreSettings(SettingsGroup):
     graph_password: SecretStr = Field(SecretStr(""), description="Password of the graph database")
     redis_url: str | None = Field(None, description="Any Redis: redis://host:6379/0. Token streams, locks, limits")
     reconcile: str = Field("17 * * * *", description="Cron schedule (UTC) for checking projections against the journal")
+    connections: int = Field(6, ge=2, le=100, description="Maximum Postgres connections per process")
 
 
 class S3Settings(SettingsGroup):
     """S3-compatible storage for uploads. Without a bucket, they are stored in the state folder."""
 
-    bucket: str | None = Field(
-        None, pattern=r"^[\w.-]+$", description="Name of an existing bucket that only this server uses"
-    )
+    bucket: str | None = Field(None, pattern=r"^[\w.-]+$", description="Name of an existing bucket")
+    prefix: str = Field("originals/", pattern=r"^([^/]+/)+$", description="Key prefix, unique to this instance")
     endpoint_url: str | None = Field(None, pattern=_URL_PATTERN, description="Endpoint URL; empty: AWS")
     region: str | None = Field(None, description="The bucket's region")
     access_key: str | None = Field(None, description="Access key ID; empty: the default AWS credential chain")
@@ -108,6 +108,7 @@ class AuthSettings(SettingsGroup):
     send_resource: bool = Field(
         True, description="Send a URI audience as `resource` (RFC 8707); disable if the issuer rejects it"
     )
+    jwks_url: str | None = Field(None, pattern=_URL_PATTERN, description="JWKS URL; empty: found by OIDC discovery")
     person_claim: str = Field("sub", description="Claim that identifies the user; it must not be editable by them")
     client_id: str | None = Field(None, description="OAuth client ID of the web page")
     trust_person_scopes: bool = Field(
@@ -137,19 +138,22 @@ class RaySettings(SettingsGroup):
     )
     cpus: int = Field(2, ge=1, description="CPUs of a local Ray")
     twin_hosts: int = Field(2, ge=1, description="Twin host processes; a twin starts in the least loaded")
+    twins_per_host: int = Field(1000, ge=1, description="Loaded twins per host; the longest idle one is evicted")
     room_hosts: int = Field(1, ge=1, description="Room host processes")
 
 
 class IngestionSettings(SettingsGroup):
-    """Ingestion workers, retries and the watched folder."""
+    """Ingestion workers, retries, the watched folder and nightly jobs."""
 
     workers: int = Field(0, ge=0, le=64, description="Concurrent ingestion jobs; 0: one per CPU")
     tries: int = Field(5, ge=1, le=20, description="Attempts before a job is dead-lettered")
     retry_s: float = Field(1.0, gt=0, description="Seconds before the first retry; doubles with each retry")
     watch: Path = Field(Path("data"), description="Watched folder: files in <watch>/<uid>/ are imported for <uid>")
+    nightly: str = Field("30 3 * * *", description="Cron schedule (UTC) for memory expiry and summaries")
     llm_share: float = Field(0.5, ge=0, le=1, description="Share of a large import's older messages that the LLM reads")
     entities: bool = Field(True, description="Extract named entities from imported text")
     ocr_languages: str = Field("eng", pattern=r"^\w+(\+\w+)*$", description="Tesseract's languages for scans: eng+deu")
+    speech_model: str = Field("openai/whisper-small", description="Whisper model on Hugging Face, for voice notes")
 
 
 class GeminiSettings(SettingsGroup):
@@ -241,4 +245,6 @@ class RoomSettings(SettingsGroup):
     """Defaults for new rooms."""
 
     answer_s: float = Field(30.0, gt=0, description="Timeout of one call to a twin in seconds")
+    concurrent_twins: int = Field(32, ge=1, description="Twins that one room asks at once if they use an LLM")
+    speeches: int = Field(2, ge=0, le=10, description="Debate turns per twin and version of a proposal; 0: no debate")
     voting_rules: str = Field("", description="More voting rules, as comma-separated import paths: module:function")

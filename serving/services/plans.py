@@ -10,7 +10,7 @@ from negotiation.config import RoomRequest
 from negotiation.plans.interface import PlanRequest
 from negotiation.review import PlanReview
 from parley.errors import RequestError, RetrievalError
-from parley.rooms.config import CONCURRENT_TWINS, RoomConfig
+from parley.rooms.config import RoomConfig
 from serving.auth.access import Access
 from serving.auth.rules import if_present, in_project, in_room, shares_project
 from serving.replica import Replica
@@ -30,7 +30,7 @@ async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) ->
     """
     registry = replica.adapters.registry
     people = await registry.list_people([*(await registry.get_project(id)).members])
-    slots = asyncio.Semaphore(CONCURRENT_TWINS)
+    slots = asyncio.Semaphore(replica.settings.room.concurrent_twins)
 
     async def ask(person: Person) -> MemberBrief:
         try:

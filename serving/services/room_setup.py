@@ -119,5 +119,7 @@ async def _load_environment(room: str, request: RoomRequest, replica: Replica) -
         timezone=mode(zones),
         context=tuple(each.text for each in await replica.context.list_entries(project.id))[-_MAX_CONTEXT_NOTES:],
         answer_s=replica.settings.room.answer_s,
+        concurrent_twins=replica.settings.room.concurrent_twins,
+        speeches=replica.settings.room.speeches,
         model=replica.adapters.llm.name,
     )

@@ -26,7 +26,6 @@ from serving.workers.webhook_sender import WebhookSender
 
 log = logging.getLogger(__name__)
 
-_NIGHTLY = "30 3 * * *"  # cron, in UTC
 LOCK = "scheduler"
 _TICK_S = 1.0
 _RESTART_DELAY_S = 2.0
@@ -68,7 +67,9 @@ class Scheduler:
         handlers: dict[str, JobHandler] = dict.fromkeys(
             (READ_FILE_TASK, BACKLOG_TASK, REREAD_TASK, *PERIODIC_TASKS), self._handle
         )
-        nightly: dict[str, str] = dict.fromkeys((EXTRACT_ENTITIES_TASK, TRIM, SUMMARISE), _NIGHTLY)
+        nightly: dict[str, str] = dict.fromkeys(
+            (EXTRACT_ENTITIES_TASK, TRIM, SUMMARISE), self._adapters.settings.ingestion.nightly
+        )
         periodic = nightly | {RECONCILE: self._adapters.settings.stores.reconcile}
         runner = JobRunner(await resolve_conninfo(self._adapters.settings), handlers, self._workers, periodic)
         running = asyncio.create_task(runner.run())

@@ -40,11 +40,11 @@ class Factory:
         has_changed, self.has_changed = self.has_changed, False
         return has_changed
 
-    def host(self, **limits: Any) -> TwinActor:
+    def host(self, idle_s: float = 900.0, **ray: int) -> TwinActor:
         async def opened(*_: object) -> Any:
             return self
 
-        return TwinActor(Settings(), self.name, opened, **limits)
+        return TwinActor(Settings.model_validate({"ray": ray}), self.name, opened, idle_s=idle_s)
 
     async def wake(self, person: str) -> FakeTwin:
         await asyncio.sleep(0)
@@ -66,7 +66,7 @@ async def test_concurrent_calls_wake_a_twin_once() -> None:
 
 
 async def test_full_host_evicts_the_least_recently_used_idle_twin() -> None:
-    host, done = (factory := Factory()).host(capacity=3), asyncio.Event()
+    host, done = (factory := Factory()).host(twins_per_host=3), asyncio.Event()
     working = asyncio.create_task(host.ask("ana", Invocation.of(FakeTwin.where, after=done)))
     for person in ("ben", "cleo", "ben", "dev"):
         await host.ask(person, Invocation.of(FakeTwin.where))
