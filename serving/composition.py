@@ -80,7 +80,8 @@ class Adapters:
         return GatedModel(model, CachedModel(model, self.ledger, self.llm.settings.model.name), self.abilities.load)
 
     async def close(self) -> None:
-        """Close the connections to Redis and Postgres."""
+        """Close the connections to the LLM, Redis and Postgres."""
+        await self.llm.close()
         await self.streams.close()
         await self.postgres.close()
 

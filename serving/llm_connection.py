@@ -7,6 +7,7 @@ long before it returns, so later work sees it without any message between proces
 import asyncio
 import logging
 import math
+from contextlib import AsyncExitStack
 import time
 
 from cryptography.fernet import InvalidToken
@@ -61,6 +62,7 @@ class ActiveLlm:
         self._postgres = postgres
         self._encrypted: str | None = None
         self._model: ChatModel | None = None
+        self._clients = AsyncExitStack()  # also those of earlier connections, whose calls may still be running
         self._checked_at = -math.inf
         self._load_connection = share_calls(load_connection)
 
@@ -86,7 +88,9 @@ class ActiveLlm:
     def model(self) -> ChatModel | None:
         """The metered client, or None offline. All jobs share it, and thus one circuit breaker."""
         if self._model is None and self.name:
-            traced = TracedModel(OpenAIModel.from_settings(self.settings), self.name)
+            client = OpenAIModel.from_settings(self.settings)
+            self._clients.push_async_callback(client.close)
+            traced = TracedModel(client, self.name)
             ledger = ModelLedger(self._postgres, self.settings.clock)
             self._model = MeteredModel(traced, ledger, self.settings.model.tokens_per_day)
         return self._model
@@ -109,6 +113,10 @@ class ActiveLlm:
         await save_connection(self._postgres, self._encrypt(connection) if connection else None)
         await asyncio.sleep(_MAX_AGE_S * 1.1)  # Timers may fire slightly early.
         await self.refresh()
+
+    async def close(self) -> None:
+        """Close the HTTP connections to the LLM."""
+        await self._clients.aclose()
 
     def _encrypt(self, connection: LlmConnection) -> str:
         return build_cipher(self._environment, _PURPOSE).encrypt(connection.model_dump_json().encode()).decode()

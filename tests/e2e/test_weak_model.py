@@ -12,14 +12,13 @@ from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
 def test_a_running_server_stops_using_a_model_that_fails_every_job(tmp_path: Path) -> None:
     with ModelEndpoint(lambda _: ChatReply({"word": "marzipan"}, unchecked=True)) as endpoint:
         settings = {"OPENAI_BASE_URL": endpoint.base_url, "PARLEY_MODEL__RETRIES": "0", **NO_ENTITIES, **SINGLE_PROCESS}
-        with running_server(tmp_path, **settings) as server:
+        with running_server(tmp_path, **settings) as server, (client := ApiClient.at(server.url)).http:
             environment = server_environment(tmp_path, server.now, settings)
             command = [sys.executable, "-m", "serving", "doctor"]  # exits with 1 while the stores are still starting
             doctor = subprocess.run(command, env=environment, capture_output=True, text=True)
             assert doctor.stdout.count("this job stays offline") == 5, doctor.stderr
             endpoint.requests.clear()
 
-            client = ApiClient.at(server.url)
             files = {"ana": {"a.md": "I love sushi. I am allergic to peanuts."}, "ben": {"b.md": "I hate sushi."}}
             assert client.http.delete("/settings/llm").status_code == 409  # The environment has precedence.
             people = client.create_group("dinner", files)

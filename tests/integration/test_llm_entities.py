@@ -17,7 +17,9 @@ NAMES = [{"text": "Berlin", "type": "GPE"}, {"text": "Atlantis", "type": "GPE"}]
 async def test_llm_names_are_grounded_and_spacy_is_the_fallback(reply: Reply, backend: str) -> None:
     with ModelEndpoint([reply]) as endpoint:
         settings = Settings.model_validate({"OPENAI_BASE_URL": endpoint.base_url})
-        [result] = await make_extractor(settings, OpenAIModel.from_settings(settings)).extract(["I moved to Berlin."])
+        model = OpenAIModel.from_settings(settings)
+        [result] = await make_extractor(settings, model).extract(["I moved to Berlin."])
+        await model.close()
 
     assert result.extractor == backend
     assert [(each.type, each.text, each.start) for each in result.mentions] == [("GPE", "Berlin", 11)]
