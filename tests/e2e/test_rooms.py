@@ -1,6 +1,7 @@
 """Rooms over HTTP: verdicts follow people's files, and can be explained and audited."""
 
 from collections.abc import Iterable
+from datetime import datetime
 from typing import Any
 
 import pytest
@@ -221,7 +222,7 @@ def test_phases_come_in_order_and_ballots_stay_sealed_until_all_are_in(
     assert sorted(each["person"] for each in sealed) == people
     assert all(set(each) == {"person", "sealed", "at"} for each in sealed)
     assert sorted(each["person"] for each in received[unsealed].json["ballots"]) == people
-    moments = [event.json["at"] for event in received]
+    moments = [datetime.fromisoformat(event.json["at"]) for event in received]
     assert moments == sorted(set(moments))
 
 
