@@ -7,8 +7,8 @@ long before it returns, so later work sees it without any message between proces
 import asyncio
 import logging
 import math
-from contextlib import AsyncExitStack
 import time
+from contextlib import AsyncExitStack
 
 from cryptography.fernet import InvalidToken
 from pydantic import Field, SecretStr

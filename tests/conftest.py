@@ -1,6 +1,7 @@
 """Shared fixtures, the order of tests, and the ban on network access in unit tests."""
 
 import gc
+import os
 import socket
 from collections.abc import Iterator
 from pathlib import Path
@@ -16,17 +17,22 @@ pytest_plugins = ["tests.prerequisites", "tests.stores_fixtures", "tests.graph_f
 SHARED_SERVERS = ("server", "ray_startup", "ingestion_env")
 """Fixtures of tests/e2e/conftest.py: servers that many files share."""
 
-GROUPS = ("shared servers", "graphs", "")
-"""In the order in which workers take them (`--no-loadscope-reorder`); "": each file is a group.
+MAX_CORES = 5
+"""More would only wait for the longest group."""
 
-The servers run one after the other on one worker, because even an idle one uses a quarter of a core.
-"""
+GROUPS = ("ray and ingestion servers", "main server", "graphs", "")
+"""In the order in which workers take them (`--no-loadscope-reorder`), longest first; "": each file is a group."""
+
+
+def pytest_xdist_auto_num_workers() -> int:
+    """One more than there are cores, because a test of a server mostly waits for it."""
+    return min(len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count(), MAX_CORES) + 1
 
 
 def get_group_index(item: pytest.Item) -> int:
-    if list_shared_servers(item):
-        return 0
-    return 1 if {"graph", "neo4j_login"} & {*getattr(item, "fixturenames", ())} else 2
+    if servers := list_shared_servers(item):
+        return 1 if servers == ["server"] else 0
+    return 2 if {"graph", "neo4j_login"} & {*getattr(item, "fixturenames", ())} else 3
 
 
 def list_shared_servers(item: pytest.Item | None) -> list[str]:
