@@ -117,7 +117,7 @@ def _follow_upload(server: TemporaryServer, upload: str) -> Iterator[dict[str, A
     started, reported = time.monotonic(), 0.0
     while (seconds := time.monotonic() - started) < TIMEOUT_S:
         [file] = fetch_status(server, f"/uploads/{upload}")["files"]
-        if file["state"] == "failed":
+        if file["state"] in ("failed", "set_aside"):  # the baseline commit says `set_aside`
             raise ValueError(f"the import failed: {file['reason']}")
         yield file
         if file["state"] == "ingested":

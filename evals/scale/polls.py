@@ -18,10 +18,10 @@ def simulate(file):
 """
 _BASELINE = """
 from argparse import Namespace
-from evals.chaos.command import run
+import scenarios.studies.command as command
 
 def simulate(file):
-    assert run(Namespace(file=file, out=file.with_suffix(""), workers=1, ray=None, negmas=None)) == 0
+    assert command.run(Namespace(file=file, out=file.with_suffix(""), workers=1, ray=None, negmas=None)) == 0
 """
 _TIMER = """
 import pathlib, sys, time
@@ -43,7 +43,8 @@ def measure_polls(checkout: Checkout, seed: int) -> dict[str, float]:
         ValueError: The study failed.
     """
     script, polls = (_BASELINE, _BASELINE_POLLS) if checkout.is_baseline else (_CURRENT, _POLLS)
-    study = {"title": "Polls", "population": {"kind": "random"}, "seed": abs(seed), "baseline": {"mode": "poll"}}
+    room_key = "charter" if checkout.is_baseline else "baseline"
+    study = {"title": "Polls", "population": {"kind": "random"}, "seed": abs(seed), room_key: {"mode": "poll"}}
     with TemporaryDirectory() as folder:
         files = [Path(folder, f"{name}.yaml") for name in ("warm-up", "few", "many")]
         for file, rooms in zip(files, (_FEW_POLLS, _FEW_POLLS, _FEW_POLLS + polls), strict=True):

@@ -15,6 +15,7 @@ from evals.scale.chat import generate_questions
 from evals.scale.chat_export import FILE_NAME, OWNER, RECENT_CONSTRAINT, PlantedConstraint, generate_export
 from evals.scale.checkout import BASELINE, Checkout, install_baseline
 from evals.scale.imports import CountingEndpoint, read_planted
+from evals.scale.polls import measure_polls
 from evals.scale.report import print_comparison
 from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.registry import parse_file
@@ -81,3 +82,18 @@ def test_a_row_is_judged_against_its_target(part: str, before: Figures, now: Fig
     sizes, stream = {"messages": 200, "twins": 24, "memories": 100}, io.StringIO()
     print_comparison(sizes, "scale", ({part: now}, {BASELINE: {part: before}}), stream)
     assert cells in " ".join(stream.getvalue().replace("│", " ").split())
+
+
+def test_polls_use_the_module_and_study_format_of_the_baseline_commit(tmp_path: Path) -> None:
+    studies = tmp_path / "scenarios" / "studies"
+    studies.mkdir(parents=True)
+    (studies.parent / "__init__.py").touch()
+    (studies / "command.py").write_text(
+        "import json\n"
+        "def run(arguments):\n"
+        "    study = json.loads(arguments.file.read_text())\n"
+        "    assert study['charter'] == {'mode': 'poll'}\n"
+        "    sum(range(10_000 * study['rooms']))\n"
+        "    return 0\n"
+    )
+    assert measure_polls(Checkout(name=BASELINE, folder=tmp_path), seed=0)["polls_per_cpu_s"] > 0
