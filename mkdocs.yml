@@ -74,3 +74,4 @@ nav:
       - decisions/conversation-windows.md
       - decisions/erasure.md
       - decisions/web-page.md
+      - decisions/format-break.md
