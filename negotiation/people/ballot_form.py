@@ -5,6 +5,8 @@ from typing import Literal
 
 from pydantic import Field
 
+from negotiation.people.own_input import OwnInput
+from negotiation.people.submissions import Submissions
 from parley.ballots import SealedStance
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
@@ -121,6 +123,27 @@ class BallotForm:
         count = _MAX_DAYS if issue.not_after else _DEFAULT_DAYS
         extended = issue.extend(issue.list_days(self._asked.asked_at, self._asked.timezone, count))
         return issue.with_candidates(sorted(extended.candidates, key=lambda each: each.id))
+
+
+def list_standing_marks(person: str, submissions: Submissions, stances: Stances) -> list[Mark]:
+    """Return the marks of the person's last vote as their ballot may show them.
+
+    Sending the form unchanged must lift no constraint. So a later refusal replaces a mark, and a mark is left out if
+    a constraint against its candidate may have arisen since.
+    """
+    votes, own = submissions.list_votes(person), OwnInput(person, submissions)
+    if not votes:
+        return []
+    marks = []
+    for mark in votes[-1].marks:
+        stance = stances.get(mark.target)
+        is_obstructed = stance is not None and not stance.obstacles <= own.cleared[mark.target]
+        is_stale = own.is_outdated(mark.target) or own.has_learned_since_vote
+        if own.marks[mark.target].mark.says == "impossible":
+            marks.append(mark.replace(score=_SCORES["no"]))
+        elif not (is_obstructed and is_stale and mark.score > NO_OPINION):
+            marks.append(mark)
+    return marks
 
 
 def _mark(issue: Issue, candidate: str, score: float) -> Iterator[Mark]:

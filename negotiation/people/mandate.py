@@ -95,8 +95,7 @@ class Mandate:
 
     def _allow_absence(self, stance: SealedStance, issue: Issue, proposal: Proposal) -> SealedStance:
         """An optional person's own "no" to a time only means that they will not come."""
-        is_own = stance.veto is not None and stance.veto.reason == OWN_VOTE_REASON
-        stays_away = is_own and issue.decides_time and proposal.may_miss(self._person, issue)
+        stays_away = _has_own_veto(stance) and issue.decides_time and proposal.may_miss(self._person, issue)
         return stance.replace(veto=None) if stays_away else stance
 
     def _outlasts_vote(self, stance: SealedStance) -> bool:
@@ -119,7 +118,7 @@ class Mandate:
 
     def _apply_option_score(self, stance: SealedStance) -> SealedStance:
         own = self._own.scores.get(stance.option)
-        if own is None or self._outlasts_vote(stance):
+        if own is None or self._outlasts_vote(stance) or _has_own_veto(stance):
             return stance
         scored = _apply_score(stance, own.score, own.evidence_id)
         return _keep_constraints(stance, scored) if own.is_outdated else scored
@@ -172,6 +171,10 @@ def _make_own_stance(option: str, score: float, evidence: str, veto: Veto | None
     return SealedStance(
         option=option, score=score, confidence=1, reasons=(OWN_VOTE_REASON,), evidence=(evidence,), veto=veto
     )
+
+
+def _has_own_veto(stance: SealedStance) -> bool:
+    return stance.veto is not None and stance.veto.reason == OWN_VOTE_REASON
 
 
 def _keep_constraints(twin_stance: SealedStance, own: SealedStance) -> SealedStance:

@@ -1,6 +1,6 @@
 """Operations to change who takes part in a room, and to show each of them their ballot."""
 
-from negotiation.people.ballot_form import BallotForm, BallotSection, Stances
+from negotiation.people.ballot_form import BallotForm, BallotSection, Stances, list_standing_marks
 from negotiation.people.participation import check_can_leave
 from negotiation.state import RoomHistory
 from parley.ballots import SealedPosition
@@ -64,9 +64,10 @@ async def get_ballot(replica: Replica, access: Access, id: Uid, uid: Uid, reason
 async def fill_ballot(history: RoomHistory, person: str | None, replica: Replica) -> list[BallotSection]:
     """Return a person's ballot, or a blank one for None. `history` must come from a `RoomView`."""
     form = build_ballot_form(history, person or "")
-    votes = history.get_submissions().list_votes(person)
-    stances = await _load_stances(history, form, person, replica) if person else {}
-    return form.list_sections(votes[-1].marks if votes else (), stances)
+    if not person:
+        return form.list_sections((), {})
+    stances = await _load_stances(history, form, person, replica)
+    return form.list_sections(list_standing_marks(person, history.get_submissions(), stances), stances)
 
 
 async def _load_stances(history: RoomHistory, form: BallotForm, person: str, replica: Replica) -> Stances:

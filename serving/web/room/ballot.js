@@ -35,6 +35,7 @@ export function createBallot() {
   /** @param {string} issue @param {Api.BallotRow} row @param {string} timezone */
   const renderRow = (issue, row, timezone) => {
     const [name, key] = [randomId(), keyOf(issue, row)];
+    if (marked.get(key) === row.answer) marked.delete(key); // Once it is stored, the server says whether it still holds.
     const hint = h("small.suggested", !marked.has(key) && !row.answer && row.suggested && "From your twin");
     /** @param {ControlEvent} event */
     const onchange = ({ target }) => {

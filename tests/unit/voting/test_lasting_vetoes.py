@@ -1,5 +1,8 @@
 """What other people do in a room never lifts somebody's veto. The twins and the room are real."""
 
+from typing import Any, cast
+from serving.services.participants import fill_ballot
+from parley.rooms.submissions import Mark, CandidateAnswer
 from actors.voting.probing import MAX_USES
 from negotiation.config import parse_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
@@ -67,3 +70,29 @@ async def test_fixing_a_typo_keeps_the_vote() -> None:
     room = await group.decide(issues=build_menu("Cury", free_from=["peanut"]))
     await group.submit(room, (await group.get_paper(room)).parse_vote("vera", "Cury", {}))
     assert summarise(await edit(group, room, build_menu(free_from=["peanut"]))) == ("Curry", False)
+
+
+async def read_form(group: Group, room: str) -> dict[str, str | None]:
+    """Return what the page preselects on Vera's ballot, by label."""
+    [section] = await fill_ballot(await group.get_history(room), "vera", cast(Any, None))
+    return {row.option.label: row.answer or row.suggested for row in section.rows}
+
+
+async def test_the_ballot_preselects_no_yes_that_would_lift_a_new_veto() -> None:
+    group = await Group.create(vera=ALLERGY, omar="I love curry.")
+    room = await group.decide(issues=build_menu("Cury", free_from=["peanut"]))
+    await group.submit(room, (await group.get_paper(room)).parse_vote("vera", None, {"Cury": 5, "Pizza": 3}))
+    await edit(group, room, build_menu(free_from=["peanut"]))
+    assert await read_form(group, room) == {"Curry": "yes", "Pizza": "if_need_be"}
+    await edit(group, room, build_menu(contains=["peanut"]))
+    assert await read_form(group, room) == {"Curry": "no", "Pizza": "if_need_be"}
+
+
+async def test_a_refusal_outweighs_the_score_of_a_whole_option() -> None:
+    group = await Group.create(vera="", omar="I love curry.")
+    place = IssueRequest(name="place", options=(OptionRequest(label="Garden"),))
+    room = await group.decide(issues=(*build_menu(), place))
+    vote = (await group.get_paper(room)).parse_vote("vera", None, {"Curry · Garden": 5})
+    refusal = Mark(issue="dinner", candidate="curry", says="impossible")
+    answer = CandidateAnswer(person="vera", question="q", marks=(refusal,))
+    assert summarise(await group.submit(room, vote, answer)) == ("Pizza · Garden", False)
