@@ -37,5 +37,6 @@ def describe_refusal(what: str, found: str) -> str:
         f"{what} has an earlier format, which this version cannot read. It has not been changed.\n"
         f"Commit {commit} still opens it. To export each person's profile, chats and original files:\n"
         f"  git checkout {commit} && make serve    # in a shallow clone, run `git fetch --unshallow` first\n"
-        "  curl -OJ http://127.0.0.1:8000/people/ID/export"
+        "  curl -OJ http://127.0.0.1:8000/people/ID/export\n"
+        "This version cannot import that archive: upload the files in it, and enter hard constraints again."
     )

@@ -19,7 +19,12 @@ def test_typed_input_and_unused_parts_are_stored_once(client: ApiClient) -> None
     understanding = opened["understanding"]
     attributes = understanding["issues"][0]["candidates"][0]["attributes"]
     assert (attributes["access"], attributes["prices"][0]["amount"]) == ({"step_free": False}, "45")
-    assert understanding["rules"] == {"max_tasks_each": 1, "min_tasks_each": None, "other_options_welcome": True, "options_closed": False}
+    assert understanding["rules"] == {
+        "max_tasks_each": 1,
+        "min_tasks_each": None,
+        "other_options_welcome": True,
+        "options_closed": False,
+    }
     assert understanding["unused"] == ["It must allow dogs"]
     room = f"/rooms/{opened['room_id']}"
     assert client.http.patch(room, json={"confirmed": True}).json()["unused"] == []

@@ -1,16 +1,16 @@
 """What other people do in a room never lifts somebody's veto. The twins and the room are real."""
 
 from typing import Any, cast
-from serving.services.participants import fill_ballot
-from parley.rooms.submissions import Mark, CandidateAnswer
+
 from actors.voting.probing import MAX_USES
 from negotiation.config import parse_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from parley.attributes import OptionAttributes
 from parley.proposals import MAX_SMALL_ROOM
 from parley.questions.request import IssueRequest, OptionRequest
-from parley.rooms.submissions import IssuesReviewed, Joined
+from parley.rooms.submissions import CandidateAnswer, IssuesReviewed, Joined, Mark
 from parley.verdicts import Verdict
+from serving.services.participants import fill_ballot
 from tests.unit.privacy.group import Group
 
 ALLERGY = "I am allergic to peanuts."
