@@ -6,6 +6,7 @@ from typing import Literal, Self
 
 from pydantic import AwareDatetime, Field
 
+from parley.arguments import Argument
 from parley.attributes import ConstraintStatus
 from parley.errors import ErrorCode
 from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Basis, Ground
@@ -354,15 +355,18 @@ class Absence(Value):
     reason: str
 
 
-MoveKind = Literal["propose", "amend", "inform", "ask", "answer", "object", "offer", "accept"]
+MoveKind = Literal["propose", "amend", "argue", "inform", "ask", "answer", "object", "offer", "accept"]
 
 
 class Move(Value):
-    """One act in a debate. Only its typed fields have an effect, never its `text`.
+    """One act in a debate. Only its typed fields have an effect, never its words.
 
     Attributes:
+        id: Set by the room. A move that is restated after a recount keeps it.
         speaker: A person's ID, "@mediator", or "" if the reader may not know.
         option: The ID of the option that it is about.
+        text: What it does, worded by code.
+        argument: Why. A secret move has none, and `argue` has nothing else.
         evidence: The IDs of supporting evidence.
         candidates: The IDs of the candidates that an objection or a question is about.
         against: For an objection, an evidence ID for each option ID that it rules out.
@@ -371,13 +375,15 @@ class Move(Value):
         need: The help that `ask` requests.
         commitment: The help that `offer` promises.
         version: The version of the proposal that was being debated.
-        secret: The speaker's ballot is secret, so the move is shown without a name or not at all.
+        secret: It is shown without a name or not at all.
     """
 
+    id: str = ""
     speaker: str
     kind: MoveKind
     option: str | None = None
     text: str = Field(default="", max_length=600)
+    argument: Argument | None = None
     evidence: tuple[str, ...] = ()
     candidates: tuple[str, ...] = ()
     against: dict[str, str] = Field(default_factory=dict)

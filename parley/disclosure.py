@@ -28,6 +28,8 @@ DisclosureLevel = Literal["named", "counts", "unused"]
 """`named`: the twin may give the entry as a reason and propose from it. `counts`: it affects scores and vetoes, but is
 never named. `unused`: the twin votes as if it did not know it."""
 
+SpeakingMode = Literal["speak_for_me", "show_me_first", "only_vote"]
+"""How a twin represents its person in a project. `show_me_first` holds until they choose."""
 
 UNNAMED_REASON = "a dealbreaker"
 """The reason of a veto whose constraint may not be named."""
@@ -39,6 +41,7 @@ class DisclosureSettings(Value):
     `entries` are by journal ID, and take precedence over `categories`.
     """
 
+    mode: SpeakingMode | None = None
     open_ballot: bool = False
     categories: dict[DisclosureCategory, DisclosureLevel] = Field(default_factory=dict)
     entries: dict[str, DisclosureLevel] = Field(default_factory=dict)
@@ -51,6 +54,7 @@ class DisclosureChange(Value):
     """
 
     project: str
+    mode: SpeakingMode | None = None
     open_ballot: bool | None = None
     categories: dict[DisclosureCategory, DisclosureLevel] = Field(default_factory=dict)
     entries: dict[str, DisclosureLevel | None] = Field(default_factory=dict)
@@ -59,6 +63,7 @@ class DisclosureChange(Value):
         """Return the settings after this change."""
         kept = {id: level for id, level in settings.entries.items() if id not in self.entries}
         return DisclosureSettings(
+            mode=self.mode or settings.mode,
             open_ballot=settings.open_ballot if self.open_ballot is None else self.open_ballot,
             categories=settings.categories | self.categories,
             entries=kept | {id: level for id, level in self.entries.items() if level is not None},
@@ -95,10 +100,12 @@ class Permissions(Value):
     Attributes:
         open_ballot: Others may see the person's scores and hear their twin in the debate.
         named: The IDs of the evidence that may be named.
+        quotable: The IDs of the sources that may be quoted under the person's name, even with a secret ballot.
     """
 
     open_ballot: bool = False
     named: frozenset[str] = frozenset()
+    quotable: frozenset[str] = frozenset()
 
     def may_explain(self, evidence_id: str) -> bool:
         """Return whether a ballot may give this evidence as a reason. A secret ballot gives none."""
@@ -200,6 +207,7 @@ def anonymise_move(move: Move) -> Move:
     """Return what the other twins and the mediator learn of a secret move: its content, but not who made it."""
     claim, need, promise = move.claim, move.need, move.commitment
     return Move(
+        id=move.id,
         speaker="",
         kind=move.kind,
         option=move.option,

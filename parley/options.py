@@ -32,6 +32,7 @@ class Candidate(Value):
     """One possible answer to an issue.
 
     Attributes:
+        text: The full wording of a written proposal, whose title is the `label`.
         start: The start of its time range [start, end), if it has one.
         facts: Details beyond the label, such as "outdoors" or "from €55".
         price: The amount that counts towards a budget.
@@ -42,6 +43,7 @@ class Candidate(Value):
 
     id: str = Field(min_length=1, max_length=128)
     label: str = Field(min_length=1, max_length=300)
+    text: str = Field(default="", max_length=1200, exclude_if=lambda text: not text)
     start: AwareDatetime | None = None
     end: AwareDatetime | None = None
     facts: tuple[str, ...] = ()
@@ -74,8 +76,8 @@ class Candidate(Value):
 
     @property
     def description(self) -> str:
-        """The label and facts as one text, which preferences and constraints are matched against."""
-        return ", ".join((self.label, *self.facts))
+        """The label, wording and facts as one text, which preferences and constraints are matched against."""
+        return ", ".join(filter(None, (self.label, self.text, *self.facts)))
 
     @property
     def fingerprint(self) -> str:

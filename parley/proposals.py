@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import AwareDatetime, Field
 
+from parley.arguments import Comment, Withdrawal
 from parley.attributes import RoomRules
 from parley.context import ProjectContext
 from parley.identity import PersonId, ProjectId, ProposalId, RoomId
@@ -42,6 +43,8 @@ class Proposal(Value):
         added: The issue name and the ID of each candidate that was added to a list which the organiser gave.
         claims: The claims from the debate that count.
         commitments: The help that was offered in the debate.
+        comments: The comments and positions that stand, oldest first.
+        withdrawals: What people have taken back.
     """
 
     id: ProposalId
@@ -66,6 +69,8 @@ class Proposal(Value):
     added: tuple[tuple[str, str], ...] = ()
     claims: tuple[Claim, ...] = ()
     commitments: tuple[Commitment, ...] = ()
+    comments: tuple[Comment, ...] = ()
+    withdrawals: tuple[Withdrawal, ...] = ()
 
     @property
     def is_large(self) -> bool:

@@ -9,6 +9,7 @@ from actors.profile.bookings import list_competing
 from actors.profile.corrections import find_entry, find_repetitions
 from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.validity import is_repetition
+from parley.arguments import Source
 from parley.disclosure import DisclosureChange, DisclosureLevel, DisclosureSettings, Permissions
 from parley.errors import RequestError
 from parley.events.twin import ConsentChanged
@@ -184,6 +185,16 @@ class DisclosurePolicy:
         entries = (entry for entry in self.profile.current if entry.id in nameable)
         return [x for x in entries if self.settings.open_ballot or self._fold.projects.get(x.id) == self._project]
 
+    def list_sources(self) -> list[Source]:
+        """Return the words that the twin may repeat under the person's name, in the project and in this room."""
+        sources = [Source(id=each.id, text=each.value.describe()) for each in self.list_attributable()]
+        if self._proposal is None:
+            return sources
+        own = (each for each in self._proposal.comments if each.person == self._fold.person)
+        sources += [Source(id=each.id, text=each.text) for each in own]
+        withdrawn = {id for each in self._proposal.withdrawals for id in each.sources}
+        return [each for each in sources if each.id not in withdrawn]
+
     def resolve_permissions(self, evidence: Iterable[str]) -> Permissions:
         """Return what may be disclosed of a ballot that rests on this evidence.
 
@@ -197,6 +208,7 @@ class DisclosurePolicy:
         return Permissions(
             open_ballot=self.settings.open_ballot and not is_revealing,
             named=frozenset(id for id, level in levels.items() if level == "named"),
+            quotable=frozenset(each.id for each in self.list_sources() if each.id in levels),
         )
 
     def build_overview(self) -> DisclosureOverview:

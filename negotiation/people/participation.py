@@ -3,10 +3,11 @@
 from collections.abc import Iterable, Sequence
 
 from negotiation.people.revisions import IssueDiff
+from parley.arguments import Comment, Withdrawal
 from parley.errors import RequestError
 from parley.events.room import RoomOpened, Submitted
 from parley.journal import Episode, select
-from parley.proposals import MAX_SMALL_ROOM
+from parley.proposals import MAX_SMALL_ROOM, Proposal
 from parley.questions import Issue
 from parley.rooms.config import MAX_PARTICIPANTS, RoomConfig
 from parley.rooms.submissions import (
@@ -33,7 +34,19 @@ def apply_submissions(config: RoomConfig, submissions: Iterable[Submission]) -> 
         elif isinstance(submission, _ConfigChange):
             config = _apply_change(_apply_joins(config, joins), submission)
             joins = []
+        elif isinstance(submission, Comment | Withdrawal):
+            config = config.replace(proposal=_apply_remark(config.proposal, submission))
     return _apply_joins(config, joins)
+
+
+def _apply_remark(proposal: Proposal, remark: Comment | Withdrawal) -> Proposal:
+    comments = list(proposal.comments)
+    if isinstance(remark, Withdrawal):
+        kept = [each for each in comments if each.id != remark.remark]
+        return proposal.replace(comments=kept, withdrawals=(*proposal.withdrawals, remark))
+    if remark.is_position:
+        comments = [each for each in comments if not (each.is_position and each.person == remark.person)]
+    return proposal.replace(comments=(*comments, remark))
 
 
 def _apply_joins(config: RoomConfig, joins: Sequence[Joined]) -> RoomConfig:

@@ -5,6 +5,7 @@ from typing import Annotated, ClassVar, Literal
 
 from pydantic import AwareDatetime, Field
 
+from parley.arguments import Comment, Withdrawal
 from parley.options import NO_OPINION, Candidate
 from parley.questions import Issue
 from parley.records import Value
@@ -231,6 +232,8 @@ class RoomCancelled(_AboutRoom):
 type Submission = Annotated[
     Vote
     | Annotated[CandidateAnswer | ApprovalAnswer | ConfirmationAnswer | CardSkipped, Field(discriminator="about")]
+    | Comment
+    | Withdrawal
     | ProfileChanged
     | Joined
     | Left
@@ -251,4 +254,4 @@ type Submission = Annotated[
 
 def is_signed(submission: Submission) -> bool:
     """Return whether a submission's person is shown even if their ballot is secret."""
-    return isinstance(submission, Joined | Left | Removed | AttendanceChanged)
+    return isinstance(submission, Comment | Joined | Left | Removed | AttendanceChanged)

@@ -1,0 +1,37 @@
+"""A room's moves and comments as one conversation."""
+
+from typing import Literal
+
+from parley.ballots import MoveKind
+from parley.public.base import Public
+
+
+class Remark(Public):
+    """One move or comment, as far as the reader may see it.
+
+    Attributes:
+        id: Stays the same when the room counts again.
+        author: The ID of the person who speaks or is spoken for. Empty for the mediator and for an anonymous move.
+        voice: Who chose the words.
+        label: The speaker in words, such as "Ana", "Ana's twin", "A twin" or "Mediator".
+        headline: What the move does, worded by code. Only this can commit somebody.
+        text: A person's comment, or an LLM's argument.
+        quotes: The person's own words on which a twin's argument rests.
+        option: The ID of the option that it is about or puts forward.
+        candidates: The IDs of the candidates that it is about or puts forward.
+        replies_to: The IDs of the earlier remarks that it answers or builds on.
+        is_withdrawn: Its author has taken it back, so it has no content.
+    """
+
+    id: str
+    author: str
+    voice: Literal["person", "twin", "mediator"]
+    label: str
+    kind: MoveKind | Literal["comment", "position"]
+    headline: str = ""
+    text: str = ""
+    quotes: tuple[str, ...] = ()
+    option: str | None = None
+    candidates: tuple[str, ...] = ()
+    replies_to: tuple[str, ...] = ()
+    is_withdrawn: bool = False
