@@ -22,7 +22,7 @@ def opt_in(client: Client, person: str, project: str) -> None:
         project: The ID of a project of which they are a member.
     """
     overview = client.change_disclosure(
-        person, project, open_ballot=True, categories=dict.fromkeys(_NAMEABLE_IN_BULK, "named")
+        person, project, mode="speak_for_me", categories=dict.fromkeys(_NAMEABLE_IN_BULK, "named")
     )
     public = {entry.id for entry in client.get_profile(person).entries if not entry.private}
     unnamed = (

@@ -10,7 +10,7 @@ from actors.profile.corrections import find_entry, find_repetitions
 from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.validity import is_repetition
 from parley.arguments import Source
-from parley.disclosure import DisclosureChange, DisclosureLevel, DisclosureSettings, Permissions
+from parley.disclosure import DisclosureChange, DisclosureLevel, DisclosureSettings, Permissions, SpeakingMode
 from parley.errors import RequestError
 from parley.events.twin import ConsentChanged
 from parley.identity import twin_address
@@ -79,6 +79,7 @@ class DisclosurePolicy:
         self.is_guest = is_guest
         self.booking_version = fold.state.booking_version
         self.settings = settings or fold.state.disclosure.get(project, DisclosureSettings())
+        self.mode: SpeakingMode = self.settings.mode or "show_me_first"
         self._whole = drop_credential_entries(fold.profile)
         self._entries = {entry.id: entry for entry in self._whole.entries}
         self._chosen_by_key = {self._entries[id].value.key: id for id in self.settings.entries if id in self._entries}
@@ -147,6 +148,10 @@ class DisclosurePolicy:
         return any(is_repetition(entry, other) for other in self._switched_off)
 
     @property
+    def _has_open_ballot(self) -> bool:
+        return self.mode == "speak_for_me" or self.settings.open_ballot
+
+    @property
     def uses_passages(self) -> bool:
         """Whether passages of the person's files may influence scores."""
         return self._get_category_level("notes") != "unused"
@@ -157,7 +162,8 @@ class DisclosurePolicy:
             return "unused"
         if entry := self._entries.get(evidence_id):
             level = self._find_ceiling(entry)
-            return "counts" if level == "named" and not self._find_choice(entry) and is_sensitive(entry) else level
+            is_withheld = self.mode == "only_vote" or (not self._find_choice(entry) and is_sensitive(entry))
+            return "counts" if level == "named" and is_withheld else level
         if evidence_id in self._calendar:
             return self._get_category_level("time")
         if evidence_id in self._fold.statements:  # it quotes a credential
@@ -183,17 +189,25 @@ class DisclosurePolicy:
         """
         nameable = self.list_nameable()
         entries = (entry for entry in self.profile.current if entry.id in nameable)
-        return [x for x in entries if self.settings.open_ballot or self._fold.projects.get(x.id) == self._project]
+        return [x for x in entries if self._has_open_ballot or self._fold.projects.get(x.id) == self._project]
 
     def list_sources(self) -> list[Source]:
         """Return the words that the twin may repeat under the person's name, in the project and in this room."""
-        sources = [Source(id=each.id, text=each.value.describe()) for each in self.list_attributable()]
+        if self.mode == "only_vote":
+            return []
+        sources = [Source(id=each.id, text=self._find_words(each)) for each in self.list_attributable()]
         if self._proposal is None:
             return sources
         own = (each for each in self._proposal.comments if each.person == self._fold.person)
         sources += [Source(id=each.id, text=each.text) for each in own]
         withdrawn = {id for each in self._proposal.withdrawals for id in each.sources}
         return [each for each in sources if each.id not in withdrawn]
+
+    def _find_words(self, entry: ProfileEntry) -> str:
+        beside = (each for each in self._whole.entries if each.quote in entry.quote or entry.quote in each.quote)
+        if entry.private or any(self.find_level(each.id) != "named" for each in beside):
+            return entry.value.describe(self._whole.timezone)
+        return entry.quote
 
     def resolve_permissions(self, evidence: Iterable[str]) -> Permissions:
         """Return what may be disclosed of a ballot that rests on this evidence.
@@ -206,7 +220,7 @@ class DisclosurePolicy:
             for id, level in levels.items()
         )
         return Permissions(
-            open_ballot=self.settings.open_ballot and not is_revealing,
+            open_ballot=self._has_open_ballot and not is_revealing,
             named=frozenset(id for id, level in levels.items() if level == "named"),
             quotable=frozenset(each.id for each in self.list_sources() if each.id in levels),
         )
@@ -242,7 +256,8 @@ class DisclosurePolicy:
         is_limit = entry.value.is_hard or entry.value.is_soft_limit
         if level == "unused" or (entry.private and not (self._trusted or is_limit)):
             return "unused"
-        return level or ("named" if self._fold.projects.get(entry.id) == self._project else "counts")
+        is_covered = self.mode == "speak_for_me" or self._fold.projects.get(entry.id) == self._project
+        return level or ("named" if is_covered else "counts")
 
     def _find_choice(self, entry: ProfileEntry) -> DisclosureLevel | None:
         """A restriction carries over to later entries about the same thing. Permission only carries to repetitions."""
@@ -297,7 +312,7 @@ def build_consent_drafts(fold: ProfileFold, change: DisclosureChange, key: str, 
             advice = "Choose `counts` or `unused` for the category, and set single `entries` to `named`."
             raise RequestError(f"The category {category!r} cannot be named in bulk.", 422, advice)
     profile = fold.profile
-    changes = [DisclosureChange(project=change.project, open_ballot=change.open_ballot, categories=change.categories)]
+    changes = [change.replace(entries={})]
     for id, level in change.entries.items():
         entry = None if id in profile.decisions else find_entry(profile, id)
         same = find_repetitions(profile, entry) if entry and level != "named" else [id]

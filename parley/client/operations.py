@@ -743,6 +743,7 @@ class Operations:
         uid: str,
         id: str,
         *,
+        mode: Literal["speak_for_me", "show_me_first", "only_vote"] | None = NOT_GIVEN,
         open_ballot: bool | None = NOT_GIVEN,
         categories: Mapping[str, Literal["named", "counts", "unused"]] = NOT_GIVEN,
         entries: Mapping[str, Literal["named", "counts", "unused"] | None] = NOT_GIVEN,

@@ -92,7 +92,7 @@ class ProfileTwin:
         fold.read(self._journal.values())
         public = (entry.id for entry in fold.profile.entries if not entry.private)
         settings = settings or DisclosureSettings(
-            open_ballot=True, categories={"time": "named"}, entries=dict.fromkeys(public, "named")
+            mode="speak_for_me", categories={"time": "named"}, entries=dict.fromkeys(public, "named")
         )
         self._disclosure = DisclosurePolicy(fold, "", settings=settings)
         matcher = matcher or build_matcher(model, _load_embedder())

@@ -8,7 +8,7 @@ from pydantic import ConfigDict, Field
 from actors.profile.disclosure import DisclosureOverview
 from negotiation.people.ballot_form import BallotSection
 from parley.attributes import ConstraintStatus
-from parley.disclosure import DisclosureLevel
+from parley.disclosure import DisclosureLevel, SpeakingMode
 from parley.estimates import Basis
 from parley.identity import PersonId, ProjectId, RoomId
 from parley.profile.base import DisclosureCategory
@@ -22,6 +22,7 @@ class DisclosureIn(Schema):
     model_config = ConfigDict(
         json_schema_extra={"examples": [{"open_ballot": True, "categories": {"food": "named", "tastes": "named"}}]}
     )
+    mode: SpeakingMode | None = Field(None, description="How your twin represents you.")
     open_ballot: bool | None = Field(None, description="Others in a room see your scores, and your twin debates.")
     categories: dict[DisclosureCategory, DisclosureLevel] = Field(
         {}, description="`named` never covers opinions about people or sensitive entries."

@@ -58,7 +58,12 @@ async def change_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid,
     information in earlier rooms.
     """
     await replica.adapters.registry.get_person(uid)
-    if body.open_ballot or body.trusted or "named" in (*body.categories.values(), *body.entries.values()):
+    if (
+        body.mode == "speak_for_me"
+        or body.open_ballot
+        or body.trusted
+        or "named" in (*body.categories.values(), *body.entries.values())
+    ):
         await require_member_or_guest(replica, uid, id)  # Somebody who has left may only restrict.
     if body.model_fields_set != {"trusted"}:
         change = DisclosureChange(project=id, **body.model_dump(exclude={"trusted"}))

@@ -32,7 +32,7 @@ def test_debate_can_be_read_as_of_any_time_within_disclosure_and_erasure(client:
 
     proposer = cause["speaker"]
     client.http.patch(
-        f"/people/{proposer}/projects/versions/disclosure", json={"open_ballot": False}
+        f"/people/{proposer}/projects/versions/disclosure", json={"mode": "show_me_first"}
     ).raise_for_status()
     assert proposer not in str([read_status("unsealed"), read_status()])
 

@@ -50,7 +50,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     page.get_by_role("heading", name="reasons").click()
     expect(tab.item("Pizza with peanuts")).to_contain_text("I love pizza")
     tab.check_layout("secret-room")
-    client.http.patch(f"/people/tess/projects/{project}/disclosure", json={"open_ballot": False}).raise_for_status()
+    client.http.patch(f"/people/tess/projects/{project}/disclosure", json={"mode": "show_me_first"}).raise_for_status()
     expect(secret).to_have_count(3)
 
     tab.follow("My twin")

@@ -179,7 +179,7 @@ async def test_a_brief_has_only_named_entries_on_the_topic(group: Group) -> None
     model = ScriptedModel({"entries": [1, 9]})
     brief = await write_brief(await ben._load_policy(PROJECT), "A concert", similarity, model)
     assert [each.description for each in brief.wants] == ["Loves jazz"]
-    await group.allow("ben", open_ballot=False)
+    await group.allow("ben", mode="show_me_first")
     assert (await ben.brief(PROJECT, "A concert")).wants == ()
 
 
@@ -196,7 +196,7 @@ async def test_one_secret_dislike_is_shown_only_if_nothing_else_explains_the_fai
 
 async def test_a_closure_that_a_secret_voter_knows_reaches_the_planner(group: Group) -> None:
     await add_entry(group, "ana", Knowledge(subject="Lido", text="has asbestos", available=False))
-    await group.allow("ana", open_ballot=False)
+    await group.allow("ana", mode="show_me_first")
     review = await submit(group, "Hiking, Lido, €20 each")
     assert [(x.label, x.kind, x.reason) for x in review.blocked] == [("Lido", "unavailable", "")]
 

@@ -50,7 +50,7 @@ async def test_a_reason_disappears_when_its_ballot_becomes_secret() -> None:
     await group.allow_everything("ana")
     room = await group.decide("Pizza", "Sushi")
     assert (await read_summary(group, room, "ben")).why[1] == "Ana likes pizza."
-    await group.allow("ana", open_ballot=False)
+    await group.allow("ana", mode="show_me_first")
     assert (await read_summary(group, room, "ben")).why == (
         "It came first when the two best rated options were compared.",
     )

@@ -70,7 +70,7 @@ async def test_the_opener_can_only_narrow_what_a_person_allows(terms: dict, scor
 
 async def test_an_open_ballot_stays_secret_where_it_would_show_an_opinion_of_somebody() -> None:
     group = await Group.create(ana="I can't stand Ben.\n\nI love sushi.\n", ben="")
-    await group.allow("ana", open_ballot=True, categories={"tastes": "named"})
+    await group.allow("ana", mode="speak_for_me", categories={"tastes": "named"})
     guests = await group.decide("Ben", "Theo", question="Who should we invite?")
     assert not find_scores(await group.read(guests, "ben"), "ana")
     assert find_scores(await group.read(await group.decide(*DINNERS), "ben"), "ana")
@@ -104,7 +104,7 @@ async def test_withdrawal_applies_to_earlier_rounds_and_events(how: str) -> None
     if how in ("private", "not_me"):
         await group.twins["ana"].correct(entry, how, "t")
     else:
-        await group.allow("ana", **({"open_ballot": False} if how == "secret" else {"entries": {entry: how}}))
+        await group.allow("ana", **({"mode": "show_me_first"} if how == "secret" else {"entries": {entry: how}}))
     text = await group.read_everything(room, "ben")
     assert "wasabi" not in text and entry not in text
     assert bool(find_scores(await group.read(room, "ben"), "ana")) == (how == "counts")

@@ -89,7 +89,7 @@ def make_context(*known: ProfileEntry | Busy) -> DisclosurePolicy:
     fold.read(events)
     entries = (str(each.id) for each in events)
     settings = DisclosureSettings(
-        open_ballot=True, categories={"time": "named"}, entries=dict.fromkeys(entries, "named")
+        mode="speak_for_me", categories={"time": "named"}, entries=dict.fromkeys(entries, "named")
     )
     return DisclosurePolicy(fold, "trip", settings=settings)
 
@@ -99,7 +99,7 @@ async def opt_in(twin: Twin, project: str) -> None:
     public = [entry.id for entry in (await twin.profile()).current if not entry.private]
     change = DisclosureChange(
         project=project,
-        open_ballot=True,
+        mode="speak_for_me",
         categories={"food": "named", "time": "named", "tastes": "named"},
         entries=dict.fromkeys(public, "named"),
     )
