@@ -16,6 +16,7 @@ from negotiation.people.consent import ConsentLog
 from negotiation.people.participation import apply_submissions
 from negotiation.people.submissions import Submissions
 from negotiation.vetoes import overrule_ballot
+from parley.arguments import Comment
 from parley.ballots import (
     Absence,
     Move,
@@ -190,6 +191,7 @@ class RoomHistory:
         status: Where the room is in its lifecycle.
         open_since: When it last became open. None while it is a draft.
         concessions: In how many earlier rooms each participant gave way. Never publish it.
+        said_at: The stream version at which each move and comment was first made, by its ID.
     """
 
     def __init__(self, episodes: Iterable[Episode] = ()) -> None:
@@ -201,6 +203,7 @@ class RoomHistory:
         self.open_since: datetime | None = None
         self.consents = ConsentLog()
         self.concessions: dict[str, int] = {}
+        self.said_at: dict[str, int] = {}
         self._included: dict[int, Submissions] = {}  # both caches are by the number of submissions
         self._configs: dict[int, RoomConfig] = {}
         self._proposals: dict[int, Proposal] = {}  # by the number of a complete round
@@ -485,7 +488,8 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
         case GroupsFormed(grouping=grouping):
             record.grouping = grouping
         case MoveMade(move=move):
-            record.moves += (move,)
+            record.moves += (move if move.id else move.replace(id=str(episode.id)),)  # older moves have no ID
+            history.said_at.setdefault(record.moves[-1].id, episode.version)
         case TurnTaken():
             record.turns += (event,)
         case DebateEnded():
@@ -501,8 +505,10 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             record.questions |= {each.id: each for each in verdict.questions}
         case ActionRecorded():
             pass
-        case Submitted():
+        case Submitted(submission=submission):
             history.submissions.append(episode.narrow(Submitted))
+            if isinstance(submission, Comment):
+                history.said_at[submission.id] = episode.version
         case RoundStarted():
             history.rounds.append(_begin_round(history, event, episode.version))
         case _:

@@ -10,6 +10,7 @@ from statistics import fmean
 
 import parley.events.room as events
 from negotiation.context.guests import hide_citations
+from negotiation.conversation import Conversation
 from negotiation.goals import describe_assumption
 from negotiation.groups.opinion_map import OpinionMap, build_opinion_map
 from negotiation.outcomes.changes import describe_recount
@@ -49,6 +50,7 @@ from parley.public.ballots import (
     PublicIssueStance,
     PublicStance,
 )
+from parley.public.conversation import Remark
 from parley.public.grid import VoteGrid
 from parley.public.moves import PublicClaim, PublicCommitment, PublicFact, PublicMove, PublicNeed, PublicVersion
 from parley.public.rooms import PublicConfig
@@ -221,6 +223,15 @@ class RoundView:
         """Return the visible part of the debate."""
         return list(filter(None, map(self.publish_move, self.record.moves)))
 
+    def list_remarks(self) -> list[Remark]:
+        """Return the visible part of the debate together with people's comments, oldest first."""
+        return self.conversation.list_remarks(self.list_moves())
+
+    @cached_property
+    def conversation(self) -> Conversation:
+        """Words moves and comments as remarks for this reader."""
+        return Conversation(self._history, self.visibility)
+
     def publish_version(self, version: ProposalVersion) -> PublicVersion:
         """Return a version with the visible part of the moves that caused it."""
         changes = tuple(filter(None, map(self.publish_move, version.changes)))
@@ -233,10 +244,12 @@ class RoundView:
             return None
         is_signed = move.speaker == MEDIATOR or self.visibility.shows_speaker(move)
         return PublicMove(
+            id=move.id,
             speaker=move.speaker if is_signed else "",
             kind=move.kind,
             option=move.option,
             text=self._word_move(move),
+            argument=move.argument if is_signed and self.visibility.shows_own_words else None,
             evidence=self.visibility.keep_named(move.evidence) if is_signed else (),
             candidates=move.candidates,
             against={option: self.visibility.mask(id) for option, id in move.against.items()},

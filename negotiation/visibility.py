@@ -107,7 +107,7 @@ class Visibility:
             return False  # each offer answers the other's
         if self.shows_speaker(move) or move.claim or move.commitment:
             return True
-        return bool(move.choices) and (move.secret or move in self.record.changes)
+        return bool(move.choices) and (move.secret or move.key in {each.key for each in self.record.changes})
 
     def shows_speaker(self, move: Move) -> bool:
         """Return whether the reader may follow the speaker of a move. The mediator answers all other speakers."""

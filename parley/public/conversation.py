@@ -6,6 +6,13 @@ from parley.ballots import MoveKind
 from parley.public.base import Public
 
 
+class Wording(Public):
+    """A written proposal: its title and its paragraph."""
+
+    label: str
+    text: str
+
+
 class Remark(Public):
     """One move or comment, as far as the reader may see it.
 
@@ -17,9 +24,12 @@ class Remark(Public):
         headline: What the move does, worded by code. Only this can commit somebody.
         text: A person's comment, or an LLM's argument.
         quotes: The person's own words on which a twin's argument rests.
+        proposals: The written proposals that it puts forward.
         option: The ID of the option that it is about or puts forward.
         candidates: The IDs of the candidates that it is about or puts forward.
         replies_to: The IDs of the earlier remarks that it answers or builds on.
+        version: The number of the ballot that a move follows, from 1. None for a comment.
+        is_yours: The reader or their twin said it, so they may withdraw or correct it.
         is_withdrawn: Its author has taken it back, so it has no content.
     """
 
@@ -31,7 +41,15 @@ class Remark(Public):
     headline: str = ""
     text: str = ""
     quotes: tuple[str, ...] = ()
+    proposals: tuple[Wording, ...] = ()
     option: str | None = None
     candidates: tuple[str, ...] = ()
     replies_to: tuple[str, ...] = ()
+    version: int | None = None
+    is_yours: bool = False
     is_withdrawn: bool = False
+
+    @property
+    def is_anonymous(self) -> bool:
+        """Whether a twin said it without its person's name."""
+        return self.voice == "twin" and not self.author

@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from parley.arguments import Argument
 from parley.ballots import MoveKind
 from parley.options import Choice
 from parley.profile.conditions import HelpKind
@@ -67,10 +68,12 @@ class PublicMove(Public):
         secret: The speaker's ballot is secret.
     """
 
+    id: str = ""
     speaker: str
     kind: MoveKind
     option: str | None = None
     text: str
+    argument: Argument | None = None
     evidence: tuple[str, ...] = ()
     candidates: tuple[str, ...] = ()
     against: dict[str, str] = Field(default_factory=dict)

@@ -17,6 +17,7 @@ from parley.identity import PersonId, ProjectId, RoomId, Title
 from parley.options import Goal, Option
 from parley.outcomes import Outcome, Question, Turnout
 from parley.public.ballots import OptionTotal, PublicAbsence, PublicBallot
+from parley.public.conversation import Remark
 from parley.public.grid import VoteGrid
 from parley.public.moves import PublicMove, PublicVersion
 from parley.public.rooms import PublicConfig
@@ -181,6 +182,7 @@ class RoomState(Schema):
     absences: list[PublicAbsence]
     versions: list[PublicVersion] = Field(default=[], description="How the debate changed the proposal, oldest first")
     debate: list[PublicMove]
+    conversation: list[Remark] = Field(default=[], description="The moves and people's comments, oldest first.")
     verdict: PublicVerdict | None
     winner: str | None = Field(description="The winning option's label, or null if there is none.")
     labels: dict[str, str] = Field(description="Labels by option ID.")

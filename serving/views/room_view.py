@@ -33,6 +33,7 @@ from parley.events.room import (
 from parley.identity import is_pseudonym, parse_owner
 from parley.journal import Episode, select
 from parley.proposals import format_option
+from parley.public.conversation import Remark
 from parley.public.frames import RoomFrame
 from parley.questions import Issue
 from parley.rooms.config import RoomConfig
@@ -181,6 +182,7 @@ class RoomView:
             opinion_map=shown.publish_groups(),
             absences=shown.list_absences(),
             debate=shown.list_moves(),
+            conversation=self.list_remarks(),
             versions=list(map(shown.publish_version, record.versions)),
             verdict=verdict,
             winner=summaries[-1].winner if verdict else None,
@@ -195,6 +197,14 @@ class RoomView:
             fallbacks=list((verdict or config).fallbacks),
             rejected=dict((verdict or config).rejected),
         )
+
+    def list_remarks(self) -> list[Remark]:
+        """Return the conversation. While a recount runs, its moves join those of the last count."""
+        shown = self.get_latest_round()
+        moves = {move.id: move for move in shown.list_moves()}
+        if self.history.current.verdict is None:
+            moves |= {move.id: move for move in self.get_round(self.history.current).list_moves()}
+        return shown.conversation.list_remarks(list(moves.values()))
 
     def _list_issues(self, record: RoundRecord) -> list[Issue]:
         """List what a round voted on or, if its count is withheld, what is on everybody's ballot."""
