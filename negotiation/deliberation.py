@@ -28,7 +28,7 @@ from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected
 from parley.disclosure import anonymise_move
 from parley.errors import VoteError
 from parley.events.room import DebateEnded, MoveMade, ProposalAmended, TurnTaken
-from parley.moves import describe_move
+from parley.moves import label_move
 from parley.options import make_option
 from parley.ports import Participant
 from parley.proposals import Proposal, format_option
@@ -315,4 +315,4 @@ class Bargaining(Deliberation):
             raise MoveRejected("move_invalid")
         is_secret = any(each.secret for each in self.standing.ballots.values())
         bare = Move(speaker=speaker, kind=move.kind, option=move.option, secret=is_secret)
-        return bare.replace(text=describe_move(bare, self.proposal, view.options))
+        return label_move(bare, self.proposal, view.options)

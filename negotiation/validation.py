@@ -56,6 +56,7 @@ def admit_position(
         fallback=position.fallback,
         rejected=position.rejected,
         has_news=position.has_news,
+        has_argument=position.has_argument,
         booking_version=position.booking_version,
         vetoed_since=position.vetoed_since,
         limits_digest=position.limits_digest,

@@ -11,6 +11,8 @@ from parley.records import Value
 MAX_ARGUMENT_LENGTH = 900
 MAX_COMMENT_LENGTH = 4000
 
+Side = Literal["for", "against"]
+
 
 class Source(Value):
     """Words of one person that their twin may repeat under their name.
@@ -36,6 +38,11 @@ class Argument(Value):
     text: str = Field(default="", max_length=MAX_ARGUMENT_LENGTH)
     citations: tuple[Source, ...] = ()
     replies_to: tuple[str, ...] = ()
+
+    @property
+    def source_ids(self) -> tuple[str, ...]:
+        """The IDs of the citations."""
+        return tuple(each.id for each in self.citations)
 
 
 class Comment(Value):

@@ -6,7 +6,7 @@ from typing import Literal, Self
 
 from pydantic import AwareDatetime, Field
 
-from parley.arguments import Argument
+from parley.arguments import Argument, Side
 from parley.attributes import ConstraintStatus
 from parley.errors import ErrorCode
 from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Basis, Ground
@@ -284,6 +284,7 @@ class SealedPosition(Value):
         importing: The person's files are still being imported.
         rejected: The number of discarded LLM judgements, by reason.
         has_news: The twin knows something about a candidate, so there is a debate even if all agree.
+        has_argument: It has sources that bear on the question. That says nothing about a secret ballot.
         booking_version: The stream version of the last booking that the twin knew, or 0.
         vetoed_since: When the newest evidence of its vetoes was recorded. The audit sets it.
         scored_by: Set by the room: the `person` has given input, or the scores of `nobody` count.
@@ -303,6 +304,7 @@ class SealedPosition(Value):
     fallback: Fallback | None = None
     rejected: dict[str, int] = Field(default_factory=dict)
     has_news: bool = False
+    has_argument: bool = False
     booking_version: int | None = None
     vetoed_since: AwareDatetime | None = None
     scored_by: Literal["twin", "person", "nobody"] = "twin"
@@ -366,9 +368,10 @@ class Move(Value):
         speaker: A person's ID, "@mediator", or "" if the reader may not know.
         option: The ID of the option that it is about.
         text: What it does, worded by code.
-        argument: Why. A secret move has none, and `argue` has nothing else.
+        argument: Why. A secret move has none.
+        side: Whether `argue` is for or against its `candidates`, if either. It is not a vote.
         evidence: The IDs of supporting evidence.
-        candidates: The IDs of the candidates that an objection or a question is about.
+        candidates: The IDs of the candidates that an argument, an objection or a question is about.
         against: For an objection, an evidence ID for each option ID that it rules out.
         choices: What `propose`, `amend` or the `offer` of a trade puts forward. Candidates may be new.
         claim: The content of `inform` and `answer`.
@@ -384,6 +387,7 @@ class Move(Value):
     option: str | None = None
     text: str = Field(default="", max_length=600)
     argument: Argument | None = None
+    side: Side | None = None
     evidence: tuple[str, ...] = ()
     candidates: tuple[str, ...] = ()
     against: dict[str, str] = Field(default_factory=dict)
@@ -409,7 +413,12 @@ class Move(Value):
         """What makes two moves the same, whatever their words."""
         if self.term:
             return self.term.key, self.commitment and self.commitment.need
-        return (self.package,) if self.choices else (self.speaker, self.kind, self.candidates or self.option)
+        if self.choices:
+            return (self.package,)
+        act = (self.speaker, self.kind, self.candidates or self.option)
+        if self.argument is None or self.kind in ("object", "accept"):
+            return act
+        return (*act, *sorted(self.argument.source_ids), *sorted(self.argument.replies_to))
 
 
 class ProposalVersion(Value):

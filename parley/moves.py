@@ -1,12 +1,13 @@
 """What claims mean for candidates, and the standard wording of moves. Twins and rooms use the same rules."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import timedelta
 from textwrap import shorten
 from zoneinfo import ZoneInfo
 
 from parley.attributes import Price
 from parley.ballots import Move
+from parley.identity import derive_id
 from parley.options import Candidate, Option, make_option
 from parley.profile.conditions import HelpKind
 from parley.profile.facts import Knowledge
@@ -84,6 +85,20 @@ def redact_promise(text: str) -> str:
     return text if text in HELP_PHRASES.values() else HELP_PHRASES["other"]
 
 
+def label_move(move: Move, proposal: Proposal, options: Iterable[Option]) -> Move:
+    """Give a checked move its headline and its ID. The ID of an anonymous proposal does not depend on its speaker."""
+    signature = "" if move.secret else move.speaker
+    id = derive_id("move", proposal.room, signature, repr(move.key))
+    return move.replace(id=str(id), text=describe_move(move, proposal, options))
+
+
+def order_moves(moves: Sequence[Move]) -> list[Move]:
+    """Put each version's anonymous moves first, by ID, so that none is next to its speaker's signed moves."""
+    anonymous = sorted((move for move in moves if move.secret), key=lambda move: (bool(move.commitment), move.id))
+    signed = [move for move in moves if not move.secret]
+    return sorted([*anonymous, *signed], key=lambda move: move.version)
+
+
 def describe_move(
     move: Move, proposal: Proposal, options: Iterable[Option], reason: str = "", *, is_named: bool = True
 ) -> str:
@@ -109,6 +124,7 @@ def describe_move(
 _TEMPLATES = {
     "propose": "I propose {}.",
     "amend": "I propose {} instead.",
+    "argue": "About {}:",
     "ask": "Does anybody know more about {}?",
     "object": "I object to {}.",
     "offer": "I offer a deal: {}.",

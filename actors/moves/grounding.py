@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from functools import partial
 
 from actors.moves.interface import MoveRequest
+from parley.arguments import Argument
 from parley.ballots import Move
 from parley.debate import MoveRejected, Speech
 from parley.moves import HELP_PHRASES, names_candidate, redact_fact
@@ -25,10 +26,19 @@ def ground_speech(speech: Speech, request: MoveRequest) -> Speech:
     moves, rejected = list[Move](), Counter(speech.rejected)
     for move in speech.moves:
         try:
-            moves.append(_ground_term(move, request) if move.term else _check_words(move, request))
+            grounded = _ground_term(move, request) if move.term else _check_words(move, request)
+            moves.append(_add_argument(grounded, move.argument, request))
         except MoveRejected as error:
             rejected[error.reason] += 1
     return Speech(moves=tuple(moves), cost=speech.cost, fallback=speech.fallback, rejected=dict(rejected))
+
+
+def _add_argument(move: Move, argument: Argument | None, request: MoveRequest) -> Move:
+    if argument is None:
+        return move
+    if not argument.citations or not set(request.sources).issuperset(argument.citations):
+        raise MoveRejected("move_without_evidence")
+    return move.replace(argument=argument, evidence=tuple(dict.fromkeys([*move.evidence, *argument.source_ids])))
 
 
 def _ground_term(move: Move, request: MoveRequest) -> Move:
@@ -121,6 +131,7 @@ def _check_words(move: Move, request: MoveRequest) -> Move:
         speaker=move.speaker,
         kind=move.kind,
         option=move.option,
+        side=move.side,
         evidence=tuple(evidence),
         candidates=move.candidates,
         against=move.against,

@@ -4,6 +4,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
+from parley.arguments import Source
 from parley.ballots import SealedStance
 from parley.debate import Speech, Turn
 from parley.options import Candidate
@@ -23,6 +24,7 @@ class MoveRequest:
         stances: The twin's disclosed stances, by issue name and candidate ID.
         suggest: Returns new candidates for an issue from the nameable entries, best first.
         timeout_s: How long an LLM may take before the offline policy is used.
+        sources: What may be said under the person's name, the most relevant first.
     """
 
     turn: Turn
@@ -31,6 +33,7 @@ class MoveRequest:
     stances: Mapping[tuple[str, str], SealedStance]
     suggest: Callable[[Issue], Awaitable[Sequence[Candidate]]]
     timeout_s: float | None = None
+    sources: Sequence[Source] = ()
 
     @property
     def person(self) -> str:

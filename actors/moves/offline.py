@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from actors.moves.interface import MoveRequest
+from actors.moves.quotes import quote_sources
 from parley.ballots import Move, SealedStance
 from parley.debate import DISLIKED_BELOW, MAX_NEW_CANDIDATES, Speech
 from parley.moves import names_candidate
@@ -26,6 +27,7 @@ class OfflinePolicy:
         made, moves = {move.key for move in request.turn.moves}, list_term_moves(request)
         if not (request.turn.ballot.secret or request.turn.is_amended or any(move.claim for move in moves)):
             moves += [*_respond(request), *_offer_trade(request)]
+        moves += quote_sources(request)
         moves += await _propose_candidates(request)
         return Speech(moves=tuple(move for move in moves if move.key not in made))
 

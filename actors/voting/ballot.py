@@ -11,10 +11,12 @@ from actors.moves.bargaining import choose_offer
 from actors.moves.grounding import ground_speech
 from actors.moves.interface import MovePolicy, MoveRequest
 from actors.moves.offline import OfflinePolicy
+from actors.moves.quotes import list_relevant
 from actors.profile.disclosure import DisclosurePolicy
 from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.evidence import exclude_room_votes, find_knowledge
 from actors.voting.position import build_position, propose_candidates
+from parley.arguments import Source
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
@@ -66,6 +68,8 @@ class Voter:
         evaluation = await self._evaluate(policy, proposal)
         permissions, has_news = _resolve_permissions(policy, evaluation), _has_news(evaluation, policy)
         position = await asyncio.to_thread(build_position, evaluation, permissions, has_news=has_news)
+        cited = () if position.secret else evaluation.cited
+        position = position.replace(has_argument=bool(list_relevant(_list_sources(policy, proposal), proposal, cited)))
         named = collect_named(list_stances(position)) | {
             each.evidence_id for each in position.objections if each.reason
         }
@@ -119,7 +123,15 @@ class Voter:
                 return ()
             return (await evaluator.suggest(policy.profile, proposal, issue, MAX_SUGGESTIONS)).candidates
 
-        return MoveRequest(turn, policy.profile.current, nameable, turn.index_stances(), suggest, timeout_s)
+        return MoveRequest(
+            turn,
+            policy.profile.current,
+            nameable,
+            turn.index_stances(),
+            suggest,
+            timeout_s,
+            _list_sources(policy, proposal),
+        )
 
     async def _evaluate(self, policy: DisclosurePolicy, proposal: Proposal) -> Evaluation:
         profile = exclude_room_votes(policy.profile, proposal.room)
@@ -153,6 +165,10 @@ def cast_ballot(evaluation: Evaluation, options: Sequence[Option], permissions: 
     ballot = SealedBallot(person=evaluation.profile.person, stances=stances, secret=not permissions.open_ballot)
     chosen = ballot.find_stance(ballot.choice)
     return ballot.replace(predicted=chosen is not None and (chosen.predicted or bool(chosen.unknowns)))
+
+
+def _list_sources(policy: DisclosurePolicy, proposal: Proposal) -> list[Source]:
+    return policy.list_sources() if proposal.disclosure == "reasons" else []
 
 
 def _has_news(evaluation: Evaluation, policy: DisclosurePolicy) -> bool:

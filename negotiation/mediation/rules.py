@@ -9,12 +9,13 @@ from dataclasses import dataclass
 from negotiation.options.amendments import add_candidates
 from negotiation.people.approvals import Approvals
 from negotiation.validation import is_evidence_id, sanitize_line
+from parley.arguments import Argument
 from parley.attributes import OptionAttributes
-from parley.ballots import Move, SealedBallot, SealedPosition, SealedStance
+from parley.ballots import Move, SealedBallot, SealedPosition
 from parley.context_checks import keeps_context
 from parley.debate import MAX_NEW_CANDIDATES, MEDIATOR, MoveRejected
 from parley.disclosure import list_stances
-from parley.moves import describe_move, names_candidate, rules_out
+from parley.moves import label_move, names_candidate, rules_out
 from parley.options import NO_OPINION, Candidate, Choice, Option
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -50,15 +51,26 @@ class MoveRules:
         Raises:
             MoveRejected: It is malformed, repeated, or against the speaker's ballot or mandate.
         """
-        speaker, secret = (self.ballot.person, self.ballot.secret) if self.ballot else (MEDIATOR, False)
-        if move.speaker != speaker or not all(map(is_evidence_id, move.evidence)):
+        speaker = self.ballot.person if self.ballot else MEDIATOR
+        argument = self._admit_argument(move.argument)
+        evidence = dict.fromkeys([*move.evidence, *(argument.source_ids if argument else ())])
+        if move.speaker != speaker or not all(map(is_evidence_id, evidence)):
             raise MoveRejected("move_invalid")
-        checked = self._check_content(move, earlier)
+        checked = self._check_content(move.replace(argument=argument), earlier).replace(
+            argument=argument,
+            evidence=tuple(evidence),
+            secret=self.ballot is not None and self.ballot.secret and argument is None,
+            version=self.proposal.version,
+        )
         if any(each.key == checked.key for each in earlier):
             raise MoveRejected("move_repeated")
-        text, cited = self._word(checked)
-        evidence = tuple(dict.fromkeys([*move.evidence, *cited]))
-        return checked.replace(text=text, evidence=evidence, secret=secret, version=self.proposal.version)
+        return label_move(checked, self.proposal, self.options)
+
+    def _admit_argument(self, argument: Argument | None) -> Argument | None:
+        """A twin argues only from its person's words, and only in a room that shows reasons."""
+        if argument is None or self.ballot is None:
+            return argument
+        return argument if argument.citations and self.proposal.disclosure == "reasons" else None
 
     def _check_content(self, move: Move, earlier: Sequence[Move]) -> Move:
         if move.kind in ("propose", "amend", "offer") and move.choices and not move.term:
@@ -77,6 +89,8 @@ class MoveRules:
                 return Move(
                     speaker=move.speaker, kind=move.kind, commitment=self._check_commitment(commitment, earlier)
                 )
+            case "argue" | "ask" | "answer", None if move.argument:
+                return Move(speaker=move.speaker, kind=move.kind, side=move.side, candidates=move.candidates)
             case "ask" | "object" | "accept", None:
                 return self._check_opinion(move, self.ballot)
             case _:
@@ -188,19 +202,3 @@ class MoveRules:
 
     def _find_option(self, id: str | None) -> Option | None:
         return next((each for each in self.options if each.id == id), None)
-
-    def _find_stance(self, move: Move) -> SealedStance | None:
-        """Return the stance behind an objection or an acceptance."""
-        if move.kind == "object" and move.option is None and self.position:
-            return next((each for each in list_stances(self.position) if each.option in move.candidates), None)
-        return self.ballot.find_stance(move.option or "") if self.ballot and not move.choices else None
-
-    def _word(self, move: Move) -> tuple[str, list[str]]:
-        """Return a move's text, and the evidence IDs of the reason that it gives.
-
-        A speaker's own words are never kept: they could pass for a fact, a promise or the person's consent.
-        """
-        stance = self._find_stance(move)
-        grounds = stance.grounds[:1] if stance and not stance.veto else ()
-        reason = "".join(f"{self.proposal.get_name(move.speaker)} {each.text}." for each in grounds)
-        return describe_move(move, self.proposal, self.options, reason), [each.evidence_id for each in grounds]
