@@ -64,6 +64,7 @@ class RoomEnvironment(Value):
     asked_at: datetime
     timezone: str = "UTC"
     context: tuple[str, ...] = ()
+    description: str = ""
     answer_s: float = 30.0
     deadline_s: float = 600.0
     speeches: int = 2
@@ -134,6 +135,7 @@ def _make_proposal(
         asked_at=environment.asked_at,
         timezone=parsed.timezone,
         context=environment.context,
+        description=environment.description,
         names=dict(parse_request.participants),
         hours={**(parsed.hours if has_tasks else {}), **request.hours},
         optional=request.optional,

@@ -46,7 +46,7 @@ class MatchRequest(Value):
         in_full: Suggestions for the owner are worked-out proposals, not only labels.
         plan_title: Set instead of `question` if the options are the items of one plan.
         nameable: The IDs of the entries that a suggestion for a room may draw on.
-        project_rules: Quotes from the project's context that suggestions should keep.
+        background: The project's description and rules, which suggestions should keep.
         project_notes: The project's rules, facts, title and notes, the most important first.
         proposed: The labels that other twins have suggested.
         timeout_s: How long the LLM may take before the offline matcher is used.
@@ -63,7 +63,7 @@ class MatchRequest(Value):
     in_full: bool = False
     plan_title: str = ""
     nameable: frozenset[str] = frozenset()
-    project_rules: tuple[str, ...] = ()
+    background: tuple[str, ...] = ()
     project_notes: tuple[str, ...] = ()
     proposed: tuple[str, ...] = ()
     timeout_s: float | None = None

@@ -31,6 +31,7 @@ class Proposal(Value):
     Attributes:
         asked_at: When the room opened.
         context: The project's notes, oldest first, and then its title. All members may see them.
+        description: What the project is about.
         project_context: The rules that the project's context sets for this question.
         names: Display names by person ID.
         hours: The most hours of tasks that each person may be assigned.
@@ -56,6 +57,7 @@ class Proposal(Value):
     asked_at: AwareDatetime
     timezone: str = "UTC"
     context: tuple[str, ...] = ()
+    description: str = Field(default="", exclude_if=lambda text: not text)
     project_context: ProjectContext = ProjectContext()
     names: dict[PersonId, str] = Field(default_factory=dict)
     hours: dict[PersonId, float] = Field(default_factory=dict)
@@ -81,6 +83,12 @@ class Proposal(Value):
     def is_secret(self) -> bool:
         """Whether it is put to a secret poll."""
         return self.disclosure == "totals"
+
+    @property
+    def background(self) -> tuple[str, ...]:
+        """What an LLM that writes for the room may know of the project: its description, and the rules that apply."""
+        rules = (rule.quote for rule in self.project_context.rules if rule.issues)
+        return tuple(filter(None, (self.description, *rules)))
 
     def with_context(self, context: ProjectContext) -> "Proposal":
         """Return a copy with another project context."""

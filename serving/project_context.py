@@ -33,7 +33,7 @@ class ProjectContextService:
         """Return document passages (only with an LLM), the firm verdicts before `room`, and then the entries."""
         passages = await self._search_documents(project, question) if self.reader.model else []
         verdicts = await self.store.list_decisions(project, room, _MAX_EARLIER_ROOMS)
-        entries = await self.list_entries(project)
+        entries = [each for each in await self.list_entries(project) if not each.is_description]
         return [
             *passages,
             *(_cite_verdict(each) for each in verdicts if not (each.verdict.provisional or each.verdict.is_best_guess)),

@@ -176,7 +176,6 @@ class Evaluator:
                 project=proposal.project,
             )
         time_factor = max((issue.time_factor for issue in proposal.issues), default=1)
-        rules = tuple(rule.quote for rule in proposal.project_context.rules if rule.issues)
         return MatchRequest(
             profile=profile if self.for_owner else hide_withheld_words(profile, self.unused),
             question="" if proposal.plan else proposal.question,
@@ -188,7 +187,7 @@ class Evaluator:
             for_owner=self.for_owner,
             plan_title=proposal.question if proposal.plan else "",
             nameable=self.nameable,
-            project_rules=() if self.is_guest else rules,
+            background=() if self.is_guest else proposal.background,
             project_notes=() if self.is_guest else _list_project_notes(proposal),
             proposed=proposal.proposed,
             timeout_s=self.timeout_s and self.timeout_s * time_factor,
@@ -197,4 +196,4 @@ class Evaluator:
 
 def _list_project_notes(proposal: Proposal) -> tuple[str, ...]:
     cited = (*proposal.project_context.rules, *proposal.project_context.unread)
-    return (*(each.quote for each in cited), *reversed(proposal.context))
+    return (*proposal.background, *(each.quote for each in cited), *reversed(proposal.context))

@@ -23,6 +23,7 @@ class ProjectNote(Value):
     text: str
     value: ContextValue | None = Field(default=None, description="Null for free text.")
     superseded_by: str | None = Field(default=None, description="The ID of the entry that replaced it.")
+    is_description: bool = Field(default=False, description="It is the project's description, which binds nothing.")
 
 
 class StoredVerdict(NamedTuple):
@@ -50,8 +51,20 @@ class ContextStore:
         for note in notes:
             id, event = str(note.id), note.event
             if superseded or id not in successors:
-                entries.append(ProjectNote(id=id, text=event.text, value=event.value, superseded_by=successors.get(id)))
+                entry = ProjectNote(
+                    id=id,
+                    text=event.text,
+                    value=event.value,
+                    superseded_by=successors.get(id),
+                    is_description=event.is_description,
+                )
+                entries.append(entry)
         return entries
+
+    async def get_description(self, project: str) -> str:
+        """Return what the project is about, or "" if nobody has said."""
+        entries = await self.list_entries(project)
+        return next((each.text for each in reversed(entries) if each.is_description), "")
 
     async def list_decisions(self, project: str, before_room: str, limit: int) -> list[StoredVerdict]:
         """List the latest verdicts with a winner, oldest first, leaving out `before_room` and later rooms.

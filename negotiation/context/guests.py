@@ -11,7 +11,7 @@ _HIDDEN_QUOTE = "shown to members only"
 
 def hide_context(config: RoomConfig) -> RoomConfig:
     """Return a configuration without the project's notes and rules, but with the options that they supplied."""
-    proposal = fill_shortlists(config.proposal).replace(context=(), project_context=ProjectContext())
+    proposal = fill_shortlists(config.proposal).replace(context=(), description="", project_context=ProjectContext())
     return config.replace(proposal=proposal)
 
 

@@ -1491,6 +1491,7 @@ class ProjectDetails(Model):
     """Null if everybody has left."""
     names: dict[str, str]
     """The members' names by UID."""
+    description: str
     guests: dict[str, str]
     """The names, by UID, of those who take part in single rooms."""
     planners: list[Planner]
@@ -1514,6 +1515,8 @@ class ProjectNote(Model):
     """Null for free text."""
     superseded_by: str | None = None
     """The ID of the entry that replaced it."""
+    is_description: bool = False
+    """It is the project's description, which binds nothing."""
 
 
 class ProjectOut(Model):
@@ -1742,6 +1745,41 @@ class Relationship(Model):
     name: str | None = None
 
 
+class Remark(Model):
+    """One move or comment, as far as the reader may see it.
+
+    Attributes:     id: Stays the same when the room counts again.     author: The ID of the person who speaks
+    or is spoken for. Empty for the mediator and for an anonymous move.     voice: Who chose the words.
+    label: The speaker in words, such as "Ana", "Ana's twin", "A twin" or "Mediator".     headline: What the
+    move does, worded by code. Only this can commit somebody.     text: A person's comment, or an LLM's
+    argument.     quotes: The person's own words on which a twin's argument rests.     proposals: The written
+    proposals that it puts forward.     option: The ID of the option that it is about or puts forward.
+    candidates: The IDs of the candidates that it is about or puts forward.     replies_to: The IDs of the
+    earlier remarks that it answers or builds on.     version: The number of the ballot that a move follows,
+    from 1. None for a comment.     is_yours: The reader or their twin said it, so they may withdraw or correct
+    it.     is_withdrawn: Its author has taken it back, so it has no content.
+    """
+
+    id: str
+    author: str
+    voice: Literal["person", "twin", "mediator"]
+    label: str
+    kind: (
+        Literal["propose", "amend", "argue", "inform", "ask", "answer", "object", "offer", "accept"]
+        | Literal["comment", "position"]
+    )
+    headline: str
+    text: str
+    quotes: list[str]
+    proposals: list[Wording]
+    option: str | None
+    candidates: list[str]
+    replies_to: list[str]
+    version: int | None
+    is_yours: bool
+    is_withdrawn: bool
+
+
 class RereadingOut(Model):
     """The imports that no LLM has read yet, and an estimate for reading them."""
 
@@ -1822,6 +1860,8 @@ class RoomState(Model):
     versions: list[parley.public.moves.PublicVersion] = Field(default_factory=list)
     """How the debate changed the proposal, oldest first"""
     debate: list[parley.public.moves.PublicMove]
+    conversation: list[Remark] = Field(default_factory=list)
+    """The moves and people's comments, oldest first."""
     verdict: parley.public.verdicts.PublicVerdict | None
     winner: str | None
     """The winning option's label, or null if there is none."""
@@ -2248,6 +2288,13 @@ class WebhookOut(Model):
     id: str
     secret: str
     """The signing secret, for any Standard Webhooks library."""
+
+
+class Wording(Model):
+    """A written proposal: its title and its paragraph."""
+
+    label: str
+    text: str
 
 
 class YesNoIssue(Model):

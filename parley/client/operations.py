@@ -110,11 +110,14 @@ class Operations:
         """Get a project's members and guests, its admitted planners, and its webhooks with their delivery status."""
 
     @operation("PUT", "/projects/{id}")
-    def put_project(self, id: str, *, title: str, members: Sequence[str]) -> models.ProjectOut:
-        """Create a project or, as its owner, update its title and members. A member who is left out is removed.
+    def put_project(
+        self, id: str, *, title: str, members: Sequence[str], description: str | None = NOT_GIVEN
+    ) -> models.ProjectOut:
+        """Create a project or, as its owner, update its title, description and members.
 
-        A signed-in caller can only invite others, who join with PUT /projects/{id}/members/{uid}. Without sign-
-        in, existing people are added directly, and the first of them owns the project.
+        A member who is left out is removed. A signed-in caller can only invite others, who join with PUT
+        /projects/{id}/members/{uid}. Without sign-in, existing people are added directly, and the first of them
+        owns the project.
         """
 
     @operation("PUT", "/projects/{id}/planners/{planner}")

@@ -15,6 +15,7 @@ class NoteAdded(Event):
         value: None for free text.
         replaces: The notes that it supersedes.
         by: The ID of the person who added it, if they were signed in.
+        is_description: It says what the project is about, and binds nothing.
     """
 
     kind: Literal["note_added"] = "note_added"
@@ -22,6 +23,7 @@ class NoteAdded(Event):
     value: ContextValue | None = None
     replaces: tuple[EventId, ...] = ()
     by: str | None = None
+    is_description: bool = False
 
 
 class DocumentShared(FileEvent):

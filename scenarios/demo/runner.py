@@ -113,7 +113,8 @@ class _StoryRun:
         self._create_project(self.story.project)
 
     def _create_project(self, project: StoryProject) -> None:
-        self.client.put_project(project.id, title=project.title, members=[person.id for person in self.story.people])
+        members = [person.id for person in self.story.people]
+        self.client.put_project(project.id, title=project.title, description=project.description, members=members)
         for text in project.context:
             self.client.add_context(project.id, text=text)
 

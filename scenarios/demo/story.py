@@ -46,6 +46,7 @@ class StoryProject(Value):
 
     id: ProjectId
     title: str
+    description: str = ""
     context: tuple[str, ...] = ()
 
 

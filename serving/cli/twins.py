@@ -161,6 +161,20 @@ def decide(
         _report_room(client, room.room_id, explain, as_json)
 
 
+@command()
+def describe(
+    project: Annotated[str, Argument(help="The project's ID.")],
+    text: Annotated[str, Argument(help='What it is about. "" erases the description.')],
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Say what a project is about. Twins and the mediator write proposals from it."""
+    with open_client(url) as client:
+        known = client.get_project(project)
+        client.put_project(project, title=known.title, description=text, members=[*known.members, *known.invited])
+        report(as_json, client.get_project(project), "Saved. It applies to the rooms that open from now on.")
+
+
 @rooms.command("show")
 def show_room(
     room: RoomId,

@@ -149,7 +149,8 @@ async def redact_room_notes(rewrite: JournalRewrite, rooms: list[str], notes: Co
     for episode in select(await rewrite.fetch_events("openings_quoting", rooms=rooms, notes=list(notes)), RoomOpened):
         config = episode.event.config
         context = [text for text in config.proposal.context if text not in notes]
-        redacted = config.replace(proposal=config.proposal.replace(context=context))
+        description = "" if config.proposal.description in notes else config.proposal.description
+        redacted = config.replace(proposal=config.proposal.replace(context=context, description=description))
         await replace_room_event(rewrite, episode, RoomOpened(config=redacted))
 
 

@@ -37,6 +37,12 @@ class ProjectIn(Schema):
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"title": "Summer barbecue", "members": ["ana", "ben"]}]})
     title: Title = Field(max_length=200)
+    description: FreeText | None = Field(
+        None,
+        max_length=2000,
+        description="What the project is about. Twins and the mediator write proposals from it, which a room's guests "
+        'see too. Omit it to keep it; "" erases it.',
+    )
     members: list[PersonId] = Field(min_length=1, max_length=MAX_MEMBERS)
 
 
@@ -61,6 +67,7 @@ class ProjectSummary(ProjectOut):
 class ProjectDetails(ProjectSummary):
     """A project with its guests, and the programs that it lets in."""
 
+    description: str
     guests: dict[str, str] = Field(description="The names, by UID, of those who take part in single rooms.")
     planners: list[Planner]
     webhooks: list[Webhook] = Field(description="Without the paths of their URLs, which may be secret.")

@@ -28,7 +28,8 @@ async def add_context(replica: Replica, access: Access, id: Uid, body: ContextIn
     A budget, shortlist or decision supersedes the earlier one for the same topic.
     """
     await replica.adapters.registry.get_project(id)
-    entries = await replica.context.store.list_entries(id, superseded=True)
+    stored = await replica.context.store.list_entries(id, superseded=True)
+    entries = [each for each in stored if not each.is_description]
     text = body.text or (describe_context_value(body.value) if body.value else "")
     copies = [each for each in entries if (each.text, each.value) == (text, body.value)]
     for copy in (each for each in copies if not each.superseded_by):
@@ -44,6 +45,24 @@ async def add_context(replica: Replica, access: Access, id: Uid, body: ContextIn
     )
     await _store_and_recount(id, replica, draft)
     return ContextOut(id=str(draft.id))
+
+
+async def describe_project(project: str, text: str, author: str | None, replica: Replica) -> None:
+    """Replace a project's description for the rooms that open from now on. An empty `text` erases it."""
+    entries = await replica.context.list_entries(project)
+    current = {each.id: each.text for each in entries if each.is_description}
+    if not text:
+        for id in current:
+            await replica.hosts.erase(ErasureTarget(what="context", of=project, name=id))
+    elif list(current.values()) != [text]:
+        transaction = new_transaction()
+        draft = Draft(
+            stream=project_address(project),
+            key=f"context:{transaction}",
+            occurred_at=replica.adapters.clock.now(),
+            event=NoteAdded(text=text, replaces=tuple(current), by=author, is_description=True),
+        )
+        await replica.adapters.journal.append([draft], transaction)
 
 
 @operation(in_project("id"))

@@ -15,6 +15,7 @@ from serving.projection.recounts import read_rooms
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.people import OwnerIn, ProjectIn, ProjectOut, PromotionIn
+from serving.services.context import describe_project
 from serving.services.operation import operation
 from serving.services.room_submissions import submit
 from serving.services.seats import vacate_seat
@@ -31,8 +32,9 @@ _Discard = Annotated[
 
 @operation(ANY_PERSON)  # The store checks under a lock that the ID is unused or the caller's.
 async def put_project(replica: Replica, access: Access, id: Uid, body: ProjectIn) -> ProjectOut:
-    """Create a project or, as its owner, update its title and members. A member who is left out is removed.
+    """Create a project or, as its owner, update its title, description and members.
 
+    A member who is left out is removed.
     A signed-in caller can only invite others, who join with PUT /projects/{id}/members/{uid}. Without sign-in,
     existing people are added directly, and the first of them owns the project.
     """
@@ -43,6 +45,8 @@ async def put_project(replica: Replica, access: Access, id: Uid, body: ProjectIn
         members = await replica.adapters.registry.put_project(project, new_transaction())
     else:
         members = await replica.memberships.put_project(project, by=caller)
+    if body.description is not None:
+        await describe_project(id, body.description.strip(), caller, replica)
     wanted = {caller, *body.members}
     for person in members:
         if person not in wanted:

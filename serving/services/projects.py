@@ -41,6 +41,7 @@ async def get_project(replica: Replica, access: Access, id: Uid) -> ProjectDetai
     guests = await replica.adapters.registry.list_people(await replica.memberships.list_guests(id))
     return ProjectDetails(
         **dict(summary),
+        description=await replica.context.store.get_description(id),
         guests=distinguish_names({each.uid: each.name for each in guests}, taken=summary.names.values()),
         planners=await PlannerStore(postgres).list_admitted(id),
         webhooks=[each.replace(url=urljoin(each.url, "/")) for each in webhooks],

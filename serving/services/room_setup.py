@@ -112,13 +112,15 @@ async def _load_environment(room: str, request: RoomRequest, replica: Replica) -
             f"{non_members[0]} is not a member of {project.id}", 422, f"Add them first: PUT /projects/{project.id}"
         )
     zones = [known[uid].timezone for uid in sorted(request.participants)]
-    notes = [each.text for each in await replica.context.list_entries(project.id)]
+    entries = await replica.context.list_entries(project.id)
+    notes = [each.text for each in sorted(entries, key=lambda each: each.is_description)]
     return RoomEnvironment(
         room=room,
         names={uid: known[uid].name for uid in project.members if uid in known},
         asked_at=adapters.clock.now(),
         timezone=mode(zones),
         context=(*notes[-_MAX_CONTEXT_NOTES:], project.title),
+        description=await replica.context.store.get_description(project.id),
         answer_s=replica.settings.room.answer_s,
         concurrent_twins=replica.settings.room.concurrent_twins,
         speeches=replica.settings.room.speeches,

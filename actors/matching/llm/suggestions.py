@@ -119,7 +119,7 @@ async def suggest_options(
         "existing_options": [option.candidate.label for option in request.options],
         "limit": limit,
         **({"proposed_by_others": request.proposed} if request.proposed else {}),
-        **({"further_terms_of_the_question": request.project_rules} if request.project_rules else {}),
+        **({"project": request.background} if request.background else {}),
     }
     answer = await ask_model(model, SUGGEST_PROMPT, request, data, Ideas)
     candidates = (_convert_idea(idea) for idea in answer.ideas if _is_short(idea.label))

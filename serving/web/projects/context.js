@@ -154,7 +154,7 @@ export async function renderContext(project) {
     );
   const load = async () => {
     const found = await get("/projects/{id}/context", { id: project, limit: 200 });
-    redraw(list, found, () => found.map(row));
+    redraw(list, found, () => found.filter((entry) => !entry.is_description).map(row));
   };
   /** @param {Fields} data @param {HTMLFormElement} element */
   const addNote = (data, element) => save({ text: data.get("text") }).then(() => element.reset());

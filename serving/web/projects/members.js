@@ -41,7 +41,7 @@ export function renderMembers(me, project, load) {
     h(
       ".actions.corrections",
       isOwner && [
-        quietButton("Title and members", () => editProject(me, project)),
+        quietButton("Edit project", () => editProject(me, project)),
         others.length > 0 && quietButton("Remove somebody", () => removePerson(id, others, load)),
         project.members.length > 1 && quietButton("Change the owner", () => changeOwner(project, load)),
       ],

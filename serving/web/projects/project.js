@@ -33,11 +33,12 @@ export async function projectView({ me, id, signal }) {
     redraw(rooms, latest, () => latest.length > 0 && section("Rooms", "", h("ul.rows", renderRoomRows(id, latest, 0))));
     return current;
   };
-  const [{ title }, contextCard] = [await load(), await renderContext(id)];
+  const [{ title, description }, contextCard] = [await load(), await renderContext(id)];
   poll(load, () => 4, signal);
   return [
     h("a.kicker.back", { href: "#/projects" }, "← All projects"),
     h("h1", title),
+    description && h("p", description),
     h(
       ".columns",
       h("div", roomForm, rooms, renderInterviewOffer(me, id)),

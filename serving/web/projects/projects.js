@@ -53,9 +53,9 @@ function renderInvitation(me, { id, title }) {
 
 /**
  * Create or edit a project. The local owner picks its members; anybody else invites them.
- * @param {Session} me @param {Partial<Api.ProjectSummary>} project
+ * @param {Session} me @param {Partial<Api.ProjectDetails>} project
  */
-export function editProject(me, { id, title = "", members = [], invited = [] } = {}) {
+export function editProject(me, { id, title = "", description = "", members = [], invited = [] } = {}) {
   const isNew = !id;
   const next = id ? "projects" : "sharing";
   const choices = (me.people ?? []).filter(({ uid }) => uid !== me.uid);
@@ -75,15 +75,21 @@ export function editProject(me, { id, title = "", members = [], invited = [] } =
       ...invitees,
     ];
     id ??= `${slugify(data.get("title")) || "project"}-${randomId(4)}`;
-    await put("/projects/{id}", { id, body: { title: data.get("title"), members: [...new Set(everybody)] } });
+    const body = { title: data.get("title"), description: data.get("description"), members: [...new Set(everybody)] };
+    await put("/projects/{id}", { id, body });
     navigate(path`#/${next}/${id}`);
   };
   /** @param {Api.Person} person */
   const candidate = ({ uid, name }) => checkbox(name, { name: "member", value: uid, checked: members.includes(uid) });
   openFormDialog(
-    id ? "Title and members" : "New project",
+    id ? "Edit project" : "New project",
     save,
     field("Title", input("title", { required: true, maxlength: 200, value: title, placeholder: "Summer barbecue" })),
+    field(
+      "What is it about? (optional)",
+      h("textarea", { name: "description", rows: 3, maxlength: 2000 }, description),
+      "Twins and the mediator write proposals from this. A room’s guests see those too.",
+    ),
     choices.length > 0 &&
       h(
         "fieldset",
