@@ -14,7 +14,7 @@ from parley.fallback import Fallback
 from parley.identity import PersonId
 from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Choice, Option, derive_option_id
 from parley.records import Value
-from parley.terms import Claim, Commitment, Need
+from parley.terms import ChangeOfMind, Claim, Commitment, Need
 
 VIOLATION_CONFIDENCE = 0.95
 """How sure a twin is that its person is against what breaks a constraint."""
@@ -285,6 +285,7 @@ class SealedPosition(Value):
         rejected: The number of discarded LLM judgements, by reason.
         has_news: The twin knows something about a candidate, so there is a debate even if all agree.
         has_argument: It has sources that bear on the question. That says nothing about a secret ballot.
+        changes: The stances that facts and offers have moved.
         booking_version: The stream version of the last booking that the twin knew, or 0.
         vetoed_since: When the newest evidence of its vetoes was recorded. The audit sets it.
         scored_by: Set by the room: the `person` has given input, or the scores of `nobody` count.
@@ -304,6 +305,7 @@ class SealedPosition(Value):
     fallback: Fallback | None = None
     rejected: dict[str, int] = Field(default_factory=dict)
     has_news: bool = False
+    changes: tuple[ChangeOfMind, ...] = ()
     has_argument: bool = False
     booking_version: int | None = None
     vetoed_since: AwareDatetime | None = None

@@ -1,4 +1,4 @@
-"""What a debate can attach to a candidate: claims about it, needs for help, and commitments to help."""
+"""The facts, conditions and offers that twins put to a room, and the changes of mind that they cause."""
 
 from typing import Literal
 
@@ -9,30 +9,34 @@ from parley.profile.conditions import HelpKind
 from parley.profile.facts import Knowledge
 from parley.records import Value
 
-ClaimStatus = Literal["supported", "confirmed", "unconfirmed", "disputed"]
+ClaimStatus = Literal["supported", "confirmed", "unconfirmed", "disputed", "retracted"]
 COUNTED_CLAIMS: tuple[ClaimStatus, ...] = ("supported", "confirmed")
 CommitmentStatus = Literal["pending", "approved", "delegated"]
 
+MAX_EXCERPT_LENGTH = 400
+
 
 class Term(Value):
-    """Something that one person's twin says about one candidate.
+    """Something that one person's twin puts to the room. Code copies its words from their evidence.
 
     Attributes:
         person: Whose twin says it. Empty if the reader may not know.
         issue: The issue's name.
-        candidate: The candidate's ID.
-        evidence_id: The entry of that person's profile on which it rests.
+        candidate: The candidate's ID. Like `issue`, it is empty for a fact that is about no candidate.
+        evidence_id: The entry, passage or comment of that person on which it rests.
+        excerpt: Whole sentences of that source, unless it is a typed fact, condition or offer.
     """
 
     person: str = ""
-    issue: str
-    candidate: str
+    issue: str = ""
+    candidate: str = ""
     evidence_id: str
+    excerpt: str = ""
 
     @property
     def key(self) -> str:
         """An identifier that is the same in every round of a room."""
-        return derive_id("term", self.issue, self.candidate, self.evidence_id).hex[:16]
+        return derive_id("term", self.issue, self.candidate, self.evidence_id + self.excerpt).hex[:16]
 
     @property
     def target(self) -> tuple[str, str]:
@@ -41,16 +45,23 @@ class Term(Value):
 
 
 class Claim(Term):
-    """A fact about a candidate, according to one person. It never enters another twin's memory.
+    """A fact, according to one person. It never enters another twin's memory.
 
     Attributes:
         fact: A copy of the cited entry, made by code. It has no text if the entry may not be named.
-        status: `supported`: the person knew it before the room opened. `confirmed`: somebody else vouches for it.
-            `unconfirmed`: it is newer than the room, or does not name the candidate. `disputed`: somebody denies it.
+        status: `supported`: the person's evidence says so. `unconfirmed`: the entry is about a candidate, but is newer
+            than the room or does not name it. `confirmed`: somebody else vouches for it. `disputed`: somebody denies
+            it. `retracted`: its own person does.
+        denies: The `key` of the claim that it contradicts, if any.
     """
 
     fact: Knowledge | None = None
     status: ClaimStatus = "unconfirmed"
+    denies: str = ""
+
+    def describe(self, timezone: str) -> str:
+        """Return the fact with its subject, or "" if its words are gone."""
+        return self.fact.describe(timezone) if self.fact else self.excerpt
 
     @property
     def counts(self) -> bool:
@@ -59,21 +70,39 @@ class Claim(Term):
 
 
 class Need(Term):
-    """Help without which a candidate does not work for a person. `text` is empty if it may not be named."""
+    """A condition on which a person would accept a candidate. `text` is empty if it may not be named."""
 
     kind: HelpKind = "other"
     text: str = Field(default="", max_length=300)
 
 
 class Commitment(Term):
-    """A promise to meet a need if the candidate wins.
+    """A promise to do something if the candidate wins.
 
     Attributes:
-        need: The `key` of the need.
+        need: The `key` of the need that it meets, if one was put to the room.
         text: What the person would do, such as "give a lift".
         status: `pending` until the person approves, unless they have `delegated` such promises to their twin.
     """
 
-    need: str
-    text: str = Field(default="", max_length=300)
+    need: str = ""
+    text: str = Field(default="", max_length=500)
     status: CommitmentStatus = "pending"
+
+
+class ChangeOfMind(Value):
+    """How facts and offers moved a twin's stance on a candidate. It holds no words.
+
+    Attributes:
+        before: The score without them, from 0 to 5.
+        after: The score with them.
+        terms: The keys of those claims and commitments.
+        reasons: The IDs of the person's own evidence that they answer.
+    """
+
+    issue: str
+    candidate: str
+    before: float = Field(ge=0, le=5)
+    after: float = Field(ge=0, le=5)
+    terms: tuple[str, ...]
+    reasons: tuple[str, ...]
