@@ -88,6 +88,7 @@ class RoundRecord:
         input_version: The round includes the submissions up to this stream version.
         first_event: The stream version at which the round, or its latest version, began.
         is_incremental: It took over the debate of the round before, and perhaps some answers.
+        is_afresh: It repeats nothing that was said in earlier rounds.
         earlier: The round as it stood at the end of each earlier version.
         context: The project context, if this round read it.
         parsed: The issues in which the parser completed added candidates.
@@ -102,6 +103,7 @@ class RoundRecord:
     input_version: int = 0
     first_event: int = 1
     is_incremental: bool = False
+    is_afresh: bool = False
     earlier: list["RoundRecord"] = field(default_factory=list)
     context: ProjectContext | None = None
 
@@ -541,7 +543,7 @@ def _begin_version(record: RoundRecord, version: ProposalVersion, first_event: i
 
 def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) -> RoundRecord:
     if not event.incremental:
-        return RoundRecord(event.number, event.input_version, first_event)
+        return RoundRecord(event.number, event.input_version, first_event, is_afresh=event.is_afresh)
     last, asked_again = history.current, _list_asked_again(history, event.input_version)
     return RoundRecord(
         event.number,

@@ -34,7 +34,6 @@ from negotiation.tally.explanation import explain_published, state_outcome
 from negotiation.tally.inputs import TallyInput
 from negotiation.visibility import Reader, RoomPermissions, Visibility
 from parley.ballots import IssueStance, Move, ProposalVersion, SealedBallot, SealedPosition, SealedStance
-from parley.debate import MEDIATOR
 from parley.disclosure import Permissions, seal_objection, seal_stances
 from parley.journal import Episode
 from parley.moves import describe_move, redact_fact, redact_promise
@@ -242,14 +241,14 @@ class RoundView:
         """Return a move with the name and the words that its speaker allows now, or None if it is hidden."""
         if not self.visibility.shows_move(move):
             return None
-        is_signed = move.speaker == MEDIATOR or self.visibility.shows_speaker(move)
+        is_signed = self.visibility.shows_speaker(move)
         return PublicMove(
             id=move.id,
             speaker=move.speaker if is_signed else "",
             kind=move.kind,
             option=move.option,
             text=self._word_move(move),
-            argument=move.argument if is_signed and self.visibility.shows_own_words else None,
+            argument=self.visibility.get_argument(move),
             evidence=self.visibility.keep_named(move.evidence) if is_signed else (),
             candidates=move.candidates,
             against={option: self.visibility.mask(id) for option, id in move.against.items()},

@@ -12,7 +12,8 @@ from functools import cached_property
 from negotiation.context.guests import hide_context
 from negotiation.people.submissions import Submissions
 from negotiation.state import RoundRecord
-from parley.ballots import Move, SealedBallot, SealedCandidates, SealedPosition
+from parley.arguments import Argument
+from parley.ballots import Move, SealedBallot, SealedPosition
 from parley.debate import MEDIATOR
 from parley.disclosure import Permissions, collect_evidence, collect_named, list_stances, seal_stances
 from parley.public.base import UNDISCLOSED
@@ -43,20 +44,6 @@ class Reader:
     def restrict_config(self, config: RoomConfig) -> RoomConfig:
         """Return as much of a room's configuration as the reader may see."""
         return hide_context(config) if self.is_guest else config
-
-
-def list_cited_evidence(record: RoundRecord, person: str) -> frozenset[str] | None:
-    """Return the evidence IDs that a person cited in a round, or None if all of it is secret."""
-    answers = record.list_answers(person)
-    cited = {id for move in record.moves if move.speaker == person for id in move.evidence}
-    if person in record.candidates:
-        cited.update(id for source in record.candidates[person].sources for id in source.evidence)
-    if not cited and all(answer.secret for answer in answers):
-        return None
-    for answer in answers:
-        if not isinstance(answer, SealedCandidates):
-            cited |= collect_evidence(list_stances(answer))
-    return frozenset(cited)
 
 
 @dataclass(frozen=True)
@@ -103,6 +90,8 @@ class Visibility:
         """Return whether the reader may see a move. Of a secret speaker, they see only what changes the proposal."""
         if not self.reader.insider or (move.need and not self.may_name(move.need)):
             return False
+        if move.is_withdrawn or (move.kind == "argue" and self.get_argument(move) is None):
+            return False
         if self.config.proposal.bargaining and (move.secret or not self._are_speakers_open):
             return False  # each offer answers the other's
         if self.shows_speaker(move) or move.claim or move.commitment:
@@ -110,10 +99,25 @@ class Visibility:
         return bool(move.choices) and (move.secret or move.key in {each.key for each in self.record.changes})
 
     def shows_speaker(self, move: Move) -> bool:
-        """Return whether the reader may follow the speaker of a move. The mediator answers all other speakers."""
-        if move.speaker == MEDIATOR:
-            return self._are_speakers_open
-        return move.speaker == self.reader.person or (self.is_open(move.speaker) and not move.secret)
+        """Return whether the reader may know who made a move. With a secret ballot, only an argument is signed."""
+        if move.speaker in (MEDIATOR, self.reader.person):
+            return True
+        return not move.secret and (move.argument is not None or self.is_open(move.speaker))
+
+    def get_argument(self, move: Move) -> Argument | None:
+        """Return as much of a move's argument as the reader may see, or None if that is nothing."""
+        argument = move.argument
+        if argument is None or move.secret or not self.reader.insider:
+            return None
+        text = argument.text if self.shows_prose else ""
+        if not (text or argument.citations):
+            return None
+        return Argument(text=text, citations=argument.citations, replies_to=argument.replies_to)
+
+    @property
+    def shows_prose(self) -> bool:
+        """Whether the reader may see what LLMs wrote, which may repeat the debate and the project's notes."""
+        return self.reader.insider and not (self.reader.is_guest and self.config.proposal.project_context.rules)
 
     def may_name(self, term: Term) -> bool:
         """Return whether the reader may see the words of a claim, a need or a commitment."""

@@ -11,6 +11,8 @@ from parley.records import Value
 MAX_ARGUMENT_LENGTH = 900
 MAX_COMMENT_LENGTH = 4000
 
+WITHDRAWN = "(withdrawn)"
+
 Side = Literal["for", "against"]
 
 
@@ -33,11 +35,13 @@ class Argument(Value):
         text: What an LLM wrote. Empty offline, where the citations speak for themselves.
         citations: The speaker's sources on which it rests.
         replies_to: The IDs of the earlier moves and comments that it answers or builds on.
+        read: The IDs of all the speaker's sources that the LLM was given. Never published.
     """
 
     text: str = Field(default="", max_length=MAX_ARGUMENT_LENGTH)
     citations: tuple[Source, ...] = ()
     replies_to: tuple[str, ...] = ()
+    read: tuple[str, ...] = ()
 
     @property
     def source_ids(self) -> tuple[str, ...]:
@@ -54,6 +58,7 @@ class Comment(Value):
         replies_to: The ID of the move or comment that it answers or corrects.
         released: The profile entries that a position states, each with the words that were sent.
         proposed: A position's ideas, by issue name.
+        is_withdrawn: It has been taken back, and its words are gone.
     """
 
     kind: Literal["comment"] = "comment"
@@ -64,6 +69,7 @@ class Comment(Value):
     replies_to: str | None = None
     released: tuple[Source, ...] = ()
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
+    is_withdrawn: bool = False
 
 
 class Withdrawal(Value):

@@ -381,6 +381,7 @@ class Move(Value):
         commitment: The help that `offer` promises.
         version: The version of the proposal that was being debated.
         secret: It is shown without a name or not at all.
+        is_withdrawn: Its person has taken it back, and its words are gone.
     """
 
     id: str = ""
@@ -399,6 +400,7 @@ class Move(Value):
     commitment: Commitment | None = None
     version: int = 1
     secret: bool = False
+    is_withdrawn: bool = False
 
     @property
     def term(self) -> Claim | Need | Commitment | None:

@@ -101,11 +101,15 @@ class Permissions(Value):
         open_ballot: Others may see the person's scores and hear their twin in the debate.
         named: The IDs of the evidence that may be named.
         quotable: The IDs of the sources that may be quoted under the person's name, even with a secret ballot.
+        releasable: The IDs of the entries that a position which the person has sent may go on stating.
+        speaks: The twin may do more than vote.
     """
 
     open_ballot: bool = False
     named: frozenset[str] = frozenset()
     quotable: frozenset[str] = frozenset()
+    releasable: frozenset[str] = frozenset()
+    speaks: bool = False
 
     def may_explain(self, evidence_id: str) -> bool:
         """Return whether a ballot may give this evidence as a reason. A secret ballot gives none."""

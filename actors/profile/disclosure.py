@@ -222,8 +222,14 @@ class DisclosurePolicy:
         return Permissions(
             open_ballot=self._has_open_ballot and not is_revealing,
             named=frozenset(id for id, level in levels.items() if level == "named"),
+            releasable=frozenset(id for id, level in levels.items() if self._is_releasable(id, level)),
+            speaks=self.mode != "only_vote",
             quotable=frozenset(each.id for each in self.list_sources() if each.id in levels),
         )
+
+    def _is_releasable(self, id: str, level: DisclosureLevel) -> bool:
+        is_private = id in self._entries and self._entries[id].private
+        return level == "named" or (level == "counts" and not is_private)
 
     def build_overview(self) -> DisclosureOverview:
         """List the level of each current entry, then of each choice."""

@@ -195,12 +195,14 @@ class RoundStarted(Event):
         number: From 2.
         input_version: It includes the submissions up to this stream version.
         incremental: It keeps the debate, and in a large room the answers that no new submission concerns.
+        is_afresh: Something has been taken back, so it repeats nothing that was said in earlier rounds.
     """
 
     kind: Literal["round"] = "round"
     number: int
     input_version: int
     incremental: bool = False
+    is_afresh: bool = False
 
 
 RoomEvent = (

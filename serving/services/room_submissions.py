@@ -19,7 +19,7 @@ from negotiation.people.participation import check_keeps_attendees
 from negotiation.people.submissions import NO, SKIP_CARD, YES, BallotPaper
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.understanding import Understanding, describe_understanding
-from negotiation.withdrawal import withdraw_proposals
+from negotiation.withdrawal.tracing import TakenBack
 from parley.candidates import derive_candidate_id
 from parley.context_checks import fill_shortlists
 from parley.errors import ClosingConflict, RequestError
@@ -238,7 +238,7 @@ async def load_room_to_vote(person: str, id: str, replica: Replica, vote: VoteIn
     config, registry = history.get_config(), replica.adapters.registry
     if config.admits(person) and config.proposal.project in await registry.get_memberships(person):
         await seat_member(person, id, replica, is_approved=False, vote=vote)
-    if person not in config.proposal.participants or withdraw_proposals(episodes, {}) is not episodes:
+    if person not in config.proposal.participants or TakenBack(history, {}).candidates:
         history = (await load_own_room(person, id, replica)).history  # only proposals need the twins' permissions
     if not history.get_config().is_elector(person):
         raise RequestError(f"{person} is not a voter in this room.", 409, "Ask its organiser for another room.")

@@ -1,7 +1,5 @@
 """A room's state and events for one reader. Every route that shows anything of a room goes through `RoomView`."""
 
-import asyncio
-import logging
 from collections.abc import Callable, Iterator, Sequence
 from typing import Self
 
@@ -9,16 +7,16 @@ from actors.directory import TwinHandle
 from negotiation.deadline import find_deadline
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.people.ballot_form import list_ballot_issues
-from negotiation.people.participation import list_all_participants
 from negotiation.results.headline import write_headline
 from negotiation.review import build_review
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.understanding import describe_understanding
 from negotiation.view import RoundView, is_observable, label_options
-from negotiation.visibility import Reader, RoomPermissions, list_cited_evidence
-from negotiation.withdrawal import withdraw_proposals
-from parley.disclosure import Permissions
-from parley.errors import RequestError, TwinError
+from negotiation.visibility import Reader, RoomPermissions
+from negotiation.withdrawal.events import remove_taken_back
+from negotiation.withdrawal.permissions import load_permissions
+from negotiation.withdrawal.tracing import TakenBack
+from parley.errors import RequestError
 from parley.events.room import (
     ActionRecorded,
     BallotCast,
@@ -30,7 +28,7 @@ from parley.events.room import (
     PositionTaken,
     TurnTaken,
 )
-from parley.identity import is_pseudonym, parse_owner
+from parley.identity import parse_owner
 from parley.journal import Episode, select
 from parley.proposals import format_option
 from parley.public.conversation import Remark
@@ -41,9 +39,6 @@ from parley.rooms.submissions import Vote
 from serving.auth.access import Access
 from serving.auth.tokens import identify_caller
 from serving.schemas.rooms import ActionOut, RoomState, RoomStep, RoundSummary
-
-log = logging.getLogger(__name__)
-
 
 _MAX_LARGE_ROOM_ROUNDS = 10
 
@@ -68,16 +63,18 @@ class RoomView:
     """One room as one reader may see it. Without `permissions`, nobody else's ballot is visible.
 
     Attributes:
-        episodes: The room's events, without the proposals that have been withdrawn.
+        episodes: The room's events, without what has been taken back.
         history: The same events, parsed. It still holds every ballot, so it is not for the reader.
     """
 
     def __init__(
         self, episodes: Sequence[Episode], reader: Reader | None = None, permissions: RoomPermissions | None = None
     ) -> None:
-        self._reader, self._permissions = reader or Reader(), permissions or {}
-        self.episodes = withdraw_proposals(episodes, self._permissions)
-        self.history = RoomHistory(self.episodes)
+        stored = RoomHistory(episodes)
+        taken_back = TakenBack(stored, permissions or {})
+        self._reader, self._permissions = reader or Reader(), taken_back.permissions
+        self.episodes = remove_taken_back(episodes, stored, taken_back)
+        self.history = stored if self.episodes is episodes else RoomHistory(self.episodes)
         self._rounds: dict[tuple[int, int], RoundView] = {}
 
     @classmethod
@@ -91,24 +88,7 @@ class RoomView:
             reader: Who is looking at the room.
             find_twin: Returns the twin of a person ID.
         """
-        history = RoomHistory(episodes)
-        proposal = history.get_config().proposal
-        permissions: dict[int, dict[str, Permissions]] = {record.number: {} for record in history.rounds}
-
-        async def ask(person: str) -> None:
-            found = ((record.number, list_cited_evidence(record, person)) for record in history.rounds)
-            if not (cited := {number: ids for number, ids in found if ids is not None}):
-                return
-            unique = list(dict.fromkeys(cited.values()))
-            try:
-                allowed = await find_twin(person).resolve_permissions(proposal.project, unique)
-            except (TwinError, RequestError) as error:
-                log.warning("A twin is unavailable; its ballot is not shown", extra={"twin": person}, exc_info=error)
-                return
-            for number, ids in cited.items():
-                permissions[number][person] = allowed[unique.index(ids)]
-
-        await asyncio.gather(*(ask(person) for person in _list_disclosing(episodes) if not is_pseudonym(person)))
+        permissions = await load_permissions(RoomHistory(episodes), lambda uid: find_twin(uid).resolve_permissions)
         return cls(episodes, reader, permissions)
 
     def rewind_to(self, version: int) -> "RoomView":
@@ -285,20 +265,6 @@ class RoomView:
             closed_by=record.closed_by,
             changed=self.get_round(record).describe_change(verdict),
         )
-
-
-def _list_disclosing(episodes: Sequence[Episode]) -> set[str]:
-    """Return the participants who sent the room anything that is not secret."""
-    people = set[str]()
-    for episode in episodes:
-        match episode.event:
-            case CandidatesProposed(proposed=proposed) if proposed.sources or not proposed.secret:
-                people.add(proposed.person)
-            case PositionTaken(position=answer) | BallotCast(ballot=answer) if not answer.secret:
-                people.add(answer.person)
-            case MoveMade(move=move):
-                people.add(move.speaker)
-    return people & list_all_participants(episodes).keys()
 
 
 def list_actions(episodes: Sequence[Episode]) -> list[ActionOut]:

@@ -11,7 +11,8 @@ from negotiation.people.submissions import BallotPaper
 from negotiation.room import Room
 from negotiation.round_context import ProjectRecords
 from negotiation.state import RoomHistory
-from negotiation.visibility import Reader, list_cited_evidence
+from negotiation.visibility import Reader
+from negotiation.withdrawal.permissions import list_cited_evidence
 from parley.ballots import IssueStance, Move, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
 from parley.clock import FixedClock
 from parley.debate import Speech, Turn
@@ -207,12 +208,16 @@ def make_room_stream(*events: RoomEvent) -> list[Episode]:
     return episodes
 
 
+def _allow(ids: frozenset[str]) -> Permissions:
+    return Permissions(open_ballot=True, named=ids, quotable=ids, releasable=ids, speaks=True)
+
+
 def view_openly(events: Sequence[Episode], reader: str | None = None) -> RoomView:
     """Return a room as a participant, or else its opener, sees it if every participant allows everything."""
     history = RoomHistory(events)
     permissions = {
         record.number: {
-            person: Permissions(open_ballot=True, named=list_cited_evidence(record, person) or frozenset())
+            person: _allow(list_cited_evidence(history, record, person))
             for person in history.get_config().proposal.participants
         }
         for record in history.rounds

@@ -1,0 +1,71 @@
+"""Find out what each participant allows now of all that a room has from them."""
+
+import asyncio
+import logging
+from collections.abc import Awaitable, Callable, Collection, Sequence
+
+from negotiation.state import RoomHistory, RoundRecord
+from negotiation.visibility import RoomPermissions
+from parley.arguments import Comment
+from parley.ballots import SealedCandidates
+from parley.debate import MEDIATOR
+from parley.disclosure import Permissions, collect_evidence, list_stances
+from parley.errors import RequestError, TwinError
+from parley.identity import is_pseudonym
+
+log = logging.getLogger(__name__)
+
+type PermissionResolver = Callable[[str, Sequence[Collection[str]]], Awaitable[list[Permissions]]]
+"""A twin's `resolve_permissions`."""
+
+
+async def load_permissions(history: RoomHistory, find_resolver: Callable[[str], PermissionResolver]) -> RoomPermissions:
+    """Ask each twin that has disclosed anything, once for all rounds. An unavailable twin permits nothing.
+
+    Args:
+        find_resolver: Takes a person's ID.
+    """
+    project = history.get_config().proposal.project
+    permissions: dict[int, dict[str, Permissions]] = {record.number: {} for record in history.rounds}
+
+    async def ask(person: str) -> None:
+        cited = {record.number: list_cited_evidence(history, record, person) for record in history.rounds}
+        unique = list(dict.fromkeys(cited.values()))
+        try:
+            allowed = await find_resolver(person)(project, unique)
+        except (TwinError, RequestError) as error:
+            log.warning("A twin is unavailable; its part is not shown", extra={"twin": person}, exc_info=error)
+            return
+        for number, ids in cited.items():
+            permissions[number][person] = allowed[unique.index(ids)]
+
+    await asyncio.gather(*(ask(person) for person in list_disclosing(history) if not is_pseudonym(person)))
+    return permissions
+
+
+def list_disclosing(history: RoomHistory) -> set[str]:
+    """Return who has sent the room anything that needs their twin's permission to be shown."""
+    people = {each.person for each in history.get_submissions().select(Comment) if each.released}
+    for record in history.ballot_records:
+        people.update(move.speaker for move in record.moves)
+        people.update(each.person for each in record.candidates.values() if each.sources or not each.secret)
+        people.update(each.person for each in record.positions.values() if not each.secret)
+        people.update(each.person for each in record.sealed_ballots.values() if not each.secret)
+    return people - {MEDIATOR}
+
+
+def list_cited_evidence(history: RoomHistory, record: RoundRecord, person: str) -> frozenset[str]:
+    """Return the IDs of a person's evidence that a round cites or that its LLMs read, and of all that they released."""
+    cited = set[str]()
+    for comment in history.get_submissions().select(Comment):
+        if comment.person == person:
+            cited.update(each.id for each in comment.released)
+    for move in record.moves:
+        if move.speaker == person:
+            cited.update(move.evidence, move.argument.read if move.argument else ())
+    for answer in record.list_answers(person):
+        if isinstance(answer, SealedCandidates):
+            cited.update(id for source in answer.sources for id in source.evidence)
+        else:
+            cited |= collect_evidence(list_stances(answer))
+    return frozenset(cited)

@@ -1,0 +1,171 @@
+"""Trace what people have taken back through a room.
+
+An LLM may repeat anything that it has read, whatever it cites. So once a debate has held something that is now taken
+back, all that an LLM writes is *stale*, until a round starts afresh.
+"""
+
+from collections.abc import Iterator
+from functools import cached_property
+
+from negotiation.state import RoomHistory, RoundRecord
+from negotiation.visibility import RoomPermissions
+from parley.arguments import Comment, Source
+from parley.ballots import Move, SealedCandidates
+from parley.debate import MEDIATOR
+from parley.disclosure import Permissions, collect_named, list_stances
+from parley.options import Candidate
+from parley.records import Value
+
+
+class TakenBack:
+    """What a room may no longer show.
+
+    Args:
+        granted: What the twins allow now. They do not know what their people wrote or withdrew in the room.
+
+    Attributes:
+        remarks: The IDs of the withdrawn moves and comments.
+        moves: What remains of each move, by its ID.
+        stale_rounds: The numbers of the rounds by whose end an LLM may have read something that is taken back.
+    """
+
+    def __init__(self, history: RoomHistory, granted: RoomPermissions) -> None:
+        self._history, self._granted = history, granted
+        self._comments = history.get_submissions().select(Comment)
+        self._withdrawals = history.get_config().proposal.withdrawals
+        self.remarks = {each.remark for each in self._withdrawals}
+        self.remarks.update(each.id for each in self._comments if not self._is_still_released(each))
+        self.moves: dict[str, Move] = {}
+        self.stale_rounds = set[int]()
+        self._kept_ideas = set[str]()
+        self._lost_ideas = set[str]()
+        for comment in self._comments:
+            for candidate in find_candidates(comment):
+                self._note_idea(candidate, is_lost=comment.id in self.remarks)
+        for record in history.rounds:
+            self._trace_round(record)
+
+    @property
+    def candidates(self) -> set[str]:
+        """The IDs of the proposed candidates that none of those who put them forward stands by."""
+        return self._lost_ideas - self._kept_ideas
+
+    @property
+    def needs_fresh_debate(self) -> bool:
+        """Whether the next round must keep nothing of the latest."""
+        return self._history.current.number in self.stale_rounds
+
+    @cached_property
+    def permissions(self) -> RoomPermissions:
+        """What each person allows, with what they wrote in the room and without what they withdrew there."""
+        permissions = {}
+        for number, granted in self._granted.items():
+            permissions[number] = {person: self._apply_remarks(person, each) for person, each in granted.items()}
+        return permissions
+
+    def _apply_remarks(self, person: str, granted: Permissions) -> Permissions:
+        written = set[str]()
+        for comment in self._comments:
+            if granted.speaks and comment.person == person and comment.id not in self.remarks:
+                written.update([comment.id], (each.id for each in comment.released))
+        withdrawn = {id for each in self._withdrawals if each.person == person for id in each.sources}
+        if not (written or withdrawn):
+            return granted
+        named, quotable = (granted.named | written) - withdrawn, (granted.quotable | written) - withdrawn
+        return granted.replace(named=named, quotable=quotable)
+
+    def _is_still_released(self, comment: Comment) -> bool:
+        """A position goes as a whole when one of the entries that it states is forgotten or made private."""
+        granted = self._granted.get(self._history.current.number, {}).get(comment.person, Permissions())
+        return not comment.is_withdrawn and granted.releasable.issuperset(each.id for each in comment.released)
+
+    def _get_allowed(self, record: RoundRecord, person: str) -> Permissions:
+        return self.permissions.get(record.number, {}).get(person, Permissions())
+
+    def _trace_round(self, record: RoundRecord) -> None:
+        is_stale = record.number - 1 in self.stale_rounds and not record.is_afresh
+        is_stale |= any(each.id in self.remarks for each in self._history.get_config(record).proposal.comments)
+        for proposed in record.candidates.values():
+            self._trace_ideas(record, proposed)
+        listed = {each.id for each in find_candidates(record.candidates)}
+        is_stale |= bool(listed & self.candidates)
+        is_stale |= any(self._has_closed_ballot(record, person) for person in record.sealed_ballots)
+        for move in record.moves:
+            allowed = self._get_allowed(record, move.speaker)
+            is_stale |= self._is_taken_back(move, allowed)
+            new = [each for each in find_candidates(move.choices) if each.id not in listed]
+            listed.update(each.id for each in new)
+            if move.id in self.moves:  # it was restated, not written again
+                continue
+            self.moves[move.id] = self._reduce(move, allowed, is_stale=is_stale)
+            for candidate in new:
+                self._note_idea(candidate, is_lost=self._loses_ideas(move, allowed, is_stale=is_stale))
+        if is_stale:
+            self.stale_rounds.add(record.number)
+
+    def _trace_ideas(self, record: RoundRecord, proposed: SealedCandidates) -> None:
+        named = self._get_allowed(record, proposed.person).named
+        unnamed = {source.candidate for source in proposed.sources if named.isdisjoint(source.evidence)}
+        for candidate in find_candidates(proposed):
+            self._note_idea(candidate, is_lost=candidate.id in unnamed)
+
+    def _note_idea(self, candidate: Candidate, *, is_lost: bool) -> None:
+        if is_lost:
+            self._lost_ideas.add(candidate.id)
+        else:
+            self._kept_ideas.add(candidate.id)
+
+    def _has_closed_ballot(self, record: RoundRecord, person: str) -> bool:
+        """Whether the scores or a reason of an open ballot are no longer shown."""
+        if any(each.secret for each in record.list_answers(person)):
+            return False
+        allowed = self._get_allowed(record, person)
+        reasons = collect_named(list_stances(record.sealed_ballots[person]))
+        return not allowed.open_ballot or any(id not in allowed.named for id in reasons - self._votes)
+
+    @cached_property
+    def _votes(self) -> frozenset[str]:
+        """A vote by hand is evidence that needs no permission."""
+        return frozenset(self._history.get_submissions())
+
+    def _is_taken_back(self, move: Move, allowed: Permissions) -> bool:
+        if move.id in self.remarks:
+            return True
+        if move.speaker == MEDIATOR:
+            return False
+        if move.argument is None:
+            return not allowed.named.issuperset(move.evidence)
+        is_quotable = all(self._may_quote(each, allowed) for each in move.argument.citations)
+        return not (allowed.speaks and is_quotable and allowed.quotable.issuperset(move.argument.read))
+
+    def _loses_ideas(self, move: Move, allowed: Permissions, *, is_stale: bool) -> bool:
+        is_written = move.speaker == MEDIATOR or bool(move.argument and (move.argument.text or move.argument.read))
+        if move.id in self.remarks or (is_stale and is_written):
+            return True
+        return bool(move.evidence) and (allowed.named | allowed.quotable).isdisjoint(move.evidence)
+
+    def _reduce(self, move: Move, allowed: Permissions, *, is_stale: bool) -> Move:
+        if move.id in self.remarks:
+            return move.replace(text="", argument=None, is_withdrawn=True)
+        if not is_stale or move.argument is None:
+            return move
+        quotes = [each for each in move.argument.citations if self._may_quote(each, allowed)]
+        return move.replace(argument=move.argument.replace(text="", citations=quotes) if quotes else None)
+
+    def _may_quote(self, source: Source, allowed: Permissions) -> bool:
+        """Two positions can release one entry in different words."""
+        sent_in = {each.id for each in self._comments if source in each.released}
+        return source.id in allowed.quotable and not (sent_in and sent_in <= self.remarks)
+
+
+def find_candidates(value: object) -> Iterator[Candidate]:
+    """Yield the candidates in a record, a tuple or a dictionary, at any depth."""
+    if isinstance(value, Candidate):
+        yield value
+    elif isinstance(value, Value):
+        yield from find_candidates(dict(value))
+    elif isinstance(value, dict):
+        yield from find_candidates(tuple(value.values()))
+    elif isinstance(value, tuple):
+        for each in value:
+            yield from find_candidates(each)
