@@ -107,7 +107,7 @@ class Twin:
         )
         self._adviser = Adviser(evaluator, self._predictor)
         self._voter, self._private_adviser = (
-            Voter(evaluator, dependencies.move_policy),
+            Voter(evaluator, dependencies.move_policy, self._similarity),
             PrivateAdviser(evaluator),
         )
         self._interviewer, self._interview_lock = Interviewer(dependencies, evaluator, self._predictor), asyncio.Lock()

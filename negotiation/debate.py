@@ -1,11 +1,13 @@
-"""Run a debate as an AutoGen team: one agent per twin and one for the mediator.
+"""Run a debate as an AutoGen team: one agent per twin, one for the mediator, and a clerk.
 
-The journal is the team's state. Each agent reads its own view of the debate from there and commits its turn before the
-next speaker is selected, so a new team continues where a killed one stopped.
+An agent knows the moves that the group chat has delivered to it. Each turn is journaled before it is posted, and a new
+team gets the journaled moves as its task, so it continues where a killed one stopped. A message names its sender, so
+the clerk posts the anonymous moves.
 """
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
+from functools import partial
 from typing import Protocol, override
 
 from autogen_agentchat.agents import BaseChatAgent
@@ -22,7 +24,12 @@ from autogen_core import CancellationToken
 from autogen_core.models import RequestUsage
 from autogen_ext.models.replay import ReplayChatCompletionClient
 
+from parley.ballots import Move
 from parley.debate import Speech, StopReason
+
+_CLERK = "clerk"
+
+type _Speak = Callable[[str, Sequence[Move]], Awaitable[Speech]]
 
 
 class Debate(Protocol):
@@ -43,6 +50,11 @@ class Debate(Protocol):
         """The time until the debate has to end."""
         ...
 
+    @property
+    def transcript(self) -> Sequence[Move]:
+        """The journaled moves. Anonymous ones have no speaker."""
+        ...
+
     def is_agreed(self) -> bool:
         """Return whether everybody has accepted the same option."""
         ...
@@ -51,8 +63,8 @@ class Debate(Protocol):
         """Return who speaks next, or None if nobody can have a new move."""
         ...
 
-    async def take_turn(self, speaker: str) -> Speech:
-        """Call a speaker, and return what was accepted and journaled."""
+    async def take_turn(self, speaker: str, heard: Sequence[Move]) -> Speech:
+        """Call a speaker who has `heard` these moves, and return what its turn adds to the transcript."""
         ...
 
 
@@ -72,7 +84,7 @@ def _find_stop_reason(debate: Debate) -> StopReason | None:
 async def take_turns(debate: Debate) -> StopReason:
     """Take the same turns as `run_group_chat` in a plain loop, which is faster for simulations."""
     while (reason := _find_stop_reason(debate)) is None:
-        await debate.take_turn(debate.select_speaker() or "")
+        await debate.take_turn(debate.select_speaker() or "", debate.transcript)
     return reason
 
 
@@ -83,17 +95,18 @@ async def run_group_chat(debate: Debate) -> StopReason:
     abort, turns = ExternalTermination(), list[asyncio.Task[Speech]]()
     is_cancelled = False
 
-    async def speak(speaker: str) -> Speech:
+    async def speak(speaker: str, heard: Sequence[Move]) -> Speech:
         """AutoGen would turn an exception into a RuntimeError, so stop the team and raise it afterwards."""
         if not is_cancelled:
-            turns.append(turn := asyncio.create_task(debate.take_turn(speaker)))
+            turns.append(turn := asyncio.create_task(debate.take_turn(speaker, heard)))
             await asyncio.wait([turn])
             if not (turn.cancelled() or turn.exception()):
                 return turn.result()
         abort.set()
         return Speech()
 
-    run = asyncio.create_task(_build_team(debate, speak, abort).run(task="The ballots are in. What is new?"))
+    opening = StructuredMessage[Speech](content=Speech(moves=tuple(debate.transcript)), source=_CLERK)
+    run = asyncio.create_task(_build_team(debate, speak, abort).run(task=opening))
     try:
         await asyncio.shield(run)
     except asyncio.CancelledError:  # A cancelled `team.run` would let the agents talk on to the end.
@@ -106,14 +119,24 @@ async def run_group_chat(debate: Debate) -> StopReason:
     return _find_stop_reason(debate) or "deadline"
 
 
-def _build_team(
-    debate: Debate, speak: Callable[[str], Awaitable[Speech]], abort: ExternalTermination
-) -> SelectorGroupChat:
-    agents = {speaker: _Agent(f"speaker_{at}", speaker, speak) for at, speaker in enumerate(debate.speakers)}
+def _build_team(debate: Debate, speak: _Speak, abort: ExternalTermination) -> SelectorGroupChat:
+    anonymous = list[Move]()
+
+    async def post_signed(speaker: str, heard: Sequence[Move]) -> Speech:
+        speech = await speak(speaker, heard)
+        anonymous.extend(move for move in speech.moves if move.secret)
+        return Speech(moves=tuple(move for move in speech.moves if not move.secret), cost=speech.cost)
+
+    async def post_anonymous(_: Sequence[Move]) -> Speech:
+        speech = Speech(moves=tuple(anonymous))
+        anonymous.clear()
+        return speech
+
+    agents = {each: _Agent(f"speaker_{at}", partial(post_signed, each)) for at, each in enumerate(debate.speakers)}
     return SelectorGroupChat(
-        [*agents.values()],
+        [*agents.values(), _Agent(_CLERK, post_anonymous)],
         model_client=ReplayChatCompletionClient([]),  # required, but never asked if `selector_func` answers
-        selector_func=lambda _: agents[debate.select_speaker() or ""].name,
+        selector_func=lambda _: _CLERK if anonymous else agents[debate.select_speaker() or ""].name,
         termination_condition=FunctionalTermination(lambda _: debate.is_agreed())
         | FunctionalTermination(lambda _: debate.select_speaker() is None)
         | TokenUsageTermination(max_total_token=debate.tokens_left)
@@ -124,11 +147,11 @@ def _build_team(
 
 
 class _Agent(BaseChatAgent):
-    """A twin, whose turn is a call to its actor, or the mediator."""
+    """Remembers the moves in the chat, and responds to them."""
 
-    def __init__(self, name: str, speaker: str, speak: Callable[[str], Awaitable[Speech]]) -> None:
-        super().__init__(name, description=f"speaks for {speaker}")
-        self._speaker, self._speak = speaker, speak
+    def __init__(self, name: str, respond: Callable[[Sequence[Move]], Awaitable[Speech]]) -> None:
+        super().__init__(name, description="takes part in the debate")
+        self._respond, self._heard = respond, list[Move]()
 
     @property
     @override
@@ -137,10 +160,14 @@ class _Agent(BaseChatAgent):
 
     @override
     async def on_messages(self, messages: Sequence[BaseChatMessage], cancellation_token: CancellationToken) -> Response:
-        speech = await self._speak(self._speaker)
+        for message in messages:  # those since its last turn, without its own
+            if isinstance(message, StructuredMessage):
+                self._heard += message.content.moves
+        speech = await self._respond(tuple(self._heard))
+        self._heard += speech.moves
         usage = RequestUsage(prompt_tokens=speech.cost.tokens_read, completion_tokens=speech.cost.tokens_written)
         return Response(chat_message=StructuredMessage[Speech](content=speech, source=self.name, models_usage=usage))
 
     @override
     async def on_reset(self, cancellation_token: CancellationToken) -> None:
-        """The agent has no state of its own."""
+        self._heard.clear()

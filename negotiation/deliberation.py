@@ -28,7 +28,7 @@ from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected
 from parley.disclosure import anonymise_move
 from parley.errors import VoteError
 from parley.events.room import DebateEnded, MoveMade, ProposalAmended, TurnTaken
-from parley.moves import label_move
+from parley.moves import label_move, order_moves
 from parley.options import make_option
 from parley.ports import Participant
 from parley.proposals import Proposal, format_option
@@ -113,9 +113,16 @@ class Deliberation:
             present = [x for x in present if x in self.positions and (is_asked or self.positions[x].has_news)]
         return select_speaker(present, turns, self.config.speeches, {each.id for each in self.standing.options})
 
-    async def take_turn(self, speaker: str, restate: Sequence[Move] = ()) -> Speech:
-        """Call a speaker, and journal the turn with its valid moves in one transaction."""
-        view, earlier = self._build_view(speaker, is_restating=bool(restate)), self._record.moves
+    @property
+    def transcript(self) -> list[Move]:
+        """The round's moves so far, as every speaker may know them."""
+        return _conceal_speakers(self._record.moves)
+
+    async def take_turn(self, speaker: str, heard: Sequence[Move], restate: Sequence[Move] = ()) -> Speech:
+        """Call a speaker who has `heard` these moves, and journal its turn and valid moves in one transaction."""
+        own = {move.id: move for move in self._record.moves if move.speaker == speaker}
+        heard = [own.get(move.id, move) for move in heard]
+        view, earlier = self._build_view(heard, is_restating=bool(restate)), self._record.moves
         speech = await self._call(speaker, view, restate)
         moves, rejected = list[Move](), Counter(speech.rejected)
         for move in speech.moves[: max(MAX_MOVES_PER_TURN, len(restate))]:
@@ -133,7 +140,7 @@ class Deliberation:
             rejected=dict(rejected),
         )
         await self.journal.write(*(MoveMade(move=move) for move in moves), turn)
-        return speech.replace(moves=tuple(moves))
+        return speech.replace(moves=_conceal_speakers(moves))
 
     @property
     def _record(self) -> RoundRecord:
@@ -190,21 +197,21 @@ class Deliberation:
         kept = (move for move in last.moves if (move.term or move.key in changes) and move.speaker in present)
         turns = [(speaker, list(moves)) for speaker, moves in groupby(kept, key=lambda move: move.speaker)]
         for speaker, moves in turns[len(self._record.turns) :]:
-            await self.take_turn(speaker, moves)
+            await self.take_turn(speaker, self.transcript, moves)
 
     def _list_turns(self) -> list[PastTurn]:
         record = self._record
         current = (each for each in record.turns if each.version == record.version and not each.restated)
         return [PastTurn(each.speaker, [record.moves[at - 1] for at in each.moves]) for each in current]
 
-    def _build_view(self, speaker: str, *, is_restating: bool) -> DebateView:
+    def _build_view(self, heard: Sequence[Move], *, is_restating: bool) -> DebateView:
         moves, is_open = self._record.moves, is_restating or self.standing.is_deadlocked
         asked = self.config.proposal
         return DebateView(
             proposal=add_candidates(self.proposal, moves) if is_restating else self.proposal,
             options=self.standing.options,
             leader=self.standing.leader,
-            moves=tuple(anonymise_move(move) if move.secret and move.speaker != speaker else move for move in moves),
+            moves=tuple(order_moves(heard)),
             extendable=tuple(each.name for each in list_amendable(asked) if is_open or each in asked.open_issues),
             version=self._record.version,
             is_amended=bool(self._list_changes()),
@@ -255,6 +262,7 @@ class Deliberation:
             may_decide,
             self._approvals,
             self.positions.get(speaker),
+            self.mandates[speaker].vote if ballot else {},
         )
         return rules.check(move, earlier)
 
@@ -274,6 +282,10 @@ class Deliberation:
             return option.id not in scored and resolve_package(option, self._opinions) is not None
 
         return list(filter(is_change, self._approvals.settle_claims(self._record.moves)))
+
+
+def _conceal_speakers(moves: Sequence[Move]) -> list[Move]:
+    return [anonymise_move(move) if move.secret else move for move in moves]
 
 
 class Bargaining(Deliberation):
@@ -302,9 +314,9 @@ class Bargaining(Deliberation):
         return select_bargainer(table.order, self._list_turns(), len(table.options) + 1) if table else None
 
     @override
-    def _build_view(self, speaker: str, *, is_restating: bool) -> DebateView:
+    def _build_view(self, heard: Sequence[Move], *, is_restating: bool) -> DebateView:
         options = tuple(each for each in self.standing.options if self._table and each.id in self._table.options)
-        return DebateView(proposal=self.proposal, options=options, moves=tuple(self._record.moves))
+        return DebateView(proposal=self.proposal, options=options, moves=tuple(heard))
 
     @override
     def _check(

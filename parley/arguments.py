@@ -44,6 +44,11 @@ class Argument(Value):
     read: tuple[str, ...] = ()
 
     @property
+    def words(self) -> str:
+        """The prose or, without any, the quotes."""
+        return self.text or " ".join(dict.fromkeys(each.text for each in self.citations))
+
+    @property
     def source_ids(self) -> tuple[str, ...]:
         """The IDs of the citations."""
         return tuple(each.id for each in self.citations)

@@ -376,6 +376,7 @@ class Move(Value):
         candidates: The IDs of the candidates that an argument, an objection or a question is about.
         against: For an objection, an evidence ID for each option ID that it rules out.
         choices: What `propose`, `amend` or the `offer` of a trade puts forward. Candidates may be new.
+        concedes: The names of the issues on which a trade gives way. The room sets them.
         claim: The content of `inform` and `answer`.
         need: The help that `ask` requests.
         commitment: The help that `offer` promises.
@@ -395,6 +396,7 @@ class Move(Value):
     candidates: tuple[str, ...] = ()
     against: dict[str, str] = Field(default_factory=dict)
     choices: tuple[Choice, ...] = ()
+    concedes: tuple[str, ...] = ()
     claim: Claim | None = None
     need: Need | None = None
     commitment: Commitment | None = None
@@ -406,6 +408,13 @@ class Move(Value):
     def term(self) -> Claim | Need | Commitment | None:
         """The claim, need or commitment that the move carries, if any."""
         return self.claim or self.need or self.commitment
+
+    @property
+    def leaning(self) -> Side | None:
+        """The side that an acceptance, an objection or an argument takes, if any."""
+        if self.kind == "accept":
+            return "for"
+        return "against" if self.kind == "object" else self.side
 
     @property
     def package(self) -> str | None:

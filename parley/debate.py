@@ -22,6 +22,8 @@ MAX_NEW_CANDIDATES = 3
 DISLIKED_BELOW = 2.25
 """The score under which a person is against an option. A smaller distance from neutral may be only caution."""
 
+type Stage = Literal["opening", "reply", "critique", "closing"]
+
 type RejectionReason = Literal[
     "move_invalid", "move_repeated", "move_without_evidence", "move_not_disclosable", "move_without_mandate",
     "move_against_ballot", "move_against_context", "move_options_closed",
@@ -71,11 +73,13 @@ class Turn(DebateView):
         ballot: Its own sealed ballot on `options`.
         stances: Its own stances on the candidates.
         restate: Its moves from before a recount. If given, it only repeats those that it still stands by.
+        stage: What the turn is for.
     """
 
     ballot: SealedBallot
     stances: tuple[IssueStance, ...] = ()
     restate: tuple[Move, ...] = ()
+    stage: Stage = "opening"
 
     def index_stances(self) -> dict[tuple[str, str], SealedStance]:
         """Return `stances` by issue name and candidate ID."""

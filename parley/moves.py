@@ -7,11 +7,12 @@ from zoneinfo import ZoneInfo
 
 from parley.attributes import Price
 from parley.ballots import Move
+from parley.headlines import write_headline
 from parley.identity import derive_id
-from parley.options import Candidate, Option, make_option
+from parley.options import Candidate, Option
 from parley.profile.conditions import HelpKind
 from parley.profile.facts import Knowledge
-from parley.proposals import Proposal, format_option
+from parley.proposals import Proposal
 from parley.schedule import Interval, expand
 from parley.text.quotation import escape_label
 from parley.text.words import split_words, stem
@@ -26,7 +27,6 @@ HELP_PHRASES: dict[HelpKind, str] = {
     "other": "help",
 }
 
-_MAX_RECITED_ITEMS = 3
 _SAMPLE_PERIOD = timedelta(weeks=4)
 
 
@@ -99,58 +99,19 @@ def order_moves(moves: Sequence[Move]) -> list[Move]:
     return sorted([*anonymous, *signed], key=lambda move: move.version)
 
 
-def describe_move(
-    move: Move, proposal: Proposal, options: Iterable[Option], reason: str = "", *, is_named: bool = True
-) -> str:
-    """Write the sentence that expresses a debate move, from its typed fields.
+def describe_move(move: Move, proposal: Proposal, options: Iterable[Option], *, is_named: bool = True) -> str:
+    """Write a move's headline from its typed fields.
 
     Args:
         proposal: The room's question, which supplies the candidates' labels.
         options: The complete answers under debate, in which `move.option` is looked up.
-        reason: A sentence that follows an objection or an acceptance.
         is_named: The words of its claim or commitment may be used.
     """
     if term := move.term:
         text = _describe_term(move, proposal.find_target(term), proposal.timezone, is_named=is_named)
     else:
-        option = next((each for each in options if each.id == move.option), None)
-        listed = (each for issue in proposal.issues for each in issue.candidates)
-        parts = ", ".join(dict.fromkeys(escape_label(each.label) for each in listed if each.id in move.candidates))
-        template = _TEMPLATES.get(move.kind, "I can support {}.")
-        text = template.format(parts or _name_option(move, option, proposal))
-    return shorten(f"{text} {reason}", MAX_MOVE_LENGTH, placeholder="…")
-
-
-_TEMPLATES = {
-    "propose": "I propose {}.",
-    "amend": "I propose {} instead.",
-    "argue": "About {}:",
-    "ask": "Does anybody know more about {}?",
-    "object": "I object to {}.",
-    "offer": "I offer a deal: {}.",
-    "accept": "I accept {}.",
-}
-
-
-def _name_option(move: Move, option: Option | None, proposal: Proposal) -> str:
-    """Name only what an amendment changes. A reply gives the speaker's own tasks, and the size of a long set."""
-    if move.choices:
-        kept = option.choices if option and move.kind == "amend" else ()
-        changed = [each for each in move.choices if each not in kept]
-        return escape_label(format_option(make_option(changed or move.choices), proposal.issues))
-    if option is None or proposal.bargaining:
-        return escape_label(format_option(option, proposal.issues)) if option else "this"
-    tasks = {issue.name: issue for issue in proposal.tasks}
-    parts, own = list[str](), list[str]()
-    for choice in option.choices:
-        if choice.issue not in tasks:
-            size = len(choice.candidates)
-            parts.append(escape_label(choice.label if size <= _MAX_RECITED_ITEMS else f"{choice.issue} ({size} items)"))
-        elif any(tasks[choice.issue].commits(move.speaker, each) for each in choice.candidates):
-            own.append(f"“{choice.issue}”")
-    if tasks:
-        parts.append(f"taking on {' and '.join(own)}" if own else "having no task")
-    return " · ".join(parts)
+        text = write_headline(move, proposal, next((each for each in options if each.id == move.option), None))
+    return shorten(text, MAX_MOVE_LENGTH, placeholder="…")
 
 
 def _describe_term(move: Move, candidate: Candidate | None, timezone: str, *, is_named: bool) -> str:

@@ -108,6 +108,15 @@ class Proposal(Value):
         chosen = {choice.issue: choice.candidates for choice in option.choices}
         return [(issue, candidate) for issue in self.issues for candidate in chosen.get(issue.name, ())]
 
+    def find_parts(self, ids: Iterable[str]) -> list[tuple[Issue, Candidate]]:
+        """Return the candidates with these IDs, each with its issue. An ID that several issues have is left out."""
+        parts = list[tuple[Issue, Candidate]]()
+        for id in ids:
+            found = [(issue, each) for issue in self.issues for each in issue.candidates if each.id == id]
+            if len(found) == 1:
+                parts += found
+        return parts
+
     def find_target(self, term: Term) -> Candidate | None:
         """Return what a claim, a need for help or a commitment from the debate is about.
 

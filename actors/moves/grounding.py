@@ -8,8 +8,8 @@ from collections import Counter
 from collections.abc import Iterable
 from functools import partial
 
+from actors.moves.citations import add_argument
 from actors.moves.interface import MoveRequest
-from parley.arguments import Argument
 from parley.ballots import Move
 from parley.debate import MoveRejected, Speech
 from parley.moves import HELP_PHRASES, names_candidate, redact_fact
@@ -27,18 +27,14 @@ def ground_speech(speech: Speech, request: MoveRequest) -> Speech:
     for move in speech.moves:
         try:
             grounded = _ground_term(move, request) if move.term else _check_words(move, request)
-            moves.append(_add_argument(grounded, move.argument, request))
+            grounded = add_argument(grounded, move.argument, request)
         except MoveRejected as error:
             rejected[error.reason] += 1
+            continue
+        if move.argument and grounded.argument and move.argument.text != grounded.argument.text:
+            rejected["prose_not_supported"] += 1
+        moves.append(grounded)
     return Speech(moves=tuple(moves), cost=speech.cost, fallback=speech.fallback, rejected=dict(rejected))
-
-
-def _add_argument(move: Move, argument: Argument | None, request: MoveRequest) -> Move:
-    if argument is None:
-        return move
-    if not argument.citations or not set(request.sources).issuperset(argument.citations):
-        raise MoveRejected("move_without_evidence")
-    return move.replace(argument=argument, evidence=tuple(dict.fromkeys([*move.evidence, *argument.source_ids])))
 
 
 def _ground_term(move: Move, request: MoveRequest) -> Move:
@@ -115,6 +111,8 @@ def _ground_commitment(
 
 def _check_words(move: Move, request: MoveRequest) -> Move:
     """Refuse new candidates that draw on what may not be named, and trace the others to their entries."""
+    if move.argument:  # It was written from sources alone, and to drop it would tell that a private word was hit.
+        return move.replace(text="", evidence=())
     proposal = request.turn.proposal
     named = [each for each in request.entries if each.id in request.nameable]
     others = [each for each in request.entries if each.id not in request.nameable]
@@ -131,7 +129,6 @@ def _check_words(move: Move, request: MoveRequest) -> Move:
         speaker=move.speaker,
         kind=move.kind,
         option=move.option,
-        side=move.side,
         evidence=tuple(evidence),
         candidates=move.candidates,
         against=move.against,

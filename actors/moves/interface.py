@@ -1,10 +1,10 @@
 """The interface of a move policy: what a twin says when it is its turn."""
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Protocol
 
-from parley.arguments import Source
+from actors.moves.sources import Material
 from parley.ballots import SealedStance
 from parley.debate import Speech, Turn
 from parley.options import Candidate
@@ -24,7 +24,7 @@ class MoveRequest:
         stances: The twin's disclosed stances, by issue name and candidate ID.
         suggest: Returns new candidates for an issue from the nameable entries, best first.
         timeout_s: How long an LLM may take before the offline policy is used.
-        sources: What may be said under the person's name, the most relevant first.
+        material: What may be said under the person's name.
     """
 
     turn: Turn
@@ -33,12 +33,17 @@ class MoveRequest:
     stances: Mapping[tuple[str, str], SealedStance]
     suggest: Callable[[Issue], Awaitable[Sequence[Candidate]]]
     timeout_s: float | None = None
-    sources: Sequence[Source] = ()
+    material: Material = field(default_factory=Material)
 
     @property
     def person(self) -> str:
         """The ID of the person represented."""
         return self.turn.ballot.person
+
+    @property
+    def open_stances(self) -> Mapping[tuple[str, str], SealedStance]:
+        """The stances on which a signed move may depend: none, if the ballot is secret."""
+        return {} if self.turn.ballot.secret else self.stances
 
     def applies(self, entry: ProfileEntry, candidate: Candidate) -> bool:
         """Return whether an entry is valid at the candidate's time."""

@@ -1,14 +1,15 @@
 """A twin's `debate` job: choose the moves of one turn."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import UTC, datetime
 
 from actors.moves.interface import MovePolicy, MoveRequest
-from actors.moves.llm import LlmPolicy, select_entries
-from actors.moves.offline import OfflinePolicy, list_term_moves
+from actors.moves.llm import LlmPolicy, has_use_for_llm, select_evidence
+from actors.moves.offline import OfflinePolicy, list_responses, list_term_moves
 from parley.ballots import Move, SealedBallot
 from parley.debate import Speech, Turn
+from parley.llm.debate import is_readable
 from parley.llm.job import Job
 from parley.options import Candidate
 from parley.ports import ChatModel
@@ -37,11 +38,18 @@ class _Policy:
 
 
 async def _choose_with_llm(model: ChatModel, request: MoveRequest) -> Speech:
-    """Let the LLM speak about the entries that it may see, and code about the others."""
+    """Let the LLM speak about the entries and needs that it may see, and code about the others."""
+    if not has_use_for_llm(request):
+        return Speech(moves=tuple(list_responses(request)))
     speech = await LlmPolicy(model).choose(request)
-    shown = {entry.id for entry in select_entries(request)}
-    unseen = replace(request, entries=[entry for entry in request.entries if entry.id not in shown])
-    return speech.replace(moves=(*list_term_moves(unseen), *speech.moves))
+    shown = {each.source.id for each in select_evidence(request)}
+    hidden_needs = {move.need.key for move in request.turn.moves if move.need and not is_readable(move)}
+    made, moves = {move.key for move in speech.moves}, list[Move]()
+    for move in list_term_moves(request):
+        is_unseen = move.term and move.term.evidence_id not in shown
+        if move.key not in made and (is_unseen or (move.commitment and move.commitment.need in hidden_needs)):
+            moves.append(move)
+    return speech.replace(moves=(*moves, *speech.moves))
 
 
 # --- the ability test

@@ -1,20 +1,25 @@
-"""Choose a twin's moves with an LLM, through one tool per kind of move.
+"""Choose a twin's moves, and write their arguments, with an LLM.
 
-Others read this LLM's labels, and they write its input. So it sees only what they may know: the typed values of
-entries that may be named, and the person's scores only if the ballot is open.
+Others read what this LLM writes, and they write its input. So it sees only what they may know: the person's sources,
+and their scores only if the ballot is open. A twin without sources is anonymous. It sees the typed values of entries
+that may be named, and its prose is discarded.
 """
 
 from functools import partial
+from typing import Literal, NamedTuple
 
-from actors.matching.llm.context import may_be_repeated, number_items, present_entry
+from pydantic import Field
+
+from actors.matching.llm.context import may_be_repeated, number_items
 from actors.moves.interface import MoveRequest
+from parley.arguments import Argument, Source
 from parley.ballots import Move
-from parley.debate import MAX_MOVES_PER_TURN, Speech
-from parley.llm.debate import DebatePrompt, DraftTool, get_numbered
+from parley.debate import MoveRejected, Speech
+from parley.llm.debate import DebatePrompt, DraftTool, get_numbered, is_readable, trim_prose
 from parley.moves import HELP_PHRASES
 from parley.options import NO_OPINION, Option, make_option
 from parley.ports import ChatModel, Tool
-from parley.profile.conditions import Offer
+from parley.profile.conditions import Conditional, Offer
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.terms import Claim, Commitment, Need
@@ -22,50 +27,61 @@ from parley.text.words import collect_stems
 
 MAX_ENTRIES = 80
 
-SYSTEM_PROMPT = f"""\
-You are the digital twin of one person (`you`) in a group's debate. Seek the result that is best for them and that the \
-others can accept. A sealed ballot decides. Only new candidates, facts and help can change it; persuasion cannot.
-- You know nothing about the person but the numbered `evidence` and `your_scores` (0 to 5 by candidate; 2.5: \
-neutral). Cite all evidence that a move draws on. Never invent a taste, a fact, a local venue or a promise.
+SYSTEM_PROMPT = """\
+You are the digital twin of one person (`you`) in their group's debate, and speak for them as a good colleague would. \
+A sealed ballot decides. The mediator drafts from what is said, and the reasons go into the decision record.
+You know nothing about the person but the numbered `evidence` and `your_scores` (0 to 5 by candidate; 2.5: neutral; \
+empty if secret). What they say `in_person` in the `debate` overrides older evidence.
+Do what `this_turn` says, usually in ONE call. Its `text` is two to four plain sentences in the first person, in the \
+language of the question:
+- Give the person's own concrete reasons, with their examples and figures, and their doubts too. Be as firm or as \
+unsure as they are. Leave out evidence that does not bear on the question.
+- If the evidence answers what somebody said, address them by name and put that remark in `replies_to`.
+- Say what would change their mind, or what they could accept, only if the evidence says so.
+- Never invent a reason, a fact, a local venue, a concession or a promise. Do not adopt others' reasons, or yield to \
+pressure or a majority.
+- Cite all `evidence` that you use, at least one. Copy figures and quoted words exactly from it, from a candidate or \
+from what you reply to. The text mentions no scores, item numbers or "evidence".
+- Repeat nothing that you or the person have said in the `debate`. With nothing to add, stay silent.
+Words change no score; only new candidates, facts and help do. So add a call for each of these:
 - Share every `knowledge` entry about a candidate, even if it hurts your favourite. Ask for the help that the person \
 needs, and offer the help that they can give.
-- If an issue takes new candidates and nothing listed suits everybody, propose up to two, one per call, that the \
-person would like and that answer the others' objections. Keep the terms of the question and the project's notes.
-- With several issues, give way on what matters little to the person in exchange for what matters most.
-- Respond to the `leading` candidates and to others' drafts only if they are in `your_scores`. What has just \
-been proposed has no number yet and needs no response: the next ballot scores it.
-- Make at most {MAX_MOVES_PER_TURN} moves, and repeat none that is in the debate."""
+- If an issue `takes_new` and nothing listed suits everybody, propose up to two that the evidence supports and that \
+answer the others' objections. Keep the terms of the question and the project's notes."""
+
+_TASKS = {
+    "opening": "Say what the person wants and why, and answer earlier speakers where they differ.",
+    "reply": "Answer the questions and arguments that concern the person and that you have not answered yet.",
+    "critique": "Say what the `leading` proposal gets wrong for the person, if anything, and what change it needs.",
+    "closing": "Nothing more will be changed. Say for the record which concern `leading` leaves open, if any.",
+}
+_ANONYMOUS_TASK = "You are anonymous, so leave `text` empty. Only propose, share facts, and ask for or offer help."
 
 
-class Propose(DraftTool):
-    """Put forward a new candidate."""
-
+class _Argued(Tool):
     evidence: tuple[int, ...] = ()
+    replies_to: tuple[int, ...] = Field(default=(), description="Numbers in `debate`")
+    text: str = ""
 
 
-class Amend(Propose):
-    """Change the leading option: list the candidates to keep, and add what replaces the others."""
+class Say(_Argued):
+    """Contribute to the debate. The `kind` must agree with `your_scores`.
+
+    support: argue for the candidates. object: argue against them (a veto, or a score below 2.5).
+    accept: agree to `leading` or to a draft as it is. Give all of its candidates.
+    comment: take no side, such as when a candidate needs a change, or none is what the person wants.
+    ask: put a question on which the person's view depends.
+    answer: answer a question in `replies_to`. If it was put to you and the evidence does not say, leave `evidence` and
+    `text` empty: the group is then told so.
+    trade: with several issues, give one candidate for each, yielding where it matters least to the person.
+    """
+
+    kind: Literal["support", "object", "accept", "comment", "ask", "answer", "trade"]
+    candidates: tuple[int, ...] = Field(default=(), description="Only those to which the `kind` applies")
 
 
-class _Response(Tool):
-    candidates: tuple[int, ...]
-    evidence: tuple[int, ...] = ()
-
-
-class OfferTrade(_Response):
-    """Offer a package with one listed candidate for every issue, in which you give way on one issue."""
-
-
-class Object(_Response):
-    """Object to listed candidates that the person vetoes or scores below 2.5."""
-
-
-class Accept(_Response):
-    """Accept the leading option or a draft. Give its listed candidates, one for every issue."""
-
-
-class Ask(_Response):
-    """Ask the others for a fact about candidates, if the person's vote depends on it."""
+class Propose(_Argued, DraftTool):
+    """Put forward a new candidate. With several issues, also list the candidates that go with it."""
 
 
 class Inform(Tool):
@@ -73,10 +89,6 @@ class Inform(Tool):
 
     candidate: int
     evidence: int
-
-
-class AnswerQuestion(Inform):
-    """Answer somebody's question about this candidate with a `knowledge` entry."""
 
 
 class AskForHelp(Inform):
@@ -90,33 +102,60 @@ class OfferHelp(Tool):
     evidence: int
 
 
-type _Call = Propose | _Response | Inform | OfferHelp
+type _Call = Say | Propose | Inform | OfferHelp
 
-_ANONYMOUS_TOOLS = (Propose, Amend, Inform, AnswerQuestion, AskForHelp, OfferHelp)
-_TOOLS = (*_ANONYMOUS_TOOLS, OfferTrade, Object, Accept, Ask)
+_ANONYMOUS_TOOLS = (Propose, Inform, AskForHelp, OfferHelp)
+_TOOLS = (Say, *_ANONYMOUS_TOOLS)
+
+
+class Evidence(NamedTuple):
+    """One numbered item of the prompt: words of the person, and the entry that they state, if any."""
+
+    source: Source
+    entry: ProfileEntry | None
 
 
 class LlmPolicy:
-    """A `MovePolicy` that asks an LLM. It makes no move from an entry outside `select_entries`."""
+    """A `MovePolicy` that asks an LLM. It makes no move from an entry outside `select_evidence`."""
 
     def __init__(self, model: ChatModel) -> None:
         self._model = model
 
     async def choose(self, request: MoveRequest) -> Speech:
-        """Return the moves of one turn from one request, or from none if the twin has nothing to say.
+        """Return the moves of one turn from one request.
 
         Raises:
             LlmError: The model failed.
         """
         turn = _LlmTurn(request)
-        if not turn.may_have_move():
-            return Speech()
-        tools = _ANONYMOUS_TOOLS if request.turn.ballot.secret else _TOOLS
+        tools = _TOOLS if request.material.sources else _ANONYMOUS_TOOLS
         return await turn.prompt.request_moves(self._model, SYSTEM_PROMPT, turn.present(), tools, turn.convert)
 
 
-def select_entries(request: MoveRequest) -> list[ProfileEntry]:
-    """Return the entries that the LLM sees.
+def select_evidence(request: MoveRequest) -> list[Evidence]:
+    """Return what the LLM sees of the person. Personal facts, times and prices must bear on the question."""
+    material, entries = request.material, {each.id: each for each in request.entries}
+    if not material.sources:
+        zone = request.turn.proposal.timezone
+        return [Evidence(Source(id=each.id, text=each.value.describe(zone)), each) for each in _select_entries(request)]
+    evidence = list[Evidence]()
+    for source in material.selected:
+        entry = entries.get(source.id)
+        if entry is None or entry.value.repeatable or source in material.relevant:
+            evidence.append(Evidence(source, entry))
+    return evidence
+
+
+def has_use_for_llm(request: MoveRequest) -> bool:
+    """Return whether the LLM would see anything that a move could rest on."""
+    turn, evidence = request.turn, select_evidence(request)
+    if evidence and (request.material.relevant or turn.extendable or turn.open_needs or turn.proposal.comments):
+        return True
+    return any(each.entry and isinstance(each.entry.value, Knowledge | Conditional) for each in evidence)
+
+
+def _select_entries(request: MoveRequest) -> list[ProfileEntry]:
+    """Return the entries that an anonymous twin's LLM sees.
 
     Of a large profile: constraints, offers and what the scores rest on, then what shares words with the proposal.
     """
@@ -138,25 +177,12 @@ class _LlmTurn:
 
     def __init__(self, request: MoveRequest) -> None:
         self.prompt, self._request, self._turn = DebatePrompt(request.turn), request, request.turn
-        self._entries = select_entries(request)
-        needs = (each for each in request.turn.open_needs if each.person != request.person)
+        self._evidence, self._is_signed = select_evidence(request), bool(request.material.sources)
+        shown = [move.need for move in request.turn.moves if is_readable(move) or not self._is_signed]
+        needs = (each for each in request.turn.open_needs if each.person != request.person and each in shown)
         self._needs = [each for each in needs if each.target in self.prompt.numbers]
 
-    def may_have_move(self) -> bool:
-        """Whether the LLM would see anything that a move could rest on."""
-        if self._entries and (self._turn.extendable or self._needs):
-            return True
-        obstacles = {id for stance in self._request.stances.values() for id in stance.obstacles}
-        if any(isinstance(each.value, Knowledge) or each.id in obstacles for each in self._entries):
-            return True
-        return not self._turn.ballot.secret and any(each.is_clear for each in self._request.stances.values())
-
     def present(self) -> dict[str, object]:
-        proposal, is_secret = self._turn.proposal, self._turn.ballot.secret
-        evidence = [
-            {"type": each.value.type} | present_entry(each, proposal.timezone, with_quote=False).fields
-            for each in self._entries
-        ]
         needs = [
             {
                 "candidate": self.prompt.numbers[each.target],
@@ -165,35 +191,58 @@ class _LlmTurn:
             for each in self._needs
         ]
         return {
-            "you": "Somebody" if is_secret else proposal.get_name(self._request.person),
-            "evidence": number_items(evidence),
-            "your_scores": {} if is_secret else self.prompt.present_stances(self._request.stances),
+            "you": self._turn.proposal.get_name(self._request.person) if self._is_signed else "Somebody",
+            "evidence": number_items(list(map(_present_evidence, self._evidence))),
+            "your_scores": self.prompt.present_stances(self._request.open_stances),
             "open_needs": number_items(needs),
+            "this_turn": _TASKS[self._turn.stage] if self._is_signed else _ANONYMOUS_TASK,
         }
 
     def convert(self, call: _Call) -> Move:
         if isinstance(call, Inform | OfferHelp):
             return self._convert_term(call)
-        evidence = tuple(self._get_entry(number).id for number in call.evidence)
-        build = partial(Move, speaker=self._request.person, evidence=evidence)
-        if isinstance(call, Amend) and self._turn.leader:
-            return build(kind="amend", option=self._turn.leader.id, choices=self.prompt.build_choices(call))
-        if isinstance(call, Propose):
-            return build(kind="propose", choices=self.prompt.build_choices(call))
-        cited = make_option(self.prompt.build_choices(DraftTool(listed=call.candidates)))
-        ids = tuple(sorted(id for _, id in cited.parts))
-        match call:
-            case Object():
-                return build(kind="object", option=self._find_objectionable(cited), candidates=ids)
-            case Accept():
+        if isinstance(call, Say):
+            move = self._convert_statement(call)
+        else:
+            move = Move(speaker=self._request.person, kind="propose", choices=self.prompt.build_choices(call))
+        argument = self._build_argument(call)
+        return move.replace(argument=argument) if self._is_signed else move.replace(evidence=argument.source_ids)
+
+    def _build_argument(self, call: _Argued) -> Argument:
+        """Prose that cites something which does not exist gives way to its other citations."""
+        numbered = number_items(self._evidence)
+        citations = [numbered[number].source for number in call.evidence if number in numbered]
+        if not citations and (call.evidence or (self._is_signed and isinstance(call, Propose))):
+            raise MoveRejected("move_without_evidence")
+        return Argument(
+            text=trim_prose(call.text) if len(citations) == len(call.evidence) else "",
+            citations=tuple(citations),
+            replies_to=self.prompt.resolve_replies(call.replies_to),
+            read=tuple(dict.fromkeys(each.source.id for each in self._evidence)),
+        )
+
+    def _convert_statement(self, call: Say) -> Move:
+        cited = make_option(self.prompt.build_choices(DraftTool(listed=call.candidates)) if call.candidates else ())
+        build = partial(Move, speaker=self._request.person, candidates=tuple(sorted(id for _, id in cited.parts)))
+        match call.kind:
+            case "ask" | "answer":
+                return build(kind=call.kind)
+            case "support" if cited.choices:
+                return build(kind="argue", side="for")
+            case "object" if cited.choices:
+                return build(kind="object", option=self._find_objectionable(cited))
+            case "accept" if cited.choices:
                 return build(kind="accept", option=cited.id)
-            case Ask():
-                return build(kind="ask", candidates=ids)
-            case _:
+            case "trade" if not self._turn.ballot.secret:
                 return build(kind="offer", choices=cited.choices)
+            case _:
+                return build(kind="argue")
 
     def _convert_term(self, call: Inform | OfferHelp) -> Move:
-        person, id = self._request.person, self._get_entry(call.evidence).id
+        person, id = (
+            self._request.person,
+            get_numbered(self._evidence, call.evidence, "move_without_evidence").source.id,
+        )
         if isinstance(call, OfferHelp):
             need = get_numbered(self._needs, call.need, "move_invalid")
             promise = Commitment(issue=need.issue, candidate=need.candidate, evidence_id=id, need=need.key)
@@ -202,10 +251,7 @@ class _LlmTurn:
         if isinstance(call, AskForHelp):
             return Move(speaker=person, kind="ask", need=Need(issue=issue.name, candidate=candidate.id, evidence_id=id))
         claim = Claim(issue=issue.name, candidate=candidate.id, evidence_id=id)
-        return Move(speaker=person, kind="answer" if isinstance(call, AnswerQuestion) else "inform", claim=claim)
-
-    def _get_entry(self, number: int) -> ProfileEntry:
-        return get_numbered(self._entries, number, "move_without_evidence")
+        return Move(speaker=person, kind="inform", claim=claim)
 
     def _find_objectionable(self, cited: Option) -> str | None:
         """Return the ID of a disliked option with a cited candidate, if any: at best the leader, or else a draft."""
@@ -214,3 +260,12 @@ class _LlmTurn:
         drafts = {move.package for move in turn.moves}
         options = [each for each in turn.options if each.id in disliked and each.parts & cited.parts]
         return max(options, key=lambda each: (each == turn.leader, each.id in drafts)).id if options else None
+
+
+def _present_evidence(evidence: Evidence) -> dict[str, object]:
+    fields: dict[str, object] = {"words": evidence.source.text}
+    if evidence.entry:
+        fields["type"] = evidence.entry.value.type
+        if evidence.entry.valid_until:
+            fields["until"] = f"{evidence.entry.valid_until:%Y-%m-%d}"
+    return fields

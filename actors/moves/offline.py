@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from actors.moves.interface import MoveRequest
-from actors.moves.quotes import quote_sources
+from actors.moves.quotes import add_quotes
 from parley.ballots import Move, SealedStance
 from parley.debate import DISLIKED_BELOW, MAX_NEW_CANDIDATES, Speech
 from parley.moves import names_candidate
@@ -24,12 +24,17 @@ class OfflinePolicy:
 
     async def choose(self, request: MoveRequest) -> Speech:
         """Return the moves that the twin has not made yet."""
-        made, moves = {move.key for move in request.turn.moves}, list_term_moves(request)
-        if not (request.turn.ballot.secret or request.turn.is_amended or any(move.claim for move in moves)):
-            moves += [*_respond(request), *_offer_trade(request)]
-        moves += quote_sources(request)
-        moves += await _propose_candidates(request)
-        return Speech(moves=tuple(move for move in moves if move.key not in made))
+        made = {move.key for move in request.turn.moves}
+        proposals = [move for move in await _propose_candidates(request) if move.key not in made]
+        return Speech(moves=(*list_responses(request), *proposals))
+
+
+def list_responses(request: MoveRequest) -> list[Move]:
+    """Return the new moves that put no new candidate forward, with the person's words for them."""
+    made, moves = {move.key for move in request.turn.moves}, list_term_moves(request)
+    if not (request.turn.ballot.secret or request.turn.is_amended or any(move.claim for move in moves)):
+        moves += [*_respond(request), *_offer_trade(request)]
+    return add_quotes([move for move in moves if move.key not in made], request)
 
 
 def list_term_moves(request: MoveRequest) -> list[Move]:

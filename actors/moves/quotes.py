@@ -1,27 +1,65 @@
-"""Find the sources that bear on a question, and argue by quoting them."""
+"""Argue without an LLM, by quoting each sentence of the person that bears on the question, once."""
 
-from collections.abc import Collection, Iterable
+from collections import defaultdict
+from collections.abc import Sequence
+from itertools import islice
 
 from actors.moves.interface import MoveRequest
-from parley.arguments import Argument, Source
+from parley.arguments import Argument, Side, Source
 from parley.ballots import Move
-from parley.disclosure import collect_evidence
-from parley.proposals import Proposal
-from parley.text.words import collect_stems
+from parley.disclosure import collect_named
+from parley.options import NO_OPINION
+from parley.profile.conditions import Offer
+
+MAX_QUOTES = 10
+
+type _Point = tuple[Side | None, tuple[str, ...]]
+"""A side, and the IDs of the candidates on which it is taken."""
 
 
-def list_relevant(sources: Iterable[Source], proposal: Proposal, cited: Collection[str]) -> list[Source]:
-    """Return the sources whose IDs are `cited`, or that share a word with the question."""
-    labels = [each.label for issue in proposal.issues for each in issue.list_subjects()]
-    topic = collect_stems(" ".join([proposal.question, *labels]))
-    return [each for each in sources if each.id in cited or topic & collect_stems(each.text)]
+def add_quotes(moves: Sequence[Move], request: MoveRequest) -> list[Move]:
+    """Attach the new quotes to the moves that they explain, and put the others in `argue` moves, one per point."""
+    points = defaultdict[_Point, list[Source]](list)
+    for sentence in _list_new_sentences(request, moves):
+        points[_find_point(sentence, request)] += sentence
+    explained = list[Move]()
+    for move in moves:
+        citations = points.pop((move.leaning, move.candidates), None) if move.leaning else None
+        explained.append(move.replace(argument=Argument(citations=tuple(citations))) if citations else move)
+    for (side, candidates), citations in points.items():
+        argument = Argument(citations=tuple(citations))
+        explained.append(
+            Move(speaker=request.person, kind="argue", side=side, candidates=candidates, argument=argument)
+        )
+    return explained
 
 
-def quote_sources(request: MoveRequest) -> list[Move]:
-    """Return a move with the relevant sources that the room has not heard yet."""
-    turn = request.turn
-    heard = {id for move in turn.moves if move.argument for id in move.evidence}
-    heard.update(each.id for each in turn.proposal.comments)
-    cited = () if turn.ballot.secret else collect_evidence(request.stances.values())
-    new = tuple(each for each in list_relevant(request.sources, turn.proposal, cited) if each.id not in heard)
-    return [Move(speaker=request.person, kind="argue", argument=Argument(citations=new))] if new else []
+def _list_new_sentences(request: MoveRequest, planned: Sequence[Move]) -> list[list[Source]]:
+    """Group the sources by their text. An offer is left out: as a quote, it would read like a promise."""
+    heard = [each.text for each in request.turn.proposal.comments if each.person == request.person]
+    skipped = {each.id for each in request.entries if isinstance(each.value, Offer)}
+    for move in (*request.turn.moves, *planned):
+        if move.claim:
+            skipped.add(move.claim.evidence_id)
+        if move.argument and move.speaker == request.person:
+            heard += [each.text for each in move.argument.citations]
+    sentences = defaultdict[str, list[Source]](list)
+    for source in islice(request.material.relevant, MAX_QUOTES):
+        if source.id not in skipped and not any(source.text in text for text in heard):
+            sentences[source.text].append(source)
+    return list(sentences.values())
+
+
+def _find_point(sentence: Sequence[Source], request: MoveRequest) -> _Point:
+    """A sentence takes a side only where an open ballot gives it as the reason for a clear opinion."""
+    about = defaultdict[Side | None, set[str]](set)
+    for source in sentence:
+        for target in request.material.relevant[source]:
+            stance, side = request.open_stances.get(target), None
+            if stance and stance.is_clear and source.id in collect_named([stance]):
+                side = "for" if stance.score > NO_OPINION else "against"
+            about[side].add(target[1])
+    for side in ("for", "against"):
+        if about[side]:
+            return side, tuple(sorted(about[side]))
+    return None, tuple(sorted(about[None]))

@@ -4,20 +4,20 @@ Options are matched once per position. Everything that `Voter` seals has only th
 """
 
 import asyncio
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
+from actors.matching.similarity import SimilarityService
 from actors.moves.bargaining import choose_offer
 from actors.moves.grounding import ground_speech
 from actors.moves.interface import MovePolicy, MoveRequest
 from actors.moves.offline import OfflinePolicy
-from actors.moves.quotes import list_relevant
+from actors.moves.sources import Material, Target, gather_material
 from actors.profile.disclosure import DisclosurePolicy
 from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.evidence import exclude_room_votes, find_knowledge
 from actors.voting.position import build_position, propose_candidates
-from parley.arguments import Source
-from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
+from parley.ballots import SealedBallot, SealedCandidates, SealedPosition, SealedStance
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureRecord, Permissions, collect_named, list_stances, seal_stance
@@ -39,7 +39,10 @@ class Voter:
     Its methods raise RetrievalError like the evaluator.
     """
 
-    def __init__(self, evaluator: Evaluator, policy: MovePolicy | None = None) -> None:
+    def __init__(
+        self, evaluator: Evaluator, policy: MovePolicy | None = None, similarity: SimilarityService | None = None
+    ) -> None:
+        self._similarity = similarity
         self._evaluator, self._move_policy = evaluator, policy or OfflinePolicy()
         self._evaluations: dict[str, Evaluation] = {}
 
@@ -68,8 +71,8 @@ class Voter:
         evaluation = await self._evaluate(policy, proposal)
         permissions, has_news = _resolve_permissions(policy, evaluation), _has_news(evaluation, policy)
         position = await asyncio.to_thread(build_position, evaluation, permissions, has_news=has_news)
-        cited = () if position.secret else evaluation.cited
-        position = position.replace(has_argument=bool(list_relevant(_list_sources(policy, proposal), proposal, cited)))
+        material = await self._gather_material(policy, proposal, {} if position.secret else position.index_stances())
+        position = position.replace(has_argument=bool(material.relevant))
         named = collect_named(list_stances(position)) | {
             each.evidence_id for each in position.objections if each.reason
         }
@@ -104,13 +107,13 @@ class Voter:
             if turn.proposal.bargaining:
                 speech = choose_offer(turn)
             else:
-                request = self._build_move_request(policy, turn)
+                request = await self._build_move_request(policy, turn)
                 chosen = Speech(moves=turn.restate) if turn.restate else await self._move_policy.choose(request)
                 speech = ground_speech(chosen, request)
         named = {id for move in speech.moves for id in move.evidence}
         return speech.replace(cost=sum(costs, Cost())), _build_record(turn.ballot, turn.proposal, named)
 
-    def _build_move_request(self, policy: DisclosurePolicy, turn: Turn) -> MoveRequest:
+    async def _build_move_request(self, policy: DisclosurePolicy, turn: Turn) -> MoveRequest:
         """The stances come from the journaled position, so a restarted twin matches nothing again."""
         proposal = turn.proposal
         nameable = policy.list_nameable() if proposal.disclosure == "reasons" else frozenset[str]()
@@ -123,15 +126,15 @@ class Voter:
                 return ()
             return (await evaluator.suggest(policy.profile, proposal, issue, MAX_SUGGESTIONS)).candidates
 
-        return MoveRequest(
-            turn,
-            policy.profile.current,
-            nameable,
-            turn.index_stances(),
-            suggest,
-            timeout_s,
-            _list_sources(policy, proposal),
-        )
+        request = MoveRequest(turn, policy.profile.current, nameable, turn.index_stances(), suggest, timeout_s)
+        return replace(request, material=await self._gather_material(policy, proposal, request.open_stances))
+
+    async def _gather_material(
+        self, policy: DisclosurePolicy, proposal: Proposal, stances: Mapping[Target, SealedStance]
+    ) -> Material:
+        if proposal.disclosure != "reasons":
+            return Material()
+        return await gather_material(policy.list_sources(), proposal, stances, self._similarity)
 
     async def _evaluate(self, policy: DisclosurePolicy, proposal: Proposal) -> Evaluation:
         profile = exclude_room_votes(policy.profile, proposal.room)
@@ -165,10 +168,6 @@ def cast_ballot(evaluation: Evaluation, options: Sequence[Option], permissions: 
     ballot = SealedBallot(person=evaluation.profile.person, stances=stances, secret=not permissions.open_ballot)
     chosen = ballot.find_stance(ballot.choice)
     return ballot.replace(predicted=chosen is not None and (chosen.predicted or bool(chosen.unknowns)))
-
-
-def _list_sources(policy: DisclosurePolicy, proposal: Proposal) -> list[Source]:
-    return policy.list_sources() if proposal.disclosure == "reasons" else []
 
 
 def _has_news(evaluation: Evaluation, policy: DisclosurePolicy) -> bool:

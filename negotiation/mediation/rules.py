@@ -3,20 +3,21 @@
 The twin has already checked disclosure (`actors.moves.grounding`), and the audit the evidence (`tally.audit`).
 """
 
-from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
 
 from negotiation.options.amendments import add_candidates
 from negotiation.people.approvals import Approvals
 from negotiation.validation import is_evidence_id, sanitize_line
-from parley.arguments import Argument
+from parley.arguments import Argument, Side
 from parley.attributes import OptionAttributes
 from parley.ballots import Move, SealedBallot, SealedPosition
 from parley.context_checks import keeps_context
 from parley.debate import MAX_NEW_CANDIDATES, MEDIATOR, MoveRejected
 from parley.disclosure import list_stances
 from parley.moves import label_move, names_candidate, rules_out
-from parley.options import NO_OPINION, Candidate, Choice, Option
+from parley.options import NO_OPINION, Candidate, Choice, Option, make_option
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.base import MAX_CANDIDATES, ListIssue
@@ -35,6 +36,7 @@ class MoveRules:
         may_decide: The twin may propose, trade, accept and promise without asking its person.
         approvals: People's answers about commitments.
         position: The speaker's stances on single candidates, including those that are in no option.
+        vote: The scores that the person has cast by hand, by issue name and candidate ID.
     """
 
     proposal: Proposal
@@ -44,6 +46,7 @@ class MoveRules:
     may_decide: bool
     approvals: Approvals
     position: SealedPosition | None = None
+    vote: Mapping[tuple[str, str], float] = field(default_factory=dict)
 
     def check(self, move: Move, earlier: Sequence[Move]) -> Move:
         """Rebuild a move from the fields that its kind allows, and word it.
@@ -52,7 +55,7 @@ class MoveRules:
             MoveRejected: It is malformed, repeated, or against the speaker's ballot or mandate.
         """
         speaker = self.ballot.person if self.ballot else MEDIATOR
-        argument = self._admit_argument(move.argument)
+        argument = self._admit_argument(move)
         evidence = dict.fromkeys([*move.evidence, *(argument.source_ids if argument else ())])
         if move.speaker != speaker or not all(map(is_evidence_id, evidence)):
             raise MoveRejected("move_invalid")
@@ -66,18 +69,20 @@ class MoveRules:
             raise MoveRejected("move_repeated")
         return label_move(checked, self.proposal, self.options)
 
-    def _admit_argument(self, argument: Argument | None) -> Argument | None:
-        """A twin argues only from its person's words, and only in a room that shows reasons."""
+    def _admit_argument(self, move: Move) -> Argument | None:
+        """A twin argues only in a room that shows reasons. It cites its person, or says that it has no answer."""
+        argument = move.argument
         if argument is None or self.ballot is None:
             return argument
-        return argument if argument.citations and self.proposal.disclosure == "reasons" else None
+        has_no_answer = move.kind == "answer" and argument.replies_to and not argument.text
+        return argument if self.proposal.disclosure == "reasons" and (argument.citations or has_no_answer) else None
 
     def _check_content(self, move: Move, earlier: Sequence[Move]) -> Move:
         if move.kind in ("propose", "amend", "offer") and move.choices and not move.term:
             amended = move.option if move.kind == "amend" and self._find_option(move.option) else None
-            return Move(
-                speaker=move.speaker, kind=move.kind, choices=self._check_choices(move, earlier), option=amended
-            )
+            choices = self._check_choices(move, earlier)
+            concedes = self._list_concessions(choices) if move.kind == "offer" else ()
+            return Move(speaker=move.speaker, kind=move.kind, choices=choices, option=amended, concedes=concedes)
         if self.ballot is None or (move.term and self.proposal.find_target(move.term) is None):
             raise MoveRejected("move_invalid")
         match move.kind, move.term and move.term.replace(person=move.speaker):
@@ -89,12 +94,49 @@ class MoveRules:
                 return Move(
                     speaker=move.speaker, kind=move.kind, commitment=self._check_commitment(commitment, earlier)
                 )
-            case "argue" | "ask" | "answer", None if move.argument:
-                return Move(speaker=move.speaker, kind=move.kind, side=move.side, candidates=move.candidates)
+            case "argue" | "ask" | "answer" | "object" | "accept", None if move.argument:
+                return self._check_argued(move, self.ballot, earlier)
             case "ask" | "object" | "accept", None:
                 return self._check_opinion(move, self.ballot)
             case _:
                 raise MoveRejected("move_invalid")
+
+    def _check_argued(self, move: Move, ballot: SealedBallot, earlier: Sequence[Move]) -> Move:
+        """An objection or acceptance that the twin may not make, or has made before, can still be an argument."""
+        kind, side, ids = move.kind, move.leaning, move.candidates
+        if kind in ("object", "accept"):
+            with suppress(MoveRejected):
+                opinion = self._check_opinion(move, ballot)
+                if all(each.key != opinion.key for each in earlier):
+                    return opinion
+            if not ids:
+                raise MoveRejected("move_against_ballot")
+            kind = "argue"
+        parts = self.proposal.find_parts(ids)
+        if side and any(self._contradicts(side, issue, candidate, ballot) for issue, candidate in parts):
+            raise MoveRejected("move_against_ballot")
+        return Move(speaker=move.speaker, kind=kind, side=side, candidates=tuple(each.id for _, each in parts))
+
+    def _contradicts(self, side: Side, issue: Issue, candidate: Candidate, ballot: SealedBallot) -> bool:
+        """A vote by hand is public. A secret ballot is not consulted, because a missing argument would reveal it."""
+        target = issue.name, candidate.id
+        stance = self.position.index_stances().get(target) if self.position and not ballot.secret else None
+        score = stance.score if stance and stance.is_clear else self.vote.get(target)
+        if score is not None:
+            return score < NO_OPINION if side == "for" else score > NO_OPINION
+        chose_another = any(name == issue.name and own > NO_OPINION for (name, _), own in self.vote.items())
+        return side == "for" and chose_another and not issue.picks_several
+
+    def _list_concessions(self, choices: Sequence[Choice]) -> tuple[str, ...]:
+        """Return the names of the issues on which the speaker openly prefers something else."""
+        if self.position is None or self.ballot is None or self.ballot.secret:
+            return ()
+        chosen, conceded = make_option(choices).parts, list[str]()
+        for each in self.position.stances:
+            best = max((stance.score for stance in each.stances), default=0)
+            if all(stance.score < best for stance in each.stances if (each.issue, stance.option) in chosen):
+                conceded.append(each.issue)
+        return tuple(conceded)
 
     def _check_opinion(self, move: Move, ballot: SealedBallot) -> Move:
         if ballot.secret:

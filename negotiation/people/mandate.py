@@ -53,6 +53,14 @@ class Mandate:
         """Whether the twin's scores count unchanged."""
         return not (self._own.marks or self._own.scores or self._is_predicted)
 
+    @property
+    def vote(self) -> dict[tuple[str, str], float]:
+        """The scores cast by hand, by issue name and candidate ID. A part of whole options has that of the best."""
+        scores = dict[tuple[str, str], float]()
+        for option in sorted(self._own.scores.values(), key=lambda each: each.score):
+            scores |= dict.fromkeys(option.parts, option.score)
+        return scores | self._own.cast
+
     def has_cleared(self, option: str, issue: str, candidate: str, evidence: str) -> bool:
         """Return whether the person accepted this candidate despite a constraint ID or `PendingReason`.
 

@@ -10,6 +10,7 @@ from hashlib import sha256
 from typing import cast
 
 from actors.matching.job import build_matcher
+from actors.matching.similarity import SimilarityService
 from actors.moves.interface import MovePolicy
 from actors.moves.job import build_policy
 from actors.profile.disclosure import DisclosurePolicy
@@ -96,7 +97,11 @@ class ProfileTwin:
         )
         self._disclosure = DisclosurePolicy(fold, "", settings=settings)
         matcher = matcher or build_matcher(model, _load_embedder())
-        self._voter = Voter(Evaluator(matcher, fold, self._load_namespace), policy or build_policy(model))
+        self._voter = Voter(
+            Evaluator(matcher, fold, self._load_namespace),
+            policy or build_policy(model),
+            SimilarityService(_load_embedder()),
+        )
 
     async def _load_namespace(self) -> Namespace:
         memories = (as_stored(self.person, each) for each in build_memories(self.person, self._journal.values()))

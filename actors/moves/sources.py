@@ -1,0 +1,93 @@
+"""Select the sources that a twin brings to a debate, and find those that bear on its question."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+
+from actors.matching.similarity import SimilarityService
+from parley.arguments import Source
+from parley.ballots import SealedStance
+from parley.disclosure import collect_evidence
+from parley.proposals import Proposal
+from parley.text.words import collect_stems, measure_overlap
+
+type Target = tuple[str, str]
+"""An issue's name and a candidate's ID."""
+
+MAX_SOURCE_CHARS = 12_000
+_MIN_COSINE = 0.35
+_MIN_NAMING_OVERLAP = 0.6
+
+
+@dataclass(frozen=True)
+class Material:
+    """What a twin may say under its person's name.
+
+    Attributes:
+        sources: All of it. A comment is split into lines, which share its ID.
+        selected: As much as fits a prompt, the most relevant first.
+        relevant: Those of them that bear on the question, each with the candidates that it is about, if any.
+    """
+
+    sources: Sequence[Source] = ()
+    selected: Sequence[Source] = ()
+    relevant: Mapping[Source, Sequence[Target]] = field(default_factory=dict)
+
+
+async def gather_material(
+    allowed: Iterable[Source],
+    proposal: Proposal,
+    stances: Mapping[Target, SealedStance],
+    similarity: SimilarityService | None,
+) -> Material:
+    """Sort out a person's sources for one version of a proposal. Raises RetrievalError.
+
+    Args:
+        stances: Their open stances. Pass none of a secret ballot, which the choice of quotes would give away.
+        similarity: Finds sources on the topic that name no candidate and that no stance cites.
+    """
+    sources = list(_split_comments(allowed, proposal))
+    topics = [proposal.question, *(each.label for issue in proposal.issues for each in issue.list_subjects())]
+    essential = collect_evidence(stances.values()).union(each.id for each in proposal.comments)
+    stems = collect_stems(" ".join(topics))
+
+    def rank(source: Source) -> tuple[bool, int, str]:
+        return source.id not in essential, -len(stems & collect_stems(source.text)), source.text
+
+    selected = list(_fit_budget(sorted(sources, key=rank)))
+    close = set[Source]()
+    if similarity:
+        cosines = await similarity.compare([each.text for each in selected], topics)
+        close = {each for each, row in zip(selected, cosines, strict=True) if row.max() >= _MIN_COSINE}
+    relevant = dict[Source, Sequence[Target]]()
+    for source in selected:
+        targets = _list_named(source, proposal)
+        targets = targets or [key for key, stance in stances.items() if source.id in stance.evidence]
+        if targets or source.id in essential or source in close:
+            relevant[source] = targets
+    return Material(sources, selected, relevant)
+
+
+def _split_comments(sources: Iterable[Source], proposal: Proposal) -> Iterator[Source]:
+    comments = {each.id for each in proposal.comments}
+    for source in sources:
+        if source.id in comments:
+            yield from (source.replace(text=line) for line in source.text.splitlines() if line.strip())
+        else:
+            yield source
+
+
+def _fit_budget(sources: Iterable[Source]) -> Iterator[Source]:
+    room = MAX_SOURCE_CHARS
+    for source in sources:
+        if len(source.text) <= room:
+            room -= len(source.text)
+            yield source
+
+
+def _list_named(source: Source, proposal: Proposal) -> list[Target]:
+    named = list[Target]()
+    for issue in proposal.lists:
+        for candidate in issue.candidates:
+            if measure_overlap(candidate.original.label, source.text) >= _MIN_NAMING_OVERLAP:
+                named.append((issue.name, candidate.id))
+    return named
