@@ -135,10 +135,14 @@ class RoomJournal:
         if self.history.last is None:
             await self._apply((await self._append([build_opening(config)]))[0])
 
-    async def begin_round(self, *, incremental: bool = False) -> None:
-        """Start a new round that includes all submissions so far. An `incremental` one keeps the other answers."""
+    async def begin_round(self, *, incremental: bool = False, is_afresh: bool = False) -> None:
+        """Start a new round that includes all submissions so far. `RoundStarted` explains the flags."""
         number = self.history.current.number + 1
-        await self.write(RoundStarted(number=number, input_version=self.history.version, incremental=incremental))
+        await self.write(
+            RoundStarted(
+                number=number, input_version=self.history.version, incremental=incremental, is_afresh=is_afresh
+            )
+        )
 
     async def watch_deadline(self) -> None:
         """Record that the deadline or the retry of a failed count is due, or else set the alarm for it."""

@@ -26,6 +26,8 @@ from negotiation.probing.consent import list_consent_questions
 from negotiation.round import VotingRound
 from negotiation.round_context import ProjectRecords, RoundContext
 from negotiation.tally.certificate import build_blank_certificate
+from negotiation.withdrawal.permissions import PermissionResolver, load_taken_back
+from parley.arguments import Withdrawal
 from parley.ballots import Absence
 from parley.errors import BookingConflict, ClosingConflict, Fenced, RequestError, TwinError
 from parley.events.room import RoundFailed, Submitted, VerdictReached
@@ -59,6 +61,7 @@ class Room:
         mediator: Drafts compromises. By default it works offline.
         project: Supplies the project's current context and its earlier rooms.
         load_twins: Supplies the twins again when the participants have changed.
+        find_resolver: Tells what a person allows now. Without it, only withdrawals in the room take anything back.
     """
 
     def __init__(
@@ -71,9 +74,11 @@ class Room:
         *,
         project: ProjectRecords | None = None,
         load_twins: Callable[[RoomConfig], Awaitable[Mapping[str, Participant]]] | None = None,
+        find_resolver: Callable[[str], PermissionResolver] | None = None,
     ) -> None:
         self._config = config
         self._load_twins = load_twins
+        self._find_resolver = find_resolver
         self._participants = participants
         self._journal = journal
         self._debate = debate
@@ -99,7 +104,7 @@ class Room:
             while not self._journal.history.is_settled:
                 if self._journal.history.has_new_submissions:
                     await self._gather_submissions()
-                    await self._journal.begin_round(incremental=can_recount_incrementally(self._journal.history))
+                    await self._begin_round()
                 with suppress(RoundSuperseded):
                     await self._decide_or_abort()
                 await self._journal.watch_deadline()
@@ -110,6 +115,18 @@ class Room:
             return verdict
         finally:
             heartbeat.cancel()
+
+    async def _begin_round(self) -> None:
+        """Start the next round. If anything was taken back, it starts afresh, so that no LLM reads that again."""
+        history = self._journal.history
+        taken_back = await load_taken_back(history, self._find_resolver)
+        for comment in history.get_config().proposal.comments:
+            if comment.id in taken_back.remarks:
+                await self._journal.write(Submitted(submission=Withdrawal(person=comment.person, remark=comment.id)))
+        if taken_back.needs_fresh_debate:
+            await self._journal.begin_round(is_afresh=True)
+        else:
+            await self._journal.begin_round(incremental=can_recount_incrementally(history))
 
     async def _unseat_erased(self) -> None:
         """An erased person has left for good. A closed room keeps their pseudonym, unless its result waits for them."""

@@ -33,6 +33,7 @@ from negotiation.state import RoomHistory, RoundRecord
 from negotiation.tally.explanation import explain_published, state_outcome
 from negotiation.tally.inputs import TallyInput
 from negotiation.visibility import Reader, RoomPermissions, Visibility
+from parley.arguments import WITHDRAWN
 from parley.ballots import IssueStance, Move, ProposalVersion, SealedBallot, SealedPosition, SealedStance
 from parley.disclosure import Permissions, seal_objection, seal_stances
 from parley.journal import Episode
@@ -239,6 +240,8 @@ class RoundView:
 
     def publish_move(self, move: Move) -> PublicMove | None:
         """Return a move with the name and the words that its speaker allows now, or None if it is hidden."""
+        if move.is_withdrawn and self._reader.insider and not move.secret:
+            return PublicMove(id=move.id, speaker=move.speaker, kind="argue", text=WITHDRAWN, version=move.version)
         if not self.visibility.shows_move(move):
             return None
         is_signed = self.visibility.shows_speaker(move)

@@ -102,7 +102,8 @@ class Visibility:
         """Return whether the reader may know who made a move. With a secret ballot, only an argument is signed."""
         if move.speaker in (MEDIATOR, self.reader.person):
             return True
-        return not move.secret and (move.argument is not None or self.is_open(move.speaker))
+        is_argued = move.argument is not None and move.kind not in ("object", "accept")  # those show the ballot
+        return not move.secret and (is_argued or self.is_open(move.speaker))
 
     def get_argument(self, move: Move) -> Argument | None:
         """Return as much of a move's argument as the reader may see, or None if that is nothing."""
@@ -117,7 +118,7 @@ class Visibility:
     @property
     def shows_prose(self) -> bool:
         """Whether the reader may see what LLMs wrote, which may repeat the debate and the project's notes."""
-        return self.reader.insider and not (self.reader.is_guest and self.config.proposal.project_context.rules)
+        return self.reader.insider and not (self.reader.is_guest and self.config.proposal.background)
 
     def may_name(self, term: Term) -> bool:
         """Return whether the reader may see the words of a claim, a need or a commitment."""

@@ -62,6 +62,7 @@ class Comment(Value):
         is_position: It is their twin's draft, as they sent it. It replaces their earlier position.
         replies_to: The ID of the move or comment that it answers or corrects.
         released: The profile entries that a position states, each with the words that were sent.
+        evidence: The IDs of all entries that a position was drafted from. Never published.
         proposed: A position's ideas, by issue name.
         is_withdrawn: It has been taken back, and its words are gone.
     """
@@ -73,8 +74,14 @@ class Comment(Value):
     is_position: bool = False
     replies_to: str | None = None
     released: tuple[Source, ...] = ()
+    evidence: tuple[str, ...] = ()
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
     is_withdrawn: bool = False
+
+    @property
+    def entry_ids(self) -> frozenset[str]:
+        """The IDs of the entries without which it may not be shown."""
+        return frozenset(self.evidence).union(each.id for each in self.released)
 
 
 class Withdrawal(Value):

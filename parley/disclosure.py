@@ -111,6 +111,11 @@ class Permissions(Value):
     releasable: frozenset[str] = frozenset()
     speaks: bool = False
 
+    @classmethod
+    def allow(cls, evidence: frozenset[str]) -> "Permissions":
+        """Return the permissions of somebody whose ballot is open, and who allows any use of this evidence."""
+        return cls(open_ballot=True, named=evidence, quotable=evidence, releasable=evidence, speaks=True)
+
     def may_explain(self, evidence_id: str) -> bool:
         """Return whether a ballot may give this evidence as a reason. A secret ballot gives none."""
         return self.open_ballot and evidence_id in self.named

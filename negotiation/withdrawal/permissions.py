@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Callable, Collection, Sequence
 
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.visibility import RoomPermissions
+from negotiation.withdrawal.tracing import TakenBack
 from parley.arguments import Comment
 from parley.ballots import SealedCandidates
 from parley.debate import MEDIATOR
@@ -20,7 +21,7 @@ type PermissionResolver = Callable[[str, Sequence[Collection[str]]], Awaitable[l
 
 
 async def load_permissions(history: RoomHistory, find_resolver: Callable[[str], PermissionResolver]) -> RoomPermissions:
-    """Ask each twin that has disclosed anything, once for all rounds. An unavailable twin permits nothing.
+    """Ask each twin that has disclosed anything, once for all rounds. An unavailable twin is left out.
 
     Args:
         find_resolver: Takes a person's ID.
@@ -39,13 +40,32 @@ async def load_permissions(history: RoomHistory, find_resolver: Callable[[str], 
         for number, ids in cited.items():
             permissions[number][person] = allowed[unique.index(ids)]
 
-    await asyncio.gather(*(ask(person) for person in list_disclosing(history) if not is_pseudonym(person)))
+    await asyncio.gather(*(ask(person) for person in _list_disclosing(history) if not is_pseudonym(person)))
     return permissions
 
 
-def list_disclosing(history: RoomHistory) -> set[str]:
+async def load_taken_back(history: RoomHistory, find_resolver: Callable[[str], PermissionResolver] | None) -> TakenBack:
+    """Find what people are known to have taken back. Unlike a reader, a room must not act on a twin's outage."""
+    known = await load_permissions(history, find_resolver) if find_resolver else None
+    return TakenBack(history, assume_permissions(history, known))
+
+
+def assume_permissions(history: RoomHistory, known: RoomPermissions | None = None) -> RoomPermissions:
+    """Complete the `known` permissions as if everybody else, unless erased, still allowed all that they once did."""
+    people = [person for person in _list_disclosing(history) if not is_pseudonym(person)]
+    permissions = {}
+    for record in history.rounds:
+        allowed = dict(known[record.number]) if known else {}
+        for person in people:
+            if person not in allowed:
+                allowed[person] = Permissions.allow(list_cited_evidence(history, record, person))
+        permissions[record.number] = allowed
+    return permissions
+
+
+def _list_disclosing(history: RoomHistory) -> set[str]:
     """Return who has sent the room anything that needs their twin's permission to be shown."""
-    people = {each.person for each in history.get_submissions().select(Comment) if each.released}
+    people = {each.person for each in history.get_submissions().select(Comment) if each.entry_ids}
     for record in history.ballot_records:
         people.update(move.speaker for move in record.moves)
         people.update(each.person for each in record.candidates.values() if each.sources or not each.secret)
@@ -57,9 +77,9 @@ def list_disclosing(history: RoomHistory) -> set[str]:
 def list_cited_evidence(history: RoomHistory, record: RoundRecord, person: str) -> frozenset[str]:
     """Return the IDs of a person's evidence that a round cites or that its LLMs read, and of all that they released."""
     cited = set[str]()
-    for comment in history.get_submissions().select(Comment):
-        if comment.person == person:
-            cited.update(each.id for each in comment.released)
+    for submission in history.get_submissions().get_own(person).values():
+        if isinstance(submission, Comment):
+            cited |= submission.entry_ids
     for move in record.moves:
         if move.speaker == person:
             cited.update(move.evidence, move.argument.read if move.argument else ())

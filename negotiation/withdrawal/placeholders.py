@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection, Sequence
 
+from parley.arguments import WITHDRAWN
 from parley.options import Candidate
 from parley.records import Value
 
@@ -14,17 +15,18 @@ class Placeholders:
     """Stand-ins for some of a room's `candidates`.
 
     Args:
-        lost: The IDs of those that have been taken back.
-        chosen: The IDs of those that make up the decision. They keep their labels, and lose only their paragraphs.
+        lost: The IDs of those to replace.
+        paragraphs: The wordings to remove, also from candidates that keep their labels.
     """
 
-    def __init__(self, candidates: Sequence[Candidate], lost: set[str], chosen: Collection[str]) -> None:
-        self._lost = lost
-        gone = [each for each in candidates if each.id in lost and each.id not in chosen]
+    def __init__(self, candidates: Sequence[Candidate], lost: Collection[str], paragraphs: Collection[str]) -> None:
+        self._paragraphs = paragraphs
+        gone = [each for each in candidates if each.id in lost]
         numbers = {id: number for number, id in enumerate(dict.fromkeys(each.id for each in gone), 1)}
         self._ids = {id: f"withdrawn-proposal-{number}" for id, number in numbers.items()}
         self._labels = {each.label: f"Withdrawn proposal {numbers[each.id]}" for each in gone}
         self._labels |= {each.label: each.label for each in candidates if each.id not in numbers}
+        self._labels = dict.fromkeys(paragraphs, WITHDRAWN) | self._labels
         longest_first = sorted(self._labels, key=len, reverse=True)  # a label that stays may contain one that goes
         self._pattern = re.compile(rf"(?<!\w)(?:{'|'.join(map(re.escape, longest_first))})(?!\w)")
 
@@ -43,7 +45,7 @@ class Placeholders:
             case Candidate() if value.id in self._ids:  # only its time and price stay, because the count rests on them
                 id, label = self._ids[value.id], self._reword(value.label)
                 return Candidate(id=id, label=label, start=value.start, end=value.end, price=value.price)
-            case Candidate() if value.id in self._lost:
+            case Candidate() if value.text in self._paragraphs:
                 return value.replace(text="")
             case Value():
                 return self.rebuild(value)

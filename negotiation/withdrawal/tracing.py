@@ -9,7 +9,7 @@ from functools import cached_property
 
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.visibility import RoomPermissions
-from parley.arguments import Comment, Source
+from parley.arguments import WITHDRAWN, Argument, Comment, Source
 from parley.ballots import Move, SealedCandidates
 from parley.debate import MEDIATOR
 from parley.disclosure import Permissions, collect_named, list_stances
@@ -22,33 +22,42 @@ class TakenBack:
 
     Args:
         granted: What the twins allow now. They do not know what their people wrote or withdrew in the room.
+        erased: A person who is being erased, and whose comments go with them.
 
     Attributes:
         remarks: The IDs of the withdrawn moves and comments.
-        moves: What remains of each move, by its ID.
         stale_rounds: The numbers of the rounds by whose end an LLM may have read something that is taken back.
     """
 
-    def __init__(self, history: RoomHistory, granted: RoomPermissions) -> None:
+    def __init__(self, history: RoomHistory, granted: RoomPermissions, erased: str | None = None) -> None:
         self._history, self._granted = history, granted
         self._comments = history.get_submissions().select(Comment)
         self._withdrawals = history.get_config().proposal.withdrawals
         self.remarks = {each.remark for each in self._withdrawals}
-        self.remarks.update(each.id for each in self._comments if not self._is_still_released(each))
-        self.moves: dict[str, Move] = {}
+        self.remarks.update(
+            each.id for each in self._comments if each.person == erased or not self._is_still_released(each)
+        )
+        self._arguments: dict[tuple[str, Argument], Argument | None] = {}  # what remains, by speaker and original
         self.stale_rounds = set[int]()
-        self._kept_ideas = set[str]()
-        self._lost_ideas = set[str]()
-        for comment in self._comments:
-            for candidate in find_candidates(comment):
-                self._note_idea(candidate, is_lost=comment.id in self.remarks)
+        self._kept_ideas = set[tuple[str, str]]()  # a candidate's ID and its paragraph
+        self._lost_ideas = set[tuple[str, str]]()
+        for submission in history.get_submissions().values():
+            for candidate in find_candidates(submission):
+                self._note_idea(candidate, is_lost=isinstance(submission, Comment) and submission.id in self.remarks)
+        for candidate in find_candidates(history.get_config(history.rounds[0]).proposal.issues):
+            self._note_idea(candidate, is_lost=False)
         for record in history.rounds:
             self._trace_round(record)
 
     @property
     def candidates(self) -> set[str]:
         """The IDs of the proposed candidates that none of those who put them forward stands by."""
-        return self._lost_ideas - self._kept_ideas
+        return {id for id, _ in self._lost_ideas} - {id for id, _ in self._kept_ideas}
+
+    @property
+    def paragraphs(self) -> set[str]:
+        """The wording of those candidates, and the earlier wording of any that was written again under its title."""
+        return {text for _, text in self._lost_ideas - self._kept_ideas if text}
 
     @property
     def needs_fresh_debate(self) -> bool:
@@ -62,6 +71,20 @@ class TakenBack:
         for number, granted in self._granted.items():
             permissions[number] = {person: self._apply_remarks(person, each) for person, each in granted.items()}
         return permissions
+
+    def reduce_move(self, move: Move) -> Move:
+        """Return what remains of one of the room's moves. Its typed content stays, because the count rests on it."""
+        if move.id in self.remarks:
+            return move.replace(text="", argument=None, is_withdrawn=True)
+        if move.argument is None:
+            return move
+        return move.replace(argument=self._arguments.get((move.speaker, move.argument)))
+
+    def reduce_comment(self, comment: Comment) -> Comment:
+        """Return what remains of one of the room's comments."""
+        if comment.id not in self.remarks:
+            return comment
+        return comment.replace(text=WITHDRAWN, released=(), evidence=(), is_withdrawn=True)
 
     def _apply_remarks(self, person: str, granted: Permissions) -> Permissions:
         written = set[str]()
@@ -77,29 +100,28 @@ class TakenBack:
     def _is_still_released(self, comment: Comment) -> bool:
         """A position goes as a whole when one of the entries that it states is forgotten or made private."""
         granted = self._granted.get(self._history.current.number, {}).get(comment.person, Permissions())
-        return not comment.is_withdrawn and granted.releasable.issuperset(each.id for each in comment.released)
+        return not comment.is_withdrawn and comment.entry_ids <= granted.releasable
 
     def _get_allowed(self, record: RoundRecord, person: str) -> Permissions:
         return self.permissions.get(record.number, {}).get(person, Permissions())
 
     def _trace_round(self, record: RoundRecord) -> None:
+        """A restated move is traced again, but stays as fresh as it was when it was written."""
         is_stale = record.number - 1 in self.stale_rounds and not record.is_afresh
         is_stale |= any(each.id in self.remarks for each in self._history.get_config(record).proposal.comments)
         for proposed in record.candidates.values():
             self._trace_ideas(record, proposed)
-        listed = {each.id for each in find_candidates(record.candidates)}
-        is_stale |= bool(listed & self.candidates)
+        is_stale |= not self.candidates.isdisjoint(each.id for each in find_candidates(record.candidates))
         is_stale |= any(self._has_closed_ballot(record, person) for person in record.sealed_ballots)
+        listed = _list_first_candidates(record)
         for move in record.moves:
             allowed = self._get_allowed(record, move.speaker)
             is_stale |= self._is_taken_back(move, allowed)
-            new = [each for each in find_candidates(move.choices) if each.id not in listed]
-            listed.update(each.id for each in new)
-            if move.id in self.moves:  # it was restated, not written again
-                continue
-            self.moves[move.id] = self._reduce(move, allowed, is_stale=is_stale)
-            for candidate in new:
-                self._note_idea(candidate, is_lost=self._loses_ideas(move, allowed, is_stale=is_stale))
+            self._note_argument(move, allowed, is_stale=is_stale)
+            for candidate in find_candidates(move.choices):
+                if candidate.id not in listed:
+                    listed.add(candidate.id)
+                    self._note_idea(candidate, is_lost=self._loses_ideas(move, allowed, is_stale=is_stale))
         if is_stale:
             self.stale_rounds.add(record.number)
 
@@ -111,9 +133,9 @@ class TakenBack:
 
     def _note_idea(self, candidate: Candidate, *, is_lost: bool) -> None:
         if is_lost:
-            self._lost_ideas.add(candidate.id)
+            self._lost_ideas.add((candidate.id, candidate.text))
         else:
-            self._kept_ideas.add(candidate.id)
+            self._kept_ideas.add((candidate.id, candidate.text))
 
     def _has_closed_ballot(self, record: RoundRecord, person: str) -> bool:
         """Whether the scores or a reason of an open ballot are no longer shown."""
@@ -144,18 +166,30 @@ class TakenBack:
             return True
         return bool(move.evidence) and (allowed.named | allowed.quotable).isdisjoint(move.evidence)
 
-    def _reduce(self, move: Move, allowed: Permissions, *, is_stale: bool) -> Move:
-        if move.id in self.remarks:
-            return move.replace(text="", argument=None, is_withdrawn=True)
-        if not is_stale or move.argument is None:
-            return move
-        quotes = [each for each in move.argument.citations if self._may_quote(each, allowed)]
-        return move.replace(argument=move.argument.replace(text="", citations=quotes) if quotes else None)
+    def _note_argument(self, move: Move, allowed: Permissions, *, is_stale: bool) -> None:
+        """A stale argument keeps its speaker's quotes, so that nobody can silence others by withdrawing."""
+        argument = move.argument
+        if argument is None:
+            return
+        quotes = [each for each in argument.citations if self._may_quote(each, allowed)]
+        if not is_stale:
+            self._arguments[move.speaker, argument] = argument
+        elif quotes:
+            self._arguments.setdefault((move.speaker, argument), argument.replace(text="", citations=quotes))
 
     def _may_quote(self, source: Source, allowed: Permissions) -> bool:
         """Two positions can release one entry in different words."""
         sent_in = {each.id for each in self._comments if source in each.released}
         return source.id in allowed.quotable and not (sent_in and sent_in <= self.remarks)
+
+
+def _list_first_candidates(record: RoundRecord) -> set[str]:
+    """Return the IDs of the candidates that were there before the round's debate, if that put any forward."""
+    listed = set[str]()
+    if any(move.choices for move in record.moves):
+        for position in (*record.earlier, record)[0].positions.values():
+            listed.update(stance.option for stance in list_stances(position))
+    return listed
 
 
 def find_candidates(value: object) -> Iterator[Candidate]:

@@ -127,7 +127,10 @@ async def redact_room(
         pseudonymise: Remove all of the person's text, and replace their identity.
     """
     room = await rewrite.fetch_events("stream_events", stream=stream)
-    changed = {*rewrite.touched.get(twin_address(person), ()), *forgotten}
+    proposal = room[0].narrow(RoomOpened).event.config.proposal
+    changed = set(forgotten)
+    for origin in (twin_address(person), project_address(proposal.project)):
+        changed.update(rewrite.touched.get(origin, ()))
     redaction = RoomRedaction(room, person, changed.__contains__, new_pseudonym() if pseudonymise else None)
     if redaction.is_empty:
         return
@@ -135,7 +138,6 @@ async def redact_room(
         await replace_room_event(rewrite, episode, redaction.redact(episode.event))
     twins = await rewrite.fetch_ids("twins_of_room", stream=stream)
     copies = await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins)
-    proposal = room[0].narrow(RoomOpened).event.config.proposal
     twins += await rewrite.fetch_ids("twins_in", projects=[project_address(proposal.project)])
     copies += await rewrite.fetch_events(
         "interview_ratings_of_room", twins=twins, prefix=INTERVIEW_PREFIX, question=proposal.question

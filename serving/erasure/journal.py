@@ -37,11 +37,13 @@ _HAS_SEVERAL_SENTENCES = ChunkImported | ItemImported | PassageShared | Forgotte
 _WRITTEN_BY_ROOMS = VerdictRemembered | TimeBooked
 _CITED_KINDS = (NoteAdded.get_kind(), PassageShared.get_kind(), VerdictReached.get_kind())
 _KEPT_IN_ROOMS = (
-    "Scores and vetoes in earlier rooms, which are no longer shown to others, and any option that such a room chose."
+    "Scores and vetoes in earlier rooms, which are no longer shown to others, and the title of any option that such a "
+    "room chose. Comments that people typed themselves, even if they repeat what was erased."
 )
 _KEPT_OF_PERSON = (
-    "In earlier rooms: ballots under a pseudonym, shown to nobody; questions that the person asked; and any option of "
-    "theirs that a room chose. In a small room, others can tell whose that was. DELETE /rooms/{id} erases a room."
+    "In earlier rooms: ballots under a pseudonym, shown to nobody; questions that the person asked; what others "
+    "wrote about them; and the title of any option that a room chose. In a small room, others can tell whose that was. "
+    "DELETE /rooms/{id} erases a room."
 )
 _KEPT_BY_TWINS = "Each participant's own votes and disclosure log, in their own twin."
 _KEPT_IN_INTERVIEWS = "The wording of interview questions that were answered, until each answer is erased."

@@ -5,6 +5,11 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date
 
 from negotiation.people.participation import list_all_participants
+from negotiation.state import RoomHistory
+from negotiation.withdrawal.events import remove_words
+from negotiation.withdrawal.permissions import assume_permissions, list_cited_evidence
+from negotiation.withdrawal.tracing import TakenBack
+from parley.disclosure import Permissions
 from parley.events import JournalEvent
 from parley.events.room import (
     BallotCast,
@@ -24,7 +29,7 @@ FORMER_MEMBER = "A former member"
 ERASED = "(erased)"
 
 _AUTHOR_FIELDS = ("person", "speaker", "by")
-_TEXT_FIELDS = ("reasons", "unknowns", "reason", "text", "why", "note", "suggestion")
+_TEXT_FIELDS = ("reasons", "unknowns", "reason", "text", "why", "note", "suggestion", "excerpt")
 _CODE_FIELDS = frozenset(
     (
         "rule",
@@ -60,7 +65,9 @@ class RoomRedaction:
         self, room: Sequence[Episode], person: str, is_erased: Callable[[str], bool], pseudonym: str | None = None
     ) -> None:
         self._person, self._is_erased, self._pseudonym = person, is_erased, pseudonym
-        self._payloads = [dump_event(each.event) for each in room]
+        self._taken_back = self._trace(RoomHistory(room))
+        self._payloads = [dump_event(remove_words(each.event, self._taken_back)) for each in room]
+        self._has_lost_words = self._payloads != [dump_event(each.event) for each in room]
         self._issue_names = {issue.name for issue in room[0].narrow(RoomOpened).event.config.proposal.issues}
         names = list_all_participants(room)
         self._participants = {*names}
@@ -74,6 +81,7 @@ class RoomRedaction:
             for number, (_, label) in withdrawn.items()
             for spelling in (label, label.lower())
         }
+        self._replacements = dict.fromkeys(self._taken_back.paragraphs, ERASED) | self._replacements
         self._replacements |= self._build_replacements(names)
         self._replacements |= {
             each["label"]: each["label"] for each in _find_candidates(self._payloads) if _is_date(each)
@@ -84,22 +92,37 @@ class RoomRedaction:
     @property
     def is_empty(self) -> bool:
         """Whether there is nothing to change."""
-        return not (self._pseudonym or self._own_texts or self._ids)
+        return not (
+            self._pseudonym or self._own_texts or self._ids or self._has_lost_words or self._taken_back.paragraphs
+        )
 
     def redact(self, event: JournalEvent) -> JournalEvent:
         """Return a redacted copy of a room's event, or of a twin's event about the room."""
-        payload = dump_event(event)
+        payload = dump_event(remove_words(event, self._taken_back))
         parts = list(self._find_affected_parts(payload))
         for part in parts:
             part |= {name: [] if isinstance(part[name], list) else ERASED for name in _TEXT_FIELDS if part.get(name)}
             if part.get("fact"):
                 part["fact"] = None
         for candidate in list(_find_candidates(payload)):
+            if candidate["id"] in self._ids or candidate.get("text") in (ERASED, *self._taken_back.paragraphs):
+                candidate.pop("text", None)
             if candidate["id"] in self._ids:
                 candidate.pop("attributes", None)
                 candidate.pop("facts", None)
         redacted = map_texts(event.model_validate(payload), self._redact_text, self._redact_key)
         return _make_secret(redacted) if parts else redacted
+
+    def _trace(self, history: RoomHistory) -> TakenBack:
+        """Find what readers would lose if the person took back what is erased, so that the journal loses the same."""
+        remaining = {}
+        for record in history.rounds:
+            cited = list_cited_evidence(history, record, self._person)
+            kept = frozenset(id for id in cited if not self._is_erased(get_event_id(id)))
+            allowed = Permissions.allow(kept).replace(open_ballot=kept == cited)
+            remaining[record.number] = {self._person: Permissions() if self._pseudonym else allowed}
+        erased = self._person if self._pseudonym else None
+        return TakenBack(history, assume_permissions(history, remaining), erased)
 
     def _redact_key(self, key: str) -> str:
         """Some mappings are by person, and some by issue name."""
@@ -139,17 +162,15 @@ class RoomRedaction:
         return replacements
 
     def _find_withdrawn(self, room: Sequence[Episode]) -> dict[int, tuple[str, str]]:
-        """Return (ID, label) by placeholder number for losing candidates that only this person proposed."""
+        """Return (ID, label) by placeholder number for losing candidates that rest on what is erased."""
         proposed, kept = list[Payload](), set(self._participants)
         for person, candidates in _list_proposals(room):
             if person == self._person:
                 proposed += candidates
             else:
                 kept.update(each["id"] for each in candidates)
-        for episode in select(room, VotesTallied, VerdictReached):
-            winner = episode.event.verdict.winner
-            if winner:
-                kept.update(id for _, id in winner.parts)
+        chosen = _list_chosen(room)
+        kept |= chosen
         judged = {part.get("option") for part in self._find_affected_parts(self._payloads)}
         all_ids = sorted({candidate["id"] for candidate in _find_candidates(self._payloads)})
         first = 1 + max((int(id[10:]) for id in all_ids if re.fullmatch(r"withdrawn-\d+", id)), default=0)
@@ -158,7 +179,21 @@ class RoomRedaction:
             for each in proposed
             if each["id"] not in kept and not _is_date(each) and (self._pseudonym or each["id"] in judged)
         }
+        lost = self._taken_back.candidates - chosen
+        for each in _find_candidates(self._payloads):
+            if each["id"] in lost and not (_is_date(each) or each["id"].startswith("withdrawn-")):
+                own[each["id"]] = each["label"]
         return dict(enumerate(sorted(own.items()), first))
+
+
+def _list_chosen(room: Sequence[Episode]) -> set[str]:
+    """Return the IDs of the candidates that won a count."""
+    chosen = set[str]()
+    for episode in select(room, VotesTallied, VerdictReached):
+        winner = episode.event.verdict.winner
+        if winner:
+            chosen.update(id for _, id in winner.parts)
+    return chosen
 
 
 def _list_proposals(room: Sequence[Episode]) -> list[tuple[str | None, list[Payload]]]:

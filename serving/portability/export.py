@@ -14,6 +14,7 @@ from actors.twin import Twin
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.files.originals import OriginalStore
 from negotiation.visibility import Reader
+from parley.events.interview import InterviewContinued
 from parley.events.room import RoomOpened
 from parley.events.twin import Explained
 from parley.identity import room_address, twin_address
@@ -41,8 +42,8 @@ async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle]
         rendered, after = list[Episode](), 0
         with archive.open(JOURNAL, "w", force_zip64=True) as journal:
             while episodes := await adapters.journal.read(twin_address(person.uid), after=after):
-                # An explanation can name an option that another person has since withdrawn.
-                exported = [each for each in episodes if not isinstance(each.event, Explained)]
+                # An explanation or an interview's step can name an option that another person has since withdrawn.
+                exported = [each for each in episodes if not isinstance(each.event, InterviewContinued | Explained)]
                 await asyncio.to_thread(journal.write, _to_jsonl(exported).encode())
                 rendered += select(episodes, *markdown.RENDERED_KINDS)
                 after = episodes[-1].version

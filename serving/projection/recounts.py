@@ -13,6 +13,7 @@ from memory.journal.rows import InvalidEventError
 from negotiation.journal import build_submission_draft, build_submission_drafts
 from negotiation.outcomes.changes import affects_terms, needs_recount
 from negotiation.state import RoomHistory
+from negotiation.withdrawal.permissions import load_taken_back
 from parley.batching import Batcher, share_calls
 from parley.errors import ClosingConflict, VoteError
 from parley.events.base import Event
@@ -177,6 +178,9 @@ class RecountScheduler:
         if record is None:
             return False
         twin = self.twin(person)
+        taken_back = await load_taken_back(history, lambda uid: self.twin(uid).resolve_permissions)
+        if taken_back.needs_fresh_debate:
+            return True
         if record.moves and affects_terms(history, record, await twin.call(Twin.profile)):
             return True
         if person in record.positions:

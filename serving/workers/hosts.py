@@ -208,6 +208,7 @@ async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, 
         mediator=build_mediator(adapters.model),
         project=ProjectContextService(adapters),
         load_twins=load_twins,
+        find_resolver=lambda person: twins.twin(person).resolve_permissions,
     )
 
 

@@ -12,11 +12,10 @@ from negotiation.room import Room
 from negotiation.round_context import ProjectRecords
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader
-from negotiation.withdrawal.permissions import list_cited_evidence
+from negotiation.withdrawal.permissions import assume_permissions
 from parley.ballots import IssueStance, Move, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
 from parley.clock import FixedClock
 from parley.debate import Speech, Turn
-from parley.disclosure import Permissions
 from parley.errors import VoteError
 from parley.events import JournalEvent
 from parley.events.room import BallotCast, CandidatesProposed, PositionTaken, RoomEvent
@@ -208,21 +207,9 @@ def make_room_stream(*events: RoomEvent) -> list[Episode]:
     return episodes
 
 
-def _allow(ids: frozenset[str]) -> Permissions:
-    return Permissions(open_ballot=True, named=ids, quotable=ids, releasable=ids, speaks=True)
-
-
 def view_openly(events: Sequence[Episode], reader: str | None = None) -> RoomView:
     """Return a room as a participant, or else its opener, sees it if every participant allows everything."""
-    history = RoomHistory(events)
-    permissions = {
-        record.number: {
-            person: _allow(list_cited_evidence(history, record, person))
-            for person in history.get_config().proposal.participants
-        }
-        for record in history.rounds
-    }
-    return RoomView(events, Reader(reader, insider=True), permissions)
+    return RoomView(events, Reader(reader, insider=True), assume_permissions(RoomHistory(events)))
 
 
 async def decide(config: RoomConfig, *people: ScriptedTwin) -> Verdict:
