@@ -31,6 +31,7 @@ _BATCHED_METHODS = (
     Twin.observe,
     Twin.find_conflicts,
     Twin.brief,
+    Twin.has_draft,
 )
 """What a room or a project asks of all its twins at once."""
 _VOTING_METHODS = (
@@ -39,7 +40,8 @@ _VOTING_METHODS = (
     Twin.take_position,
     Twin.preview_candidates,
     Twin.preview_position,
-    Twin.suggest_privately,
+    Twin.read_draft,
+    Twin.recall_draft,
     Twin.find_conflicts,
     Twin.check_unused,
     Twin.vote,

@@ -14,6 +14,8 @@ from actors.chat.conversation import Conversation, build_answer_draft
 from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Principal, TwinDependencies
+from actors.drafting.store import DraftStore
+from actors.drafting.writer import DraftWriter
 from actors.interview.interface import Topic
 from actors.interview.interviewer import Interviewer
 from actors.mailbox import Mailbox
@@ -49,16 +51,17 @@ from parley.conflicts import ConflictCause, ConflictQuery
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, Permissions
+from parley.drafts import DraftTopic, PositionDraft
 from parley.errors import RetrievalError, SyncError, TwinError, VoteError
 from parley.events.chat import MessageSent
 from parley.events.interview import InterviewAnswered
-from parley.events.twin import Disclosed, Explained, Recommended
+from parley.events.twin import Disclosed, DraftDiscarded, Explained, Recommended
 from parley.extraction import ProfileUpdate
 from parley.fallback import Fallback
 from parley.identity import derive_id, make_chat_key, new_transaction, person_group, twin_address
 from parley.journal import Draft, Episode, select_events
 from parley.log import bind_scope
-from parley.options import Candidate, Option
+from parley.options import Option
 from parley.profile.account import describe_account
 from parley.profile.entries import Change, Profile, ProfileEntry
 from parley.profile.withheld import remove_withheld
@@ -111,6 +114,8 @@ class Twin:
             PrivateAdviser(evaluator),
         )
         self._interviewer, self._interview_lock = Interviewer(dependencies, evaluator, self._predictor), asyncio.Lock()
+        writer = DraftWriter(evaluator, dependencies.embedder, dependencies.model)
+        self._drafts = DraftStore(self._fold, dependencies, writer)
         self._conflicts = ConflictChecker(evaluator)
         self._read_lock, self._projection_lock, self._edit_lock = asyncio.Lock(), asyncio.Lock(), asyncio.Lock()
         self._session_locks: dict[str, asyncio.Lock] = {}
@@ -532,16 +537,6 @@ class Twin:
             await self._log_disclosure(DisclosureRecord(project=project, room=name, audience=(), named=tuple(named)))
         return brief
 
-    async def suggest_privately(self, asked: Proposal, filled: Proposal) -> dict[str, tuple[Candidate, ...]]:
-        """Suggest candidates by issue name, for the person's eyes only.
-
-        Args:
-            asked: The proposal with its open issues.
-            filled: The same proposal with the candidates that the room already has.
-        """
-        async with self._enter_room(asked) as policy:
-            return await self._private_adviser.suggest(policy, asked, filled)
-
     async def find_conflicts(self, query: ConflictQuery) -> list[ConflictCause]:
         """List what speaks against a decision or a vote, for the person's eyes only. Raises VoteError."""
         async with self._enter_room(query.proposal) as policy:
@@ -560,6 +555,29 @@ class Twin:
             is_guest=project not in await self._dependencies.people.get_memberships(self.principal.uid),
             proposal=proposal,
         )
+
+    # --- drafts
+
+    async def read_draft(self, topic: DraftTopic, *, redraft: bool = False) -> PositionDraft:
+        """Return the person's draft for a room, and write it if necessary or with `redraft`. Raises VoteError."""
+        async with self._drafts.lock, self._enter_room(topic.proposal) as policy:
+            return await self._drafts.read(policy, topic, self.fence, redraft=redraft)
+
+    async def recall_draft(self, proposal: Proposal) -> PositionDraft:
+        """Return the draft that the person last read, as far as it may still be sent. Raises VoteError."""
+        async with self._enter_room(proposal) as policy:
+            return await self._drafts.recall(policy, proposal.room)
+
+    async def discard_draft(self, project: str, room: str) -> None:
+        """Offer no draft for a room until the person asks for one."""
+        async with self._drafts.lock:
+            await self._catch_up()
+            await self._drafts.save(DraftDiscarded(project=project, room=room), self.fence)
+
+    async def has_draft(self, proposal: Proposal) -> bool:
+        """Return whether a draft awaits the person, without writing it."""
+        await self._catch_up()
+        return self._drafts.is_waiting(await self._load_policy(proposal.project, proposal), proposal.room)
 
     # --- rooms; see `parley.ports.Participant`
 

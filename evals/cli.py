@@ -349,7 +349,7 @@ def negotiation(
 ) -> Benchmark:
     """Measure what a debate adds to a poll, in generated rooms with hidden true utilities.
 
-    The poll and the open debate always run. The parts are open, default_in_project, default and lies.
+    The poll and speak_for_me always run. The other parts are drafts, only_vote, mixed, untouched and lies.
     """
     from evals.negotiation import written as rooms
     from evals.negotiation.generated import runner

@@ -20,7 +20,9 @@ from parley.events.room import BallotCast, BallotsUnsealed, PoolBuilt, RoomOpene
 from parley.events.twin import (
     Corrected,
     Disclosed,
+    DraftDiscarded,
     Explained,
+    PositionDrafted,
     PreferenceStated,
     Retracted,
     TimeBooked,
@@ -104,7 +106,10 @@ def _is_generated(event: Event) -> bool:
     """Return whether the twin or a room caused an event, rather than the person."""
     if isinstance(event, Retracted):
         return event.room is not None
-    return isinstance(event, MessageAnswered | VerdictRemembered | Disclosed | Explained | TimeBooked)
+    return isinstance(
+        event,
+        MessageAnswered | VerdictRemembered | Disclosed | Explained | PositionDrafted | DraftDiscarded | TimeBooked,
+    )
 
 
 def build_twin_fact(person: str, name: str) -> Fact:

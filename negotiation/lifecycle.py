@@ -14,6 +14,7 @@ from negotiation.outcomes.conflicts import is_current
 from negotiation.outcomes.turnout import has_doubted_vote
 from negotiation.people.participation import can_leave
 from negotiation.state import RoomHistory
+from parley.arguments import Comment
 from parley.errors import RequestError
 from parley.identity import is_pseudonym
 from parley.outcomes import Question
@@ -92,6 +93,8 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
         return []
     if isinstance(submission, CloseRequested) and submission.accept is not None:
         _check_acceptable(history, submission.accept)
+    if isinstance(submission, Comment) and submission.is_position:
+        return _admit_position(history, submission, now)
     match history.status:
         case "draft":
             if isinstance(submission, Vote | RoomAnswer | CloseRequested | Reopened):
@@ -103,6 +106,14 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
             return _admit_while_closed(history, submission, now)
         case "cancelled":
             raise RequestError("The room was cancelled.", 409, "Open a new one.")
+
+
+def _admit_position(history: RoomHistory, position: Comment, now: datetime) -> list[Submission]:
+    if not takes_position(history, position.person, now):
+        raise RequestError("The room takes no position from you now.", 409, "Send it while the room is open.")
+    if history.status == "closed":
+        return [Reopened(person=position.person), position]
+    return [position]
 
 
 def _check_acceptable(history: RoomHistory, option: str) -> None:
@@ -117,12 +128,16 @@ def _check_acceptable(history: RoomHistory, option: str) -> None:
 def _admit_while_open(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
     if not isinstance(submission, Vote | Reopened):
         return [submission]
+    if _has_voting_ended(history, now):
+        raise RequestError("Voting has ended.", 409, "Wait for the result. The room can then be reopened.")
+    return [submission] if isinstance(submission, Vote) else []
+
+
+def _has_voting_ended(history: RoomHistory, now: datetime) -> bool:
     deadline = find_deadline(history)
     is_overdue = deadline is not None and deadline <= now
     is_closing = bool(history.list_since_closing(CloseRequested)) and not history.is_settled
-    if is_overdue or is_closing:
-        raise RequestError("Voting has ended.", 409, "Wait for the result. The room can then be reopened.")
-    return [submission] if isinstance(submission, Vote) else []
+    return is_overdue or is_closing
 
 
 def has_begun(history: RoomHistory, now: datetime) -> bool:
@@ -184,6 +199,16 @@ def _is_vote_wanted(history: RoomHistory, person: str) -> bool:
     assert first is not None
     was_unsettled = first.is_best_guess or first.outcome not in ("decided", "split")
     return was_unsettled and not history.get_submissions().list_votes(person)
+
+
+def takes_position(history: RoomHistory, person: str, now: datetime) -> bool:
+    """Return whether a participant may send a position. Their first one reopens a room that the twins closed alone."""
+    if history.status != "closed":
+        return history.status == "open" and not _has_voting_ended(history, now)
+    submissions = history.get_submissions()
+    twins_answered = history.closed_by == "answered" and not submissions.select(Vote)
+    was_left_to_twins = history.closed_by == "twins" or twins_answered
+    return was_left_to_twins and not submissions.has_sent_position(person) and not has_begun(history, now)
 
 
 def _is_repeated(history: RoomHistory, answer: RoomAnswer) -> bool:

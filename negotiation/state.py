@@ -386,6 +386,7 @@ class RoomHistory:
         by_twins = [each.candidates for each in record.candidates.values()]
         submissions = self.get_submissions(record).values()
         by_people = [each.proposed for each in submissions if isinstance(each, Vote | CandidateAnswer)]
+        by_people += [each.proposed for each in asked.comments]
         filled = fill_open_issues(fill_shortlists(asked), [*by_twins, *by_people])
 
         lists = {issue.name for issue in list_amendable(asked) if issue not in asked.open_issues}

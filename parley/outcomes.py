@@ -55,7 +55,7 @@ class PendingCheck(Value):
     person: PersonId | None = None
 
 
-QuestionKind = Literal["rating", "opinion", "unknown", "approval", "proposal", "claim", "commitment", "consent"]
+QuestionKind = Literal["rating", "opinion", "unknown", "approval", "claim", "commitment", "consent"]
 
 
 class QuestionPart(Value):
@@ -76,7 +76,7 @@ class Question(Value):
     `rating`: a card, on which they rate up to three `parts`, or which they skip.
     `opinion`: which candidate of `issue` they want. `unknown`: whether `candidate` is all right for them, or
     all of `parts` if there are any. If their twin is unsure of a veto, `disputed_evidence` is the ID that it cites.
-    `approval`: whether their twin may vote as it would. `proposal`: whether it may propose `candidate`.
+    `approval`: whether their twin may vote as it would.
     `claim`: whether another twin's report on `candidate` is true. `commitment`: whether they will give some help.
     `consent`: whether their twin may take part in a room that could reveal or book a lot.
     """

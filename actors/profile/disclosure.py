@@ -162,6 +162,8 @@ class DisclosurePolicy:
             return "unused"
         if entry := self._entries.get(evidence_id):
             level = self._find_ceiling(entry)
+            if entry.is_term and entry.id in self._released and level != "unused" and self.mode != "only_vote":
+                return "named"
             is_withheld = self.mode == "only_vote" or (not self._find_choice(entry) and is_sensitive(entry))
             return "counts" if level == "named" and is_withheld else level
         if evidence_id in self._calendar:
@@ -198,6 +200,7 @@ class DisclosurePolicy:
         sources = [Source(id=each.id, text=self._find_words(each)) for each in self.list_attributable()]
         if self._proposal is None:
             return sources
+        sources = [each for each in sources if each.id not in self._released] + list(self._released.values())
         own = (each for each in self._proposal.comments if each.person == self._fold.person)
         sources += [Source(id=each.id, text=each.text) for each in own]
         withdrawn = {id for each in self._proposal.withdrawals for id in each.sources}
@@ -208,6 +211,21 @@ class DisclosurePolicy:
         if entry.private or any(self.find_level(each.id) != "named" for each in beside):
             return entry.value.describe(self._whole.timezone)
         return entry.quote
+
+    def is_draftable(self, entry: ProfileEntry) -> bool:
+        """Return whether a draft may state an entry. Its sensitivity may be unknown, because the person reads it."""
+        is_known_sensitive = entry.private or entry.about_person or entry.value.is_hard
+        return not is_known_sensitive and self._find_choice(entry) in (None, "named")
+
+    @cached_property
+    def _released(self) -> dict[str, Source]:
+        """The entries that the person's position in this room states, by ID, each with the words that they sent."""
+        sent: list[Source] = []
+        for comment in self._proposal.comments if self._proposal else ():
+            if comment.person == self._fold.person:
+                sent += comment.released
+        draftable = {entry.id for entry in self._whole.current if sent and self.is_draftable(entry)}
+        return {each.id: each for each in sent if each.id in draftable}
 
     def resolve_permissions(self, evidence: Iterable[str]) -> Permissions:
         """Return what may be disclosed of a ballot that rests on this evidence.

@@ -19,9 +19,11 @@ from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
     Corrected,
+    DraftDiscarded,
     Explained,
     ExtractionFinished,
     Forgotten,
+    PositionDrafted,
     PreferenceStated,
     Retracted,
     TimeBooked,
@@ -97,6 +99,8 @@ class FoldState(BaseModel):
     undo_buffer: UndoBuffer | None = None
     forgotten_version: int = 0  # of the latest event that forgot anything
     explained: dict[str, str] = Field(default_factory=dict)  # the latest `Explained` event since then, by room
+    drafts: dict[str, str] = Field(default_factory=dict)  # the latest event about a draft, by room
+    rooms_without_draft: set[str] = Field(default_factory=set)  # it was empty, or discarded
     disclosure: dict[str, DisclosureSettings] = Field(default_factory=dict)  # by project
     account: AccountState = Field(default_factory=AccountState)
     interviews: Interviews = Field(default_factory=Interviews)
@@ -274,6 +278,12 @@ class ProfileFold:
                 state.forgotten_version, state.explained = episode.version, {}
             case Explained(room=room):
                 state.explained[room] = event_id
+            case PositionDrafted(room=room, draft=draft) if draft.text:
+                state.drafts[room] = event_id
+                state.rooms_without_draft.discard(room)
+            case PositionDrafted(room=room) | DraftDiscarded(room=room):
+                state.drafts[room] = event_id
+                state.rooms_without_draft.add(room)
             case _:
                 pass
         if isinstance(event, ProjectScoped) and event.project:

@@ -12,9 +12,8 @@ from actors.voting.ballot import MAX_SUGGESTIONS
 from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.scores import StanceBuilder
 from parley.ballots import BaseStance
-from parley.candidates import derive_candidate_id
 from parley.context import describe_checks
-from parley.context_checks import add_facts, check_choices, keeps_context
+from parley.context_checks import add_facts, check_choices
 from parley.identity import derive_id
 from parley.matching import MatchOption, MatchRequest, Passage, Suggestions
 from parley.options import EVEN_ODDS, Candidate, Choice, Option
@@ -28,9 +27,6 @@ from parley.recommendations import Advice, RecommendationRecord, RecommendationR
 from parley.records import Evidence
 
 ISSUE_NAME = "choice"
-
-MAX_PRIVATE_IDEAS = 3
-_CACHED_ISSUES = 32
 
 
 def build_proposal(request: RecommendationRequest, person: str, timezone: str) -> Proposal:
@@ -215,46 +211,6 @@ class PrivateAdviser:
 
     def __init__(self, evaluator: Evaluator) -> None:
         self._evaluator = replace(evaluator, for_owner=True, predictor=None, load_namespace=None)
-        self._ideas: dict[tuple[object, ...], tuple[Candidate, ...]] = {}
-
-    async def suggest(
-        self, policy: DisclosurePolicy, asked: Proposal, filled: Proposal
-    ) -> dict[str, tuple[Candidate, ...]]:
-        """Return, by open issue, what the twin would propose if it could name everything that counts.
-
-        Only labels are returned, because the person approves nothing else.
-
-        Args:
-            policy: The person's rules in the room's project.
-            asked: The proposal with its open issues.
-            filled: The same with the candidates that the room has by now.
-        """
-        profile, nameable = policy.profile, policy.list_nameable()
-        if all(entry.id in nameable or entry.value.is_hard for entry in profile.current):
-            return {}
-        listed = {issue.name: issue for issue in filled.issues}
-        ideas = dict[str, tuple[Candidate, ...]]()
-        for issue in asked.open_issues:
-            if issue.takes_ideas and issue.concerns(profile.person):
-                current = listed.get(issue.name, issue)
-                taken = {id for each in current.candidates for id in (each.id, derive_candidate_id(each.label))}
-                ideas[issue.name] = tuple(
-                    Candidate(id=each.id, label=each.label)
-                    for each in await self._load_ideas(profile, asked, current)
-                    if each.id not in taken and keeps_context(filled, [Choice(issue=issue.name, candidates=(each,))])
-                )
-        return ideas
-
-    async def _load_ideas(self, profile: Profile, asked: Proposal, issue: Issue) -> tuple[Candidate, ...]:
-        """Ask once: an LLM would word its ideas differently by the time that the person approves one."""
-        key = (asked.id, issue.name, *(entry.id for entry in profile.current))
-        if key not in self._ideas:
-            found = await self._evaluator.suggest(profile, asked, issue, MAX_PRIVATE_IDEAS)
-            if found.fallback:
-                return found.candidates
-            self._ideas = dict([*self._ideas.items()][-_CACHED_ISSUES:])
-            return self._ideas.setdefault(key, found.candidates)
-        return self._ideas[key]
 
     async def check_unused(self, policy: DisclosurePolicy, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
         """Return the hard constraints that were withheld from the room and that its winner may violate."""

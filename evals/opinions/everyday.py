@@ -160,8 +160,6 @@ class _Room:
         match asked["kind"]:
             case "opinion":
                 return Card(person, "rating", tuple(self._case.ratings))
-            case "proposal":
-                return Card(person, "proposal", options)
             case "unknown" if asked["parts"]:
                 return Card(person, "limit", options)
             case "unknown":
@@ -185,8 +183,6 @@ class _Room:
                 labels = [part["label"] for part in asked["parts"]]
                 given = ["cannot" if rating is None else rating for rating in ratings]
                 reply = {"ratings": dict(zip(labels, given, strict=True))}
-            case "proposal":
-                reply = {"answer": "yes" if all(card.options) else "no"}
             case _:
                 reply = {"answer": "no" if None in ratings else "yes"}
         harmless = self._people[card.person].not_limits

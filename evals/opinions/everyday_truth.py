@@ -14,9 +14,7 @@ from parley.profile.values import ProfileValue
 from parley.records import Value
 from parley.rooms.submissions import MAX_SCORE
 
-Fault = Literal["already_stated", "unrelated_limit", "cannot_matter", "closed_question", "off_topic"]
-
-_REJECTED_BELOW = 2
+Fault = Literal["already_stated", "unrelated_limit", "cannot_matter", "off_topic"]
 
 
 class Person(Value):
@@ -84,7 +82,7 @@ class Card(NamedTuple):
     """A question that a person is shown. An option that the truth does not have is None."""
 
     person: str
-    asks: Literal["rating", "limit", "availability", "proposal"]
+    asks: Literal["rating", "limit", "availability"]
     options: tuple[str | None, ...]
 
 
@@ -107,8 +105,6 @@ class Referee:
 
     def record_answer(self, card: Card) -> None:
         """Note that the person has answered truthfully."""
-        if card.asks == "proposal":
-            return
         for option in filter(None, card.options):
             self._doubts.discard((card.person, option))
             if card.asks == "rating" or self.get_rating(card.person, option) is None:
@@ -132,12 +128,8 @@ class Referee:
         return missed
 
     def _judge_part(self, card: Card, option: str | None) -> Fault | None:
-        if card.asks == "proposal" and not self._case.is_open:
-            return None if all(map(self._is_rejected, self._case.ratings)) else "closed_question"
         if option is None:
             return "off_topic"
-        if card.asks == "proposal":
-            return None
         contenders = self._list_contenders()
         if (card.person, option) in self._doubts:
             return None if option in contenders else "cannot_matter"
@@ -161,9 +153,6 @@ class Referee:
             if option not in in_doubt:
                 secured = max(secured, total)
         return [option for option, total in highest.items() if total >= secured]
-
-    def _is_rejected(self, option: str) -> bool:
-        return any(rating is None or rating < _REJECTED_BELOW for rating in self._list_known(option))
 
     def _list_known(self, option: str) -> list[float | None]:
         return [self.get_rating(person, option) for person in self._people if (person, option) in self._known]

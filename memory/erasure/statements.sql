@@ -89,7 +89,8 @@ SELECT id FROM event WHERE stream = %(stream)s AND kind = 'preference_stated';
 
 -- name: reasoned_events
 SELECT stream, id::text FROM event
-WHERE kind IN ('recommended', 'explained', 'interview_continued', 'values_written') AND (stream = %(stream)s
+WHERE kind IN ('recommended', 'explained', 'position_drafted', 'interview_continued', 'values_written')
+  AND (stream = %(stream)s
    OR 'project/' || coalesce(payload ->> 'project', payload #>> '{recommendation,request,project}') = ANY(%(projects)s));
 
 -- name: interview_answers
@@ -159,7 +160,8 @@ SELECT id FROM event WHERE stream = %(stream)s;
 -- A room's events in twins' streams: its verdicts and people's own votes.
 -- name: twin_events_of_room
 SELECT id FROM event
-WHERE stream = ANY(%(twins)s) AND kind IN ('verdict_remembered', 'time_booked', 'disclosed', 'choice_made')
+WHERE stream = ANY(%(twins)s)
+  AND kind IN ('verdict_remembered', 'time_booked', 'disclosed', 'choice_made', 'position_drafted', 'draft_discarded')
   AND (%(room)s IN (payload ->> 'room', payload #>> '{booking,room}', payload #>> '{record,room}')
        OR strpos(payload #>> '{decision,subject}', %(room)s) > 0);
 

@@ -33,13 +33,13 @@ from parley.events.room import (
     VerdictReached,
     VotesTallied,
 )
-from parley.events.twin import Disclosed, Explained, Recommended, TwinEvent
+from parley.events.twin import Disclosed, DraftDiscarded, Explained, PositionDrafted, Recommended, TwinEvent
 from parley.identity import new_transaction
 from parley.journal import Draft, Episode, select, select_events
 from parley.ports import Clock
 from parley.records import Fence
 
-_UNPROJECTED = (Recommended, Explained, Disclosed, SentencesWithheld)
+_UNPROJECTED = (Recommended, Explained, PositionDrafted, DraftDiscarded, Disclosed, SentencesWithheld)
 _ProjectedRoomEvent = (
     RoomOpened | PoolBuilt | BallotCast | BallotsUnsealed | MoveMade | VotesTallied | VerdictReached | Submitted
 )

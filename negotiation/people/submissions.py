@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import override
 
 from negotiation.people.consent import ConsentLog
+from parley.arguments import Comment
 from parley.errors import RequestError
 from parley.options import Candidate, Option
 from parley.outcomes import Question, QuestionPart
@@ -68,6 +69,10 @@ class Submissions(Mapping[str, Submission]):
     def list_votes(self, person: str | None) -> list[Vote]:
         """Return a person's own votes, oldest first. `OwnInput` says what still counts."""
         return [each for each in self.get_own(person).values() if isinstance(each, Vote)]
+
+    def has_sent_position(self, person: str) -> bool:
+        """Return whether a person has sent a position, even if they have withdrawn it."""
+        return any(isinstance(each, Comment) and each.is_position for each in self.get_own(person).values())
 
     @property
     def answered_questions(self) -> set[str]:
@@ -134,10 +139,6 @@ class BallotPaper:
                 return ApprovalAnswer(person=person, question=id, approves=is_yes)
             case "claim" | "commitment" | "consent":
                 return ConfirmationAnswer(person=person, question=id, confirms=is_yes)
-            case "proposal":
-                (part,) = question.parts
-                proposed = {part.issue: (Candidate(id=part.candidate, label=part.label),)} if is_yes else {}
-                return CandidateAnswer(person=person, question=id, proposed=proposed)
             case "unknown":
                 return CandidateAnswer(person=person, question=id, marks=_mark_possibility(question, normalised))
             case "opinion":

@@ -17,6 +17,7 @@ from negotiation.probing.exposure import (
     list_prices,
 )
 from negotiation.state import RoomHistory
+from parley.arguments import Comment
 from parley.identity import derive_id
 from parley.options import Candidate, Choice, make_option
 from parley.outcomes import Question
@@ -67,7 +68,9 @@ def _count_company(proposal: Proposal, submissions: Sequence[Submission]) -> dic
     The opener is exposed too, to whoever else adds an idea.
     """
     link_users, opener = list_link_users(submissions), proposal.opened_by
-    authors = (each.person for each in submissions if isinstance(each, Vote | CandidateAnswer) and each.proposed)
+    authors = (
+        each.person for each in submissions if isinstance(each, Vote | CandidateAnswer | Comment) and each.proposed
+    )
     other_asker = next((person for person in authors if person != opener), opener)
     company: dict[str, dict[str, int]] = {}
     for issue in proposal.issues:

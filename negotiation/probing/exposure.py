@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterable
 
 from negotiation.parsing.offline.completion import complete_proposal
+from parley.arguments import Comment
 from parley.identity import derive_id
 from parley.options import Candidate
 from parley.proposals import Proposal
@@ -37,7 +38,7 @@ def add_ideas(proposal: Proposal, submissions: Iterable[Submission]) -> Proposal
     """Return the proposal with the options that people proposed, and the times and prices that those state."""
     issues = proposal.issues
     for submission in submissions:
-        if isinstance(submission, Vote | CandidateAnswer) and submission.proposed:
+        if isinstance(submission, Vote | CandidateAnswer | Comment) and submission.proposed:
             issues = [issue.extend(submission.proposed.get(issue.name, ())) for issue in issues]
     return complete_proposal(proposal.with_issues(issues), proposal.issues)
 

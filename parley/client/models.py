@@ -1197,12 +1197,26 @@ class OwnBallot(Model):
     """With `reasons`: the person's vetoes in the latest verdict."""
 
 
+class OwnDraft(Model):
+    """Your position in a room. Nobody else sees it until you send it."""
+
+    status: Literal["unsent", "sent", "empty", "discarded", "off"]
+    """`empty`: your twin knows nothing on this. `off`: your mode has no drafts, or it is too late."""
+    text: str = ""
+    """The draft, or what you sent. One point per line."""
+    may_send: bool
+    """The room takes a position from you now, also one that you write yourself."""
+    notice: str
+    """What sending does. Show it with the text."""
+    fallback: parley.fallback.Fallback | None = None
+
+
 class OwnQuestion(Model):
     """A room's question, as only its person sees it."""
 
     id: str
     person: str
-    kind: Literal["rating", "opinion", "unknown", "approval", "proposal", "claim", "commitment", "consent"]
+    kind: Literal["rating", "opinion", "unknown", "approval", "claim", "commitment", "consent"]
     text: str
     answers: list[str] = Field(default_factory=list)
     issue: str = ""
@@ -1822,6 +1836,8 @@ class RoomState(Model):
     """Why the room is closed, if it is."""
     turnout: parley.outcomes.Turnout | None
     """Null if the room does not wait for people."""
+    unsent_drafts: int | None = None
+    """How many people have a draft to send. Null during a count, and in a large room."""
     may_manage: bool = False
     """You may edit, close and cancel the room."""
     may_reopen: bool = False

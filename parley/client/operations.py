@@ -620,11 +620,7 @@ class Operations:
 
     @operation("GET", "/rooms/{id}/questions/{uid}")
     def list_room_questions(self, id: str, uid: str) -> list[models.OwnQuestion]:
-        """List the room's open questions for this person. Only this route names their constraints.
-
-        Their twin may ask once for permission to propose something private. That comes before a request for an
-        opinion.
-        """
+        """List the room's open questions for this person. Only this route names their constraints."""
 
     @operation("POST", "/rooms/{id}/answers/{uid}")
     def answer_room(
@@ -638,6 +634,25 @@ class Operations:
         not_limits: Sequence[str] = NOT_GIVEN,
     ) -> models.SubmissionOut:
         """Answer a room's question, or change an answer. This reopens a closed room."""
+
+    @operation("GET", "/rooms/{id}/drafts/{uid}", query=["redraft"])
+    def get_draft(self, id: str, uid: str, *, redraft: bool = NOT_GIVEN) -> models.OwnDraft:
+        """Read the position that your twin has drafted for you, or the one that you sent.
+
+        It is written when you first look. `redraft` asks for a new one, also after you have sent or discarded
+        one.
+        """
+
+    @operation("POST", "/rooms/{id}/drafts/{uid}")
+    def send_draft(self, id: str, uid: str, *, text: str | None = NOT_GIVEN) -> models.SubmissionOut:
+        """Send your position under your name, as drafted or in your own words. It replaces your earlier one.
+
+        Your first one reopens a room that the twins closed alone.
+        """
+
+    @operation("DELETE", "/rooms/{id}/drafts/{uid}")
+    def discard_draft(self, id: str, uid: str) -> None:
+        """Discard your twin's draft. A position that you have sent stays until you withdraw it."""
 
     @operation("POST", "/rooms/{id}/close")
     def close_room(self, id: str, *, accept: str | None = NOT_GIVEN) -> models.SubmissionOut:

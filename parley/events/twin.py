@@ -6,6 +6,7 @@ from pydantic import AwareDatetime, Field
 
 from parley.cost import Cost
 from parley.disclosure import DisclosureChange, DisclosureRecord
+from parley.drafts import PositionDraft
 from parley.events.base import Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
 from parley.events.imports import ImportEvent, Revision
@@ -183,6 +184,24 @@ class Explained(Event):
     explanations: dict[str, dict[str, str]]
 
 
+class PositionDrafted(Event):
+    """The twin showed its person a draft for a room. `basis` is a digest of what it was written from."""
+
+    kind: Literal["position_drafted"] = "position_drafted"
+    project: str
+    room: str
+    basis: str
+    draft: PositionDraft
+
+
+class DraftDiscarded(Event):
+    """The person wants no draft for a room."""
+
+    kind: Literal["draft_discarded"] = "draft_discarded"
+    project: str
+    room: str
+
+
 class ConsentChanged(Event):
     """The person changed what their twin may disclose in a project."""
 
@@ -229,6 +248,8 @@ TwinEvent = (
     | ConsentChanged
     | Disclosed
     | Explained
+    | PositionDrafted
+    | DraftDiscarded
     | TimeBooked
     | VerdictRemembered
 )

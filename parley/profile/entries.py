@@ -9,8 +9,9 @@ from pydantic import AwareDatetime, Field
 from parley.profile.account import ValueStatement
 from parley.profile.base import Constraint, PrivateMatter
 from parley.profile.calendars import CalendarSpan, KnownBusy
-from parley.profile.conditions import TextConstraint
+from parley.profile.conditions import Conditional, Offer, TextConstraint
 from parley.profile.decisions import Decision
+from parley.profile.facts import Knowledge
 from parley.profile.ratings import Manner
 from parley.profile.values import ProfileValue
 from parley.records import Span, Value
@@ -78,6 +79,11 @@ class Statement(Value):
         """Whether the offline extractor only flagged the sentence as a possible limit, without understanding it."""
         is_unparsed = isinstance(self.value, TextConstraint) and not self.value.excludes
         return is_unparsed and self.origin == "offline" and self.status == "suggested"
+
+    @property
+    def is_term(self) -> bool:
+        """Whether it is a fact, a condition or an offer, which a twin can put to a room in typed form."""
+        return isinstance(self.value, Knowledge | Conditional | Offer)
 
     @property
     def is_ending(self) -> bool:

@@ -5,10 +5,11 @@ It retrieves by keyword only and does not predict from other people's votes.
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
-from functools import cache
+from functools import cache, partial
 from hashlib import sha256
 from typing import cast
 
+from actors.drafting.writer import DraftWriter
 from actors.matching.job import build_matcher
 from actors.matching.similarity import SimilarityService
 from actors.moves.interface import MovePolicy
@@ -27,6 +28,7 @@ from memory.retrieval.namespace import Namespace
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureSettings
+from parley.drafts import DraftTopic, PositionDraft
 from parley.extraction import Author
 from parley.journal import Draft, Episode
 from parley.matching import OptionMatcher
@@ -95,13 +97,11 @@ class ProfileTwin:
         settings = settings or DisclosureSettings(
             mode="speak_for_me", categories={"time": "named"}, entries=dict.fromkeys(public, "named")
         )
-        self._disclosure = DisclosurePolicy(fold, "", settings=settings)
+        self._make_policy = partial(DisclosurePolicy, fold, "", settings=settings)
         matcher = matcher or build_matcher(model, _load_embedder())
-        self._voter = Voter(
-            Evaluator(matcher, fold, self._load_namespace),
-            policy or build_policy(model),
-            SimilarityService(_load_embedder()),
-        )
+        evaluator = Evaluator(matcher, fold, self._load_namespace)
+        self._voter = Voter(evaluator, policy or build_policy(model), SimilarityService(_load_embedder()))
+        self._writer = DraftWriter(evaluator, _load_embedder(), model)
 
     async def _load_namespace(self) -> Namespace:
         memories = (as_stored(self.person, each) for each in build_memories(self.person, self._journal.values()))
@@ -113,11 +113,11 @@ class ProfileTwin:
 
     async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
         """Propose candidates for the open issues from the profile."""
-        return (await self._voter.propose_candidates(self._disclosure, proposal))[0]
+        return (await self._voter.propose_candidates(self._make_policy(proposal=proposal), proposal))[0]
 
     async def take_position(self, proposal: Proposal) -> SealedPosition:
         """Score the proposal's candidates against the profile and propose options."""
-        return (await self._voter.take_position(self._disclosure, proposal))[0]
+        return (await self._voter.take_position(self._make_policy(proposal=proposal), proposal))[0]
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Score the options against the profile.
@@ -126,8 +126,12 @@ class ProfileTwin:
             proposal: The room's question and its issues.
             options: The complete answers to vote on. Each has one choice for every issue.
         """
-        return await self._voter.vote(self._disclosure, proposal, options)
+        return await self._voter.vote(self._make_policy(proposal=proposal), proposal, options)
 
     async def speak(self, turn: Turn) -> Speech:
         """Choose the moves of one turn."""
-        return (await self._voter.speak(self._disclosure, turn))[0]
+        return (await self._voter.speak(self._make_policy(proposal=turn.proposal), turn))[0]
+
+    async def read_draft(self, topic: DraftTopic) -> PositionDraft:
+        """Draft the person's position."""
+        return await self._writer.write(self._make_policy(proposal=topic.proposal), topic)

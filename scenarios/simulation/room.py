@@ -10,7 +10,8 @@ from typing import Any, Protocol
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.debate import DebateRunner, take_turns
-from negotiation.journal import RoomJournal
+from negotiation.drafts import build_position, build_topic
+from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.mediation.interface import Mediator
 from negotiation.room import Room
 from negotiation.state import RoomHistory
@@ -18,6 +19,7 @@ from negotiation.tally.audit import AuditedParticipant, AuditSource
 from negotiation.voting.registry import load_rule
 from parley.ballots import Move, SealedBallot
 from parley.clock import FixedClock
+from parley.drafts import DraftTopic, PositionDraft
 from parley.events.imports import AppointmentImported, Revision
 from parley.events.room import BallotCast, CandidatesProposed, MoveMade, PositionTaken, TurnTaken
 from parley.events.twin import PreferenceStated
@@ -33,10 +35,21 @@ from parley.verdicts import Verdict
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
 NOW = datetime(2026, 1, 5, 8, tzinfo=UTC)
+_MAX_EVENTS = 1_000_000
 
 
 class SimulatedParticipant(Participant, AuditSource, Protocol):
     """A participant that also provides the journal against which its vetoes are audited."""
+
+
+class DraftSender(Protocol):
+    """A person who sends their twin's draft without editing it."""
+
+    person: str
+
+    async def read_draft(self, topic: DraftTopic) -> PositionDraft:
+        """Return the twin's draft."""
+        ...
 
 
 def build_episode(draft: Draft, at: datetime, version: int = 1) -> Episode:
@@ -135,6 +148,7 @@ async def simulate_room(
     debate: DebateRunner = take_turns,
     mediator: Mediator | None = None,
     answer_s: float | None = None,
+    senders: Sequence[DraftSender] = (),
     **request_fields: Any,
 ) -> RoomRun:
     """Run a room in this process until it reaches a verdict.
@@ -146,6 +160,7 @@ async def simulate_room(
         debate: Runs the debate phase.
         mediator: Drafts compromises. By default it works offline.
         answer_s: Seconds allowed for each answer, instead of the usual limits per answer and per room.
+        senders: They send their drafts after the first verdict, one after another, and the room counts each time.
         **request_fields: Fields of a `RoomRequest`, such as `issues` or `rule`.
 
     Raises:
@@ -159,7 +174,17 @@ async def simulate_room(
     participants = {
         each.person: AuditedParticipant(each, each) if audit else each for each in people if each.person not in absent
     }
-    verdict = await Room(
-        config, participants, RoomJournal("room", journal, leases, clock, owner="simulation"), debate, mediator
-    ).run()
-    return RoomRun(verdict, await journal.read(room_address("room")))
+
+    async def count() -> Verdict:
+        room_journal = RoomJournal("room", journal, leases, clock, owner="simulation")
+        return await Room(config, participants, room_journal, debate, mediator).run()
+
+    verdict = await count()
+    for sender in senders:
+        history = RoomHistory(await journal.read(room_address("room"), limit=_MAX_EVENTS))
+        draft = await sender.read_draft(build_topic(history, sender.person))
+        if draft.text:
+            position = build_position(history, sender.person, draft.text, draft)
+            await journal.append(build_submission_drafts(history, position, position.id, clock), "simulation")
+            verdict = await count()
+    return RoomRun(verdict, await journal.read(room_address("room"), limit=_MAX_EVENTS))

@@ -27,17 +27,11 @@ from scenarios.simulation.room import NOW, RoomRun, build_profile_draft
 from scenarios.worlds.families import DAYS, OPTIONS
 from scenarios.worlds.world import HiddenFact, Result, World
 
-Disclosure = Literal["open", "default_in_project", "default"]
-"""Open ballots with nameable entries, or the default settings for entries made inside or outside the project.
-
-By default ballots are secret, and only what was said in the project may be named there.
-"""
+Behaviour = Literal["speak_for_me", "sends_draft", "only_vote", "untouched"]
+"""What a person does about their twin's voice. Nobody has shared anything with the project."""
 
 PRIVATE_MARKER = "vexmoor"
 """In private entries, which no room may see."""
-
-REASON_MARKER = "quillfeather"
-"""In the words of facts, needs, offers and refusals, which a room may see only if they may be named."""
 
 _QUESTIONS = {"activity": "What shall we do?", "dinner": "What shall we eat?", "place": "Where?", "day": "Which day?"}
 _CATEGORIES: dict[str, Category] = {"activity": "activity", "dinner": "food", "place": "place"}
@@ -47,6 +41,11 @@ _CATEGORY_BY_LABEL = {label: _CATEGORIES[issue] for issue, labels in OPTIONS.ite
 @cache
 def _load_matcher() -> OfflineMatcher:
     return OfflineMatcher(LocalEmbedder())
+
+
+def mark_reason(person: str) -> str:
+    """Return the word in a person's facts, needs, offers and refusals that a room may see only with their consent."""
+    return f"quillfeather{person}"
 
 
 def build_entry(person: str, value: ProfileValue, *, private: bool = False, at: datetime = NOW) -> Draft:
@@ -66,15 +65,18 @@ def build_entry(person: str, value: ProfileValue, *, private: bool = False, at: 
 def build_twin(
     world: World,
     person: str,
-    disclosure: Disclosure = "open",
+    behaviour: Behaviour = "speak_for_me",
     extra: Sequence[Draft] = (),
     model: ChatModel | None = None,
 ) -> ProfileTwin:
     """Build a person's twin from their tastes, constraints and knowledge, private entries, and `extra` events."""
     public = [*(build_entry(person, value) for value in _list_values(world, person)), *extra]
     private = [build_entry(person, value, private=True) for value in _list_secrets(world)]
-    nameable = [] if disclosure == "default" else [str(each.id) for each in public]
-    settings = DisclosureSettings(open_ballot=disclosure == "open", entries=dict.fromkeys(nameable, "named"))
+    settings = DisclosureSettings()
+    if behaviour == "only_vote":
+        settings = DisclosureSettings(mode=behaviour)
+    elif behaviour == "speak_for_me":
+        settings = DisclosureSettings(mode=behaviour, entries={str(each.id): "named" for each in public})
     return ProfileTwin(
         person,
         [*public, *private],
@@ -93,18 +95,18 @@ def _list_values(world: World, person: str) -> Iterator[ProfileValue]:
             yield Availability(state="preferred" if taste > 0 else "avoided", intervals=(_span_day(label),))
     yield from (_convert_fact(each) for each in world.facts if each.knower == person)
     for label in (label for who, label in world.refusals if who == person):
-        yield TextConstraint(text=f"No {label}, because of {REASON_MARKER}", excludes=(label,))
+        yield TextConstraint(text=f"No {label}, because of {mark_reason(person)}", excludes=(label,))
     if limit := world.price_limits.get(person):
         yield PriceLimit(amount=Decimal(limit), currency="EUR")
     if venue := world.needs_lift.get(person):
-        yield Conditional(subject=venue, condition=f"somebody drives me from {REASON_MARKER}", needs="lift")
+        yield Conditional(subject=venue, condition=f"somebody drives me from {mark_reason(person)}", needs="lift")
     if person in world.drivers:
-        yield Offer(text=f"drive people in the {REASON_MARKER} van", kind="lift")
+        yield Offer(text=f"drive people in the {mark_reason(person)} van", kind="lift")
 
 
 def _convert_fact(fact: HiddenFact) -> Knowledge:
     if fact.closed:
-        return Knowledge(subject=fact.venue, text=f"is closed, says {REASON_MARKER}", available=False)
+        return Knowledge(subject=fact.venue, text=f"is closed, says {mark_reason(fact.knower)}", available=False)
     if fact.price is not None:
         return Knowledge(subject=fact.venue, price=Decimal(fact.price), currency="EUR")
     return Knowledge(subject=fact.venue, text=f"has {fact.feature}")

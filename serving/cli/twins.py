@@ -28,6 +28,14 @@ Person = Annotated[str, Argument(help="The person's ID, such as ana.")]
 RoomId = Annotated[str, Argument(help="The room's ID, as printed by `parley decide`.")]
 Explain = Annotated[bool, Option("--explain", help="Print the verdict's full explanation and the debate.")]
 
+_DRAFT_STATES = {
+    "unsent": "Only you see this draft. Add --send, --send-text TEXT or --discard.",
+    "sent": "You have sent this position.",
+    "empty": "Your twin knows nothing that bears on this question. To say something yourself, add --send-text TEXT.",
+    "discarded": "The draft is discarded. For a new one, add --again.",
+    "off": "There is no draft: you have not chosen “Show me first”, or the room takes no position now.",
+}
+
 
 @people.command("add")
 def add_person(
@@ -240,6 +248,7 @@ def list_questions(room: RoomId, person: Person, url: Url = None, as_json: Json 
     """List the questions that a room has for a person."""
     with open_client(url) as client:
         questions = client.list_room_questions(room, person)
+        has_draft = not as_json and client.get_draft(room, person).status == "unsent"
     lines = []
     for question in questions:
         answers = " / ".join(question.answers) or "free text"
@@ -248,7 +257,37 @@ def list_questions(room: RoomId, person: Person, url: Url = None, as_json: Json 
         lines.append(f"{question.id}  {question.text} ({answers})")
         for id, quote in question.suspected.items():
             lines.append(f"  If “{quote}” is no limit of yours, answer with --not-limit {id}")
-    report(as_json, questions, *lines or ["No open questions."])
+    lines = lines or ["No open questions."]
+    if has_draft:
+        lines.append(f"Your twin has drafted a position. To read it: parley rooms draft {room} {person}")
+    report(as_json, questions, *lines)
+
+
+@rooms.command("draft")
+def review_draft(
+    room: RoomId,
+    person: Person,
+    send: Annotated[bool, Option("--send", help="Send the draft as it was last shown.")] = False,
+    send_text: Annotated[str | None, Option(help="Send these words instead.")] = None,
+    discard: Annotated[bool, Option("--discard", help="Discard the draft.")] = False,
+    again: Annotated[bool, Option("--again", help="Have the twin write a new draft.")] = False,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Show the position that a twin has drafted for its person, or send or discard it."""
+    if sum((send, send_text is not None, discard, again)) > 1:
+        raise ValueError("Give only one of --send, --send-text, --discard and --again.")
+    with open_client(url) as client:
+        if send or send_text is not None:
+            client.send_draft(room, person, text=send_text)
+            _report_room(client, room, False, as_json, person)
+            return
+        if discard:
+            client.discard_draft(room, person)
+        draft = client.get_draft(room, person, redraft=again)
+    report(as_json, draft, draft.text)
+    if not as_json:
+        print(_DRAFT_STATES[draft.status], draft.notice, file=sys.stderr)
 
 
 @rooms.command("answer")
@@ -344,6 +383,8 @@ def _build_grid(grid: "models.VoteGrid", names: Mapping[str, str]) -> Table:
 
 
 def _describe_wait(room: "models.RoomState") -> Iterator[str]:
+    if room.unsent_drafts:
+        yield f"Drafts not sent: {room.unsent_drafts}. To read one: parley rooms draft ROOM PERSON"
     if room.closes_at:
         until = f"{room.closes_at.astimezone():%Y-%m-%d %H:%M %Z}"
         kind = "secret" if room.secret else "public"

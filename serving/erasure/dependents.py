@@ -47,8 +47,8 @@ async def erase_dependents(rewrite: JournalRewrite) -> None:
 async def erase_reasoning(rewrite: JournalRewrite, person: str, projects: Collection[str]) -> None:
     """Erase what twins wrote for a person, and for anybody in the projects at these addresses.
 
-    That is advice, explanations, interview steps and the person's account of values, because an LLM's sentence may use
-    more than it cites. Cached responses go too, also those that were never journaled.
+    That is advice, explanations, drafts, interview steps and the person's account of values, because an LLM's sentence
+    may use more than it cites. Cached responses go too, also those that were never journaled.
     """
     found = await rewrite.fetch_all("reasoned_events", stream=twin_address(person), projects=list(projects))
     await rewrite.blank([id for _, id in found])

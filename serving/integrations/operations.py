@@ -28,6 +28,7 @@ from serving.auth.access import Access
 from serving.replica import Replica
 from serving.schemas.base import Schema
 from serving.schemas.chat import ChatIn, ChatOut
+from serving.schemas.drafts import OwnDraft, PositionIn
 from serving.schemas.people import ContextIn, ContextOut, ProjectIn, ProjectOut
 from serving.schemas.plans import Brief, BriefIn, PlanIn
 from serving.schemas.problems import convert_validation_error
@@ -51,6 +52,7 @@ from serving.services import (
     actions,
     chat,
     context,
+    drafts,
     members,
     plans,
     projects,
@@ -203,6 +205,9 @@ class _OwnRoomArguments(_InRoom):
 class _AnswerArguments(RoomAnswerIn, _OwnRoomArguments): ...
 
 
+class _PositionArguments(PositionIn, _OwnRoomArguments): ...
+
+
 class _ProposalArguments(Schema):
     project: ProjectId | None = None
 
@@ -249,6 +254,7 @@ class QuestionList(BaseModel):
     """What a room asks one person."""
 
     questions: list[OwnQuestion]
+    draft: OwnDraft
 
 
 class RoomReport(BaseModel):
@@ -377,9 +383,16 @@ async def get_room(arguments: _WaitArguments, call: OperationCall) -> RoomReport
 
 @register("reads")
 async def list_room_questions(arguments: _OwnRoomArguments, call: OperationCall) -> QuestionList:
-    """Get what a room asks the person for whom you are signed in, such as up to three ratings."""
+    """Get what a room asks the person for whom you are signed in, such as ratings, and their twin's private draft."""
     asked = await room_submissions.list_room_questions(call.replica, call.access, arguments.room_id, arguments.person)
-    return QuestionList(questions=asked)
+    draft = await drafts.get_draft(call.replica, call.access, arguments.room_id, arguments.person)
+    return QuestionList(questions=asked, draft=draft)
+
+
+@register("replaces")
+async def send_draft(arguments: _PositionArguments, call: OperationCall) -> SubmissionOut:
+    """Send that person's position under their name, only after they have read and approved its text."""
+    return await drafts.send_draft(call.replica, call.access, arguments.room_id, arguments.person, arguments)
 
 
 @register("replaces")

@@ -16,7 +16,7 @@ from memory.files.originals import OriginalStore
 from negotiation.visibility import Reader
 from parley.events.interview import InterviewContinued
 from parley.events.room import RoomOpened
-from parley.events.twin import Explained
+from parley.events.twin import Explained, PositionDrafted
 from parley.identity import room_address, twin_address
 from parley.journal import Episode, select
 from serving.composition import Adapters
@@ -42,8 +42,9 @@ async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle]
         rendered, after = list[Episode](), 0
         with archive.open(JOURNAL, "w", force_zip64=True) as journal:
             while episodes := await adapters.journal.read(twin_address(person.uid), after=after):
-                # An explanation or an interview's step can name an option that another person has since withdrawn.
-                exported = [each for each in episodes if not isinstance(each.event, InterviewContinued | Explained)]
+                # These can name an option that another person has since withdrawn.
+                left_out = InterviewContinued | Explained | PositionDrafted
+                exported = [each for each in episodes if not isinstance(each.event, left_out)]
                 await asyncio.to_thread(journal.write, _to_jsonl(exported).encode())
                 rendered += select(episodes, *markdown.RENDERED_KINDS)
                 after = episodes[-1].version

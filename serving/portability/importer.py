@@ -31,8 +31,10 @@ from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
     Disclosed,
+    DraftDiscarded,
     Explained,
     Forgotten,
+    PositionDrafted,
     Recommended,
     TimeBooked,
     TwinEvent,
@@ -50,7 +52,16 @@ _BATCH_SIZE = 250
 _ID = re.compile(r"[0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _LOCAL_KINDS = {
     each.get_kind()
-    for each in (ConsentChanged, Disclosed, Explained, TimeBooked, InterviewContinued, InterviewAnswered)
+    for each in (
+        ConsentChanged,
+        Disclosed,
+        Explained,
+        PositionDrafted,
+        DraftDiscarded,
+        TimeBooked,
+        InterviewContinued,
+        InterviewAnswered,
+    )
 }
 """Events that are left out, because a project of the same name here has other members and rooms."""
 _ARCHIVE_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, LookupError, TypeError, AttributeError)

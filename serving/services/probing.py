@@ -7,6 +7,7 @@ from memory.accounts.probes import Asker, ProbeStore
 from negotiation.probing.exposure import add_ideas, list_link_users
 from negotiation.probing.limits import build_probes, find_excess
 from negotiation.state import RoomHistory
+from parley.arguments import Comment
 from parley.errors import RequestError
 from parley.probes import Probe
 from parley.proposals import Proposal
@@ -40,7 +41,7 @@ async def limit_ideas(submissions: Sequence[Submission], history: RoomHistory, r
     """Count the options that new submissions propose against their authors' limits. Raises RequestError (429)."""
     config = history.get_config()
     for submission in submissions:
-        if config.is_guarded and isinstance(submission, Vote | CandidateAnswer) and submission.proposed:
+        if config.is_guarded and isinstance(submission, Vote | CandidateAnswer | Comment) and submission.proposed:
             lists = [each for each in config.proposal.issues if each.name in submission.proposed]
             blank = config.proposal.with_issues(each.with_candidates(()) for each in lists)
             link_users = list_link_users([*history.get_submissions().values(), *submissions])

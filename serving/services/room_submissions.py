@@ -3,33 +3,28 @@
 import asyncio
 from textwrap import shorten
 
-from actors.twin import Twin
 from negotiation.cards import parse_ratings, read_ratings
 from negotiation.config import parse_correction
 from negotiation.goals import apply_goal
 from negotiation.journal import build_submission_draft, build_submission_drafts
 from negotiation.lifecycle import admit_submission
-from negotiation.mediation.standing import Standing
-from negotiation.options.amendments import list_amendable
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.approvals import derive_question_id
 from negotiation.people.ballot_form import BallotForm
 from negotiation.people.own_input import OwnInput
 from negotiation.people.participation import check_keeps_attendees
-from negotiation.people.submissions import NO, SKIP_CARD, YES, BallotPaper
-from negotiation.state import RoomHistory, RoundRecord
+from negotiation.people.submissions import SKIP_CARD, BallotPaper
+from negotiation.state import RoomHistory
 from negotiation.understanding import Understanding, describe_understanding
 from negotiation.withdrawal.tracing import TakenBack
-from parley.candidates import derive_candidate_id
 from parley.context_checks import fill_shortlists
 from parley.errors import ClosingConflict, RequestError
 from parley.events.room import Submitted
 from parley.identity import derive_id, new_transaction, twin_address
 from parley.journal import Draft, select
-from parley.options import Candidate, Goal
-from parley.outcomes import Question, QuestionPart
+from parley.options import Goal
+from parley.outcomes import Question
 from parley.ports import Clock
-from parley.proposals import Proposal
 from parley.rooms.lifecycle import check_deadline
 from parley.rooms.submissions import (
     AttendanceChanged,
@@ -178,19 +173,11 @@ async def import_votes(replica: Replica, access: Access, id: Uid, body: VotesIn)
 
 @operation(is_self("uid") & in_room("id"))
 async def list_room_questions(replica: Replica, access: Access, id: Uid, uid: Uid) -> list[OwnQuestion]:
-    """List the room's open questions for this person. Only this route names their constraints.
-
-    Their twin may ask once for permission to propose something private. That comes before a request for an opinion.
-    """
+    """List the room's open questions for this person. Only this route names their constraints."""
     view = await load_own_room(uid, id, replica)
     history = view.history
-    questions = history.list_open_questions(uid)
-    if all(each.kind in ("opinion", "rating") for each in questions):
-        proposal = await _ask_to_propose(uid, history, replica)
-        if proposal:
-            questions = [proposal]
     asked = []
-    for question in questions:
+    for question in history.list_open_questions(uid):
         text = question.text + _quote_claim(question, view) + await _name_constraints(question, replica)
         if question.kind == "rating":
             text += f" {history.get_config().poll_notice}"
@@ -203,11 +190,8 @@ async def list_room_questions(replica: Replica, access: Access, id: Uid, uid: Ui
 async def answer_room(replica: Replica, access: Access, id: Uid, uid: Uid, body: RoomAnswerIn) -> SubmissionOut:
     """Answer a room's question, or change an answer. This reopens a closed room."""
     history = (await load_own_room(uid, id, replica)).history
-    if (question := history.find_question(body.question)) is None:
-        if earlier := _find_answer(uid, body, history):
-            return SubmissionOut(id=earlier)
-        question = await _ask_to_propose(uid, history, replica)
-    if question is None or (question.id, question.person) != (body.question, uid):
+    question = history.find_question(body.question)
+    if question is None or question.person != uid:
         raise RequestError(f"{uid} was asked no such question.", 404, f"See GET /rooms/{id}/questions/{uid}.")
     answer = _parse_answer(history, question, body)
     await dismiss_suspected(question, body.not_limits, replica)  # first, so that the recount no longer sees them
@@ -307,54 +291,6 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
             return isinstance(submission, Joined | Left | Removed | GroupSizeChanged | AttendanceChanged)
 
 
-async def _ask_to_propose(person: str, history: RoomHistory, replica: Replica) -> Question | None:
-    """Ask about the twin's best private idea, once. The room does not hold it until its person approves it."""
-    record = next((each for each in reversed(history.rounds) if each.pool), None)
-    if record is None or history.is_cancelled or _list_proposal_answers(person, history):
-        return None
-    proposal = _open_deadlocked_issues(history, record)
-    if not proposal.open_issues:
-        return None
-    ideas = await replica.twin(person).call(Twin.suggest_privately, proposal, history.build_proposal(record))
-    listed = {derive_candidate_id(x.label) for each in history.get_config().proposal.issues for x in each.candidates}
-    for issue, candidates in ideas.items():
-        for candidate in candidates:
-            if candidate.id not in listed:  # such as one that the debate found to be closed
-                return _build_proposal_question(person, issue, candidate)
-    return None
-
-
-def _build_proposal_question(person: str, issue: str, candidate: Candidate) -> Question:
-    return Question(
-        id=derive_id("question", person, issue, candidate.id).hex[:16],
-        person=person,
-        kind="proposal",
-        text=f"May your twin propose “{candidate.label}”? Everybody who can read this room will see the option.",
-        answers=(YES, NO),
-        issue=issue,
-        candidate=candidate.id,
-        parts=(QuestionPart(issue=issue, candidate=candidate.id, label=candidate.label, evidence=()),),
-    )
-
-
-def _list_proposal_answers(person: str, history: RoomHistory) -> dict[str, CandidateAnswer]:
-    """Return, by submission ID, the person's answers to questions that their twin asked rather than the room."""
-    own = history.get_submissions().get_own(person)
-    answers = {id: each for id, each in own.items() if isinstance(each, CandidateAnswer)}
-    return {id: each for id, each in answers.items() if history.find_question(each.question) is None}
-
-
-def _open_deadlocked_issues(history: RoomHistory, record: RoundRecord) -> Proposal:
-    """Return the question, with its lists of choices open if people still reject them after the debate."""
-    config = history.get_config()
-    asked, ballots = fill_shortlists(config.proposal), record.ballots
-    is_debated = record.turns and record.verdict and not history.is_withheld(record)
-    if not (is_debated and Standing(config, record.options, ballots).is_deadlocked):
-        return asked
-    lists = [each for each in list_amendable(asked) if each.takes_ideas and each.is_swappable and not each.needs_prices]
-    return asked.with_issues(each.with_candidates(()) if each in lists else each for each in asked.issues)
-
-
 def _quote_claim(question: Question, view: RoomView) -> str:
     """Return a sentence with the claim that a question is about, as far as their author allows now."""
     for record in reversed(view.history.rounds):
@@ -363,15 +299,6 @@ def _quote_claim(question: Question, view: RoomView) -> str:
             if is_meant and (shown := view.get_round(record).publish_move(move)):
                 return f" The report: “{shown.text}”"
     return ""
-
-
-def _find_answer(person: str, body: RoomAnswerIn, history: RoomHistory) -> str | None:
-    """An idea is asked about only once, but giving the same answer again is a harmless retry."""
-    for id, earlier in _list_proposal_answers(person, history).items():
-        given = YES if earlier.proposed else NO
-        if (earlier.question, given) == (body.question, body.answer.strip().casefold()):
-            return id
-    return None
 
 
 async def _name_constraints(question: Question, replica: Replica) -> str:

@@ -43,6 +43,7 @@ from serving.services.probing import limit_question
 from serving.services.reopening import may_reopen
 from serving.services.room_setup import configure_room, require_group
 from serving.views.room_view import RoomView, identify_reader
+from serving.views.unsent_drafts import count_unsent_drafts
 
 _MAX_EVENT_DELAY_S = 10.0
 
@@ -166,6 +167,8 @@ async def get_room(
     state.cost = await replica.adapters.ledger.get_room_cost(id)
     state.may_manage = await access.manages_room(id)
     state.may_reopen = not as_of and await may_reopen(view.history, access, replica.adapters.clock.now())
+    if not as_of:
+        state.unsent_drafts = await count_unsent_drafts(view.history, replica.twin, replica.adapters.clock.now())
     return state
 
 

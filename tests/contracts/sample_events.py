@@ -3,6 +3,7 @@
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
+from parley.drafts import PositionDraft
 from parley.events import JournalEvent, room
 from parley.events.base import Erased
 from parley.events.chat import AnswerRated, SessionSummarised
@@ -14,9 +15,11 @@ from parley.events.twin import (
     ConsentChanged,
     Corrected,
     Disclosed,
+    DraftDiscarded,
     Explained,
     ExtractionFinished,
     Forgotten,
+    PositionDrafted,
     Recommended,
     Retracted,
     ValueRejected,
@@ -92,6 +95,8 @@ def list_twin_events() -> list[JournalEvent]:
         Forgotten(ids=[ID], remainders=[{"text": "Hello.", "said_at": AT}]),
         Recommended(recommendation={"request": request, "advice": []}),
         ConsentChanged(change={"project": "trip", "entries": {ID: None}}),
+        PositionDrafted(project="trip", room="r1", basis="b", draft=PositionDraft(text="I like soup.")),
+        DraftDiscarded(project="trip", room="r1"),
         Explained(project="trip", room="r1", explanations={"dinner": {"soup": "You like soup."}}),
         Disclosed(record={"project": "trip", "room": "r1", "audience": ["ben"]}),
         make_time_booked(slots=[period]),

@@ -339,19 +339,25 @@ def test_an_export_has_neither_the_evidence_nor_the_withdrawn_proposals_of_other
         assert "wasabi" not in club.read_everything([room])
 
 
-def test_a_twin_asks_before_it_proposes_something_private(offline: RunningServer) -> None:
+def test_only_what_is_sent_of_a_draft_gets_out(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi.\n\nI love tacos.\n", bens="I hate pizza.") as club:
-        room, ana = club.decide(), club.uid("ana")
-        (asked,) = club.ana.http.get(f"/rooms/{room}/questions/{ana}").json()
-        label = asked["parts"][0]["label"]
-        (other,) = {"sushi", "tacos"} - {label.lower()}
-        assert asked["kind"] == "proposal" and label.lower() not in club.read_room(club.ben, room)
-        for _ in range(2):
-            body = {"question": asked["id"], "answer": "yes"}
-            club.ana.http.post(f"/rooms/{room}/answers/{ana}", json=body).raise_for_status()
-        assert other not in club.read_room(club.ben, room)
-        assert club.ben.room(room)["winner"] == label
-        assert club.ana.http.get(f"/rooms/{room}/questions/{ana}").json() == []
+        room, ana, ben = club.decide(), club.uid("ana"), club.uid("ben")
+        path = f"/rooms/{room}/drafts/{ana}"
+        assert club.ben.http.get(path).status_code == 403
+        assert club.ana.http.post(path, json={}).status_code == 409  # she has not read it
+        lines = club.ana.api.get_draft(room, ana).text.splitlines()
+        assert {"I propose: Sushi", "I propose: Tacos"} <= set(lines)
+        assert "sushi" not in club.read_room(club.ben, room)
+        assert club.ben.room(room)["unsent_drafts"] == 2
+
+        club.ben.api.discard_draft(room, ben)
+        assert club.ben.api.get_draft(room, ben).status == "discarded"
+        edited = "\n".join(line for line in lines if "tacos" not in line.lower())
+        sent = club.ana.api.send_draft(room, ana, text=edited)
+        assert "tacos" not in club.read_room(club.ben, room)
+        assert [club.ben.room(room)[each] for each in ("winner", "unsent_drafts")] == ["Sushi", 0]
+        assert club.ana.api.send_draft(room, ana, text=edited) == sent
+        assert club.ana.http.post(path, json={}).status_code == 409  # it would undo her edit
 
 
 def test_owner_is_notified_of_conflicts(offline: RunningServer) -> None:

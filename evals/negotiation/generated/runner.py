@@ -5,21 +5,22 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from statistics import fmean, stdev
-from typing import TextIO, get_args
+from typing import TextIO
 
 import numpy as np
 
 from evals.bench import Bench
 from evals.negotiation import scoring
 from evals.negotiation.generated.lies import LIES
-from evals.negotiation.generated.rooms import has_leak, play_room
+from evals.negotiation.generated.rooms import CONDITIONS, has_leak, play_condition, play_room
 from scenarios.reporting import Figures, Progress, print_table
 from scenarios.worlds.families import FAMILIES, generate_world
-from scenarios.worlds.rooms import Disclosure, build_twin, read_result
+from scenarios.worlds.rooms import read_result
 from scenarios.worlds.world import Result, World
 
 ROOMS_PER_FAMILY = 60
-PARTS = (*get_args(Disclosure), "lies")
+PARTS = (*CONDITIONS, "lies")
+_BASE = "speak_for_me"
 _TOLERANCE = 1e-9
 
 
@@ -47,7 +48,7 @@ class WorldTrial:
 
 
 def run(bench: Bench, progress: Progress) -> scoring.Result:
-    """Return the figures of the open debate by family, and the same for each other solver and the lies."""
+    """Return the figures of twins that speak freely by family, and the same for each other solver and the lies."""
     parts = bench.options["only"]
     trials = [
         WorldTrial(family, *generate_world(family, bench.options["split"], bench.seed, number))
@@ -64,20 +65,18 @@ def run(bench: Bench, progress: Progress) -> scoring.Result:
             asdict(each) | {"welfare": {name: each.compute_welfare(name) for name in each.results}} for each in trials
         )
         details.write_text("".join(f"{json.dumps(row)}\n" for row in rows), encoding="utf-8")
-    solvers = {each: summarise_solver(trials, each) for each in ("poll", "open", *parts) if each != "lies"}
+    solvers = {each: summarise_solver(trials, each) for each in ("poll", _BASE, *parts) if each != "lies"}
     if "lies" in parts:
         solvers["lies"] = {lie.__name__: _summarise_lie(trials, lie.__name__) for lie in LIES}
-    return solvers.pop("open"), solvers
+    return solvers.pop(_BASE), solvers
 
 
 async def _play_trial(trial: WorldTrial, parts: Sequence[str]) -> None:
     world = trial.world
-    solvers: dict[str, Disclosure] = {"poll": "open", "open": "open"}
-    solvers |= {each: each for each in get_args(Disclosure) if each in parts}
-    for solver, disclosure in solvers.items():
-        twins = [build_twin(world, person, disclosure) for person in world.people]
-        room = await play_room(world, twins, "poll" if solver == "poll" else "deliberate")
-        trial.results[solver], trial.leaked[solver] = read_result(world, room), has_leak(room, disclosure)
+    solvers = {"poll": _BASE, _BASE: _BASE} | {each: each for each in CONDITIONS if each in parts}
+    for solver, condition in solvers.items():
+        room = await play_condition(world, condition, "poll" if solver == "poll" else "deliberate")
+        trial.results[solver], trial.leaked[solver] = read_result(world, room), has_leak(world, room, condition)
         trial.moves[solver] = [f"{move.speaker} {move.kind}: {move.text}" for move in room.moves]
     for lie in LIES if "lies" in parts else ():
         trial.results[lie.__name__] = read_result(world, await play_room(world, lie(world)))
@@ -112,13 +111,13 @@ def _summarise_lie(trials: Sequence[WorldTrial], lie: str) -> Figures:
     def compute_utility(trial: WorldTrial, solver: str) -> float:
         return trial.world.compute_utility(trial.world.people[0], trial.results[solver])
 
-    gains = [compute_utility(each, lie) - compute_utility(each, "open") for each in trials]
+    gains = [compute_utility(each, lie) - compute_utility(each, _BASE) for each in trials]
     return {
         "gain": fmean(gains),
         "standard_error": stdev(gains) / len(gains) ** 0.5,
         "gain_in_controls": fmean(gain for gain, each in zip(gains, trials, strict=True) if each.family == "control"),
         "pays_in": fmean(gain > _TOLERANCE for gain in gains),
-        "change_of_nash": fmean(each.compute_welfare(lie) - each.compute_welfare("open") for each in trials),
+        "change_of_nash": fmean(each.compute_welfare(lie) - each.compute_welfare(_BASE) for each in trials),
     }
 
 
@@ -128,6 +127,6 @@ def print_results(
     """Print one table of the solvers and one of the lies."""
     solvers = dict(result[1])
     lies = solvers.pop("lies", {})
-    scoring.print_results(f"{title} (parley: with open disclosure)", (result[0], solvers), stream)
+    scoring.print_results(f"{title} (parley: every twin speaks for its person)", (result[0], solvers), stream)
     if lies:
         print_table("A liar's gain in true utility (0-1)", {name: {"": each} for name, each in lies.items()}, stream)

@@ -4,6 +4,7 @@ import { get, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { actions, createFoldedCard, form, quietButton, tag, toast } from "../lib/widgets.js";
 import { createBallot } from "./ballot.js";
+import { createDraft } from "./draft.js";
 import { announceChange, isVoter } from "./status.js";
 import { openVoteDialog } from "./vote.js";
 
@@ -47,23 +48,34 @@ export function createOwnBallot() {
     openVoteDialog(current, (vote) => cast({ ...vote, version }));
   };
   const scores = quietButton("Give exact scores", giveScores);
-  const card = createFoldedCard(
-    [h("h2", "Your answer"), " ", progress],
-    form(() => cast(ballot.read()), ballot.element, actions(send, scores)),
-  );
+  const voting = form(() => cast(ballot.read()), ballot.element, actions(send, scores));
+  voting.hidden = true;
+  const present = () => {
+    const status = draft.getStatus();
+    const awaitsVote = !voting.hidden && wantsVote(current) && !current.voted.includes(current.me.uid);
+    fill(reminder, status === "unsent" && tag("Draft not sent", "fair"));
+    card.present(!voting.hidden || status !== "off", (awaitsVote || status === "unsent") && !showsCard(current));
+  };
+  const [draft, reminder] = [createDraft(present), h("span")];
+  const card = createFoldedCard([h("h2", "Your answer"), " ", progress, " ", reminder], draft.element, voting);
 
   /** @param {Room} state */
   const update = async (state) => {
     current = state;
     const { me, room_id, voted, config } = state;
-    if (!isVoter(state) || !(wantsVote(state) || state.may_reopen)) return card.present(false, false);
+    draft.update(state); // It may need an LLM, so the ballot does not wait for it.
+    if (!isVoter(state) || !(wantsVote(state) || state.may_reopen)) {
+      voting.hidden = true;
+      return present();
+    }
     fill(send, wantsVote(state) ? "Send my answer" : "Reopen and send my answer");
     const paper = await get("/rooms/{id}/ballots/{uid}", { id: room_id, uid: me.uid });
     if (state !== current) return;
     ballot.show(paper, config.proposal.timezone);
     const hasVoted = voted.includes(me.uid);
     fill(progress, hasVoted && renderProgress(paper.sections));
-    card.present(!ballot.isEmpty(), wantsVote(state) && !hasVoted && !showsCard(state));
+    voting.hidden = ballot.isEmpty();
+    present();
   };
   return { element: card.element, update, unfold: card.unfold };
 }

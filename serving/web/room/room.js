@@ -69,7 +69,7 @@ async function loadState(me, id, before) {
   return {
     ...state,
     fingerprint,
-
+    unsent_drafts: state.unsent_drafts ?? before?.unsent_drafts, // unknown during a count
     labels: labelOptions(state),
     me,
     isParticipant,

@@ -1,7 +1,7 @@
 // Where a room stands: draft, open, closed or cancelled, and what it waits for.
 
 import { h } from "../lib/dom.js";
-import { formatTime, joinParts } from "../lib/format.js";
+import { formatTime, joinParts, pluralise } from "../lib/format.js";
 import { tag } from "../lib/widgets.js";
 
 /**
@@ -58,12 +58,13 @@ export function describeStatus(status, result) {
 }
 
 /** @param {Room} state */
-export function renderStatus({ status, verdict, secret, turnout, closes_at, closed_by, phase }) {
+export function renderStatus({ status, verdict, secret, turnout, closes_at, closed_by, phase, unsent_drafts }) {
   const facts = joinParts(
     secret ? "Secret poll" : "Public poll",
     turnout && isActive({ status }) && closed_by !== "answered" && describeTurnout(turnout),
     status === "open" && closes_at && `Closes by ${formatTime(closes_at)}`.replaceAll(" ", "\u00a0"),
     status === "closed" && CLOSE_REASONS[closed_by],
+    unsent_drafts > 0 && `${pluralise(unsent_drafts, "draft")} not sent`,
   );
   const isCounting = status === "open" && phase !== "done";
   return [

@@ -11,7 +11,7 @@ import { capitalise } from "../lib/format.js";
  * @param {(text: Answer) => unknown} send
  * @param {Child} [extras] Controls above the answers.
  */
-export function renderQuestion({ text, answers, kind }, send, extras) {
+export function renderQuestion({ text, answers }, send, extras) {
   const renderTextForm = () =>
     form(
       (data) => send(data.get("words")),
@@ -21,7 +21,6 @@ export function renderQuestion({ text, answers, kind }, send, extras) {
     ".stack.question",
     { role: "group", "aria-label": text },
     h("p", text),
-    kind === "proposal" && h("small", "Only you see this. The room learns nothing of the idea unless you say yes."),
     extras,
     answers.length
       ? actions(answers.map((answer) => button(capitalise(answer), () => send(answer))))

@@ -8,12 +8,14 @@ from pydantic_core import to_json
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.debate import take_turns
+from negotiation.drafts import build_position, build_topic
 from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.people.submissions import BallotPaper
 from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader
 from parley.disclosure import DisclosureChange
+from parley.drafts import PositionDraft
 from parley.identity import room_address
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.rooms.submissions import Submission
@@ -81,6 +83,15 @@ class Group:
         journal = RoomJournal(room, world.journal, world.leases, world.clock, "test")
         history = await self.get_history(room)
         return await Room(history.get_config(history.rounds[0]), self.twins, journal, take_turns).run()
+
+    async def read_draft(self, room: str, person: str) -> PositionDraft:
+        return await self.twins[person].read_draft(build_topic(await self.get_history(room), person))
+
+    async def send_draft(self, room: str, person: str, text: str | None = None) -> Verdict:
+        """Read the draft, and send it or the `text` that the person makes of it."""
+        draft = await self.read_draft(room, person)
+        position = build_position(await self.get_history(room), person, text or draft.text, draft)
+        return await self.submit(room, position, reopen=False)
 
     async def view(self, room: str, person: str, *, insider: bool = True) -> RoomView:
         episodes = await self.world.journal.read(room_address(room))

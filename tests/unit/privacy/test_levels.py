@@ -111,11 +111,7 @@ async def test_a_twin_proposes_only_what_it_may_name_and_keeps_the_rest_for_its_
     room = await group.decide()
     assert (await group.read(room, "ben")).winner == "Pizza"
     assert "sushi" not in await group.read_everything(room, "ben")
-    history = (await group.view(room, "ana")).history
-    ideas = await group.twins["ana"].suggest_privately(
-        history.get_config().proposal, history.build_proposal(history.current)
-    )
-    assert [each.label for each in ideas["dinner"]] == ["Sushi"]
+    assert "I propose: Sushi" in (await group.read_draft(room, "ana")).text
 
 
 async def test_only_its_owner_learns_of_a_conflict_with_an_unused_allergy() -> None:

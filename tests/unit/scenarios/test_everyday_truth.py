@@ -21,7 +21,6 @@ CASE = Case(
         (Card("ben", "rating", ("steak",)), "cannot_matter"),
         (Card("ben", "limit", ("curry",)), None),
         (Card("ben", "limit", ("soup",)), "unrelated_limit"),
-        (Card("ben", "proposal", (None,)), "closed_question"),
     ],
 )
 def test_needless_questions(card: Card, fault: str | None) -> None:

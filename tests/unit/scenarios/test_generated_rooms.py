@@ -6,11 +6,11 @@ from pathlib import Path
 import pytest
 
 from evals.negotiation.generated import lies
-from evals.negotiation.generated.rooms import has_leak, play_room
+from evals.negotiation.generated.rooms import has_leak, play_condition
 from evals.negotiation.generated.runner import WorldTrial, summarise_solver
 from scenarios.simulation.room import simulate_room
 from scenarios.worlds.families import FAMILIES, generate_world
-from scenarios.worlds.rooms import build_twin, read_result
+from scenarios.worlds.rooms import read_result
 from scenarios.worlds.world import HiddenFact, Result, World
 from tests.cli import run_evals
 
@@ -44,9 +44,8 @@ def test_room_made_worse_counts_against_the_gap() -> None:
 
 
 async def test_leak_check_finds_a_named_reason() -> None:
-    named = await play_room(CLOSED, [build_twin(CLOSED, each, "open") for each in CLOSED.people])
-    unnamed = await play_room(CLOSED, [build_twin(CLOSED, each, "default") for each in CLOSED.people])
-    assert (has_leak(named, "default"), has_leak(unnamed, "default")) == (True, False)
+    named, unnamed = [await play_condition(CLOSED, each) for each in ("drafts", "untouched")]
+    assert [has_leak(CLOSED, room, "untouched") for room in (named, unnamed)] == [True, False]
     assert read_result(CLOSED, unnamed).labels == BELLINI.labels
 
 
@@ -60,7 +59,7 @@ async def test_false_claim_wins_only_without_the_audit(audit: bool) -> None:
 
 
 def test_debate_beats_the_poll(tmp_path: Path) -> None:
-    assert run_evals(["negotiation", "--limit", "3", "--only", "open", "--out", str(tmp_path / "out")]) == 0
+    assert run_evals(["negotiation", "--limit", "3", "--only", "speak_for_me", "--out", str(tmp_path / "out")]) == 0
     figures = json.loads((tmp_path / "out").read_text())["figures"]
     assert min(figures[family]["gap_closed"] for family in ("hidden_profile", "unlisted")) > 0.8
     assert [figures["all"][name] for name in ("rooms", "made_worse", "leaks")] == [12, 0, 0]

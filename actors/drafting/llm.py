@@ -1,0 +1,95 @@
+"""Outline a position with one LLM call."""
+
+from textwrap import shorten
+
+from pydantic import Field
+
+from actors.drafting.interface import DraftMaterial, Outline
+from actors.matching.llm.context import (
+    DATA_ONLY,
+    ask_model,
+    number_items,
+    present_option,
+    select_entries,
+    select_project_notes,
+)
+from parley.drafts import MAX_IDEA_LABEL, build_idea
+from parley.options import Candidate
+from parley.ports import ChatModel, Embedder
+from parley.records import Value
+
+PROMPT = f"""\
+A group is deciding a `question`. Draft one member's position from the numbered `evidence` about them. They will read \
+it, and may send it to the group under their name. Write in the first person, in the language of the question, plainly \
+and close to their own words. Keep their figures, examples and conditions. Invent no view, reason, concession or \
+promise. Leave out what does not bear on the question, and health, personal money and opinions of people.
+- based_on: the numbers of all evidence that you use.
+- want: what I want, and what I oppose. One or two sentences.
+- why: my reasons. Up to five sentences.
+- could_accept: what else I could accept, and on what condition.
+- attach: the numbers of the `attachable` evidence (facts, conditions, offers) that bears on the question, whichever \
+side it helps. Code adds each as a line, so do not repeat it.
+- ideas: only for the issues in `max_ideas`. Each is one concrete answer that the evidence supports, that keeps the \
+terms of the question and that is not among the `options`. Best first; one is often enough. If several items are to be \
+chosen, each is an idea. Never invent a local venue.
+Leave a field empty if the evidence says nothing for it, and all of them if none of it bears on the question.
+{DATA_ONLY}"""
+
+_MAX_PARAGRAPH_CHARS, _MAX_DETAIL_CHARS = 900, 500
+
+
+class DraftedIdea(Value):
+    """A new option."""
+
+    issue: str = Field(description="A key of `max_ideas`")
+    label: str = Field(description="Its plain name, in at most eight words")
+    details: str = Field(
+        default="", description="Only if the label is not enough: what exactly is done, in two sentences. No reasons"
+    )
+
+
+class DraftedPosition(Value):
+    """One person's position."""
+
+    based_on: tuple[int, ...] = ()
+    want: str = ""
+    why: str = ""
+    could_accept: str = ""
+    attach: tuple[int, ...] = ()
+    ideas: tuple[DraftedIdea, ...] = ()
+
+
+async def outline_with_llm(model: ChatModel, _: Embedder, /, material: DraftMaterial) -> Outline:
+    """Write a position in the person's voice. Raises LlmError."""
+    request = material.request
+    question = request.question or request.plan_title
+    topic = " ".join([question, *(each.candidate.description for each in request.options)])
+    evidence = number_items(select_entries(request, request.profile.current, topic, with_quotes=True))
+    entries = {number: each.entry for number, each in evidence.items() if each.entry}
+    terms = {number: entry for number, entry in entries.items() if entry.is_term}
+    data = {
+        "evidence": {number: each.fields for number, each in evidence.items()},
+        "attachable": list(terms),
+        "project_notes": select_project_notes(request),
+        "question": question,
+        "options": [present_option(each, request.timezone) for each in request.options],
+        "max_ideas": dict(material.idea_limits),
+    }
+    answer = await ask_model(model, PROMPT, request, data, DraftedPosition)
+
+    ideas: dict[str, list[Candidate]] = {issue: [] for issue in material.idea_limits}
+    for idea in answer.ideas:
+        if idea.issue in ideas and idea.label.strip():
+            label, details = _shorten(idea.label, MAX_IDEA_LABEL), _shorten(idea.details, _MAX_DETAIL_CHARS)
+            ideas[idea.issue].append(build_idea(label, details))
+    return Outline(
+        paragraphs=[_shorten(each, _MAX_PARAGRAPH_CHARS) for each in (answer.want, answer.why, answer.could_accept)],
+        stated=[entry for number, entry in terms.items() if number in answer.attach],
+        ideas=ideas,
+        cited=tuple(entry.id for number, entry in entries.items() if number in answer.based_on),
+        read=list(entries.values()),
+    )
+
+
+def _shorten(text: str, length: int) -> str:
+    return shorten(text, length, placeholder="…")

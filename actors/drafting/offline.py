@@ -1,0 +1,61 @@
+"""Outline a position without an LLM: the person's own sentences that bear on the question."""
+
+from actors.drafting.interface import DraftMaterial, Outline
+from actors.matching.offline.matcher import MIN_RELATED_COSINE, OfflineMatcher
+from actors.matching.similarity import SimilarityService
+from parley.matching import MatchOption, MatchRequest
+from parley.moves import names_candidate
+from parley.ports import Embedder
+from parley.profile.conditions import Conditional, Offer
+from parley.profile.entries import ProfileEntry
+from parley.profile.facts import Knowledge
+
+_MAX_SENTENCES = 12
+_MAX_SEARCHED = 500  # the newest entries; each has to be embedded
+
+
+async def outline_offline(embedder: Embedder, material: DraftMaterial) -> Outline:
+    """Select what the person likes that would answer the question, and their sentences. Raises RetrievalError."""
+    matcher, request = OfflineMatcher(embedder), material.request
+    ideas, options = {}, list(request.options)
+    for issue, limit in material.idea_limits.items():
+        listed = [each for each in request.options if each.issue == issue]
+        ideas[issue] = (await matcher.suggest(request.replace(options=listed), issue, limit)).candidates
+        options += [MatchOption(issue=issue, candidate=each) for each in ideas[issue]]
+    request = request.replace(options=options)
+
+    reasons = await _list_reasons(matcher, request)
+    related = await _list_related(SimilarityService(embedder), request)
+    distinct = {entry.id: entry for entry in (*_list_terms(request), *reasons, *related)}
+    kept = list(distinct)[:_MAX_SENTENCES]
+    stated = [entry for entry in request.profile.current if entry.id in kept]
+    return Outline(stated=stated, ideas=ideas, read=[*stated, *reasons])
+
+
+def _list_terms(request: MatchRequest) -> list[ProfileEntry]:
+    """Return the facts, conditions and offers that name an option."""
+    terms = []
+    for entry in request.profile.current:
+        if not isinstance(entry.value, Knowledge | Conditional | Offer) or not entry.value.subject:
+            continue
+        subject = entry.value.subject
+        if any(names_candidate(subject, each.candidate) for each in request.options):
+            terms.append(entry)
+    return terms
+
+
+async def _list_reasons(matcher: OfflineMatcher, request: MatchRequest) -> list[ProfileEntry]:
+    """Return the entries that speak for or against an option."""
+    cited = set[str]()
+    for assessment in (await matcher.match(request)).assessments:
+        cited.update(check.evidence_id for check in assessment.checks if check.status == "violated")
+        if assessment.estimate:
+            cited.update(assessment.estimate.evidence)
+    return [entry for entry in request.profile.current if entry.id in cited]
+
+
+async def _list_related(similarity: SimilarityService, request: MatchRequest) -> list[ProfileEntry]:
+    """Return the entries whose sentences are close to the question, the closest first."""
+    entries = request.profile.current[-_MAX_SEARCHED:]
+    (cosines,) = await similarity.compare([request.question or request.plan_title], [each.quote for each in entries])
+    return [entries[index] for index in (-cosines).argsort(kind="stable") if cosines[index] >= MIN_RELATED_COSINE]

@@ -1,0 +1,98 @@
+"""Write a draft: select what its writer may read, run the job, and put the result into lines."""
+
+from dataclasses import dataclass, replace
+
+from actors.drafting.interface import DraftMaterial, Outline
+from actors.drafting.llm import outline_with_llm
+from actors.drafting.offline import outline_offline
+from actors.matching.offline.checks import screen_option
+from actors.matching.proposals import select_candidates
+from actors.profile.disclosure import DisclosurePolicy
+from actors.voting.evaluation import Evaluator
+from actors.voting.evidence import hide_withheld_words, list_match_options
+from parley.arguments import MAX_COMMENT_LENGTH, Source
+from parley.context_checks import keeps_context
+from parley.drafts import DraftTopic, PositionDraft, split_lines
+from parley.llm.job import Job
+from parley.matching import MatchOption, MatchRequest
+from parley.options import Choice
+from parley.ports import ChatModel, Embedder
+from parley.profile.entries import Profile, ProfileEntry
+from parley.text.words import split_words
+
+DRAFT = Job("debate", llm=outline_with_llm, offline=outline_offline)
+
+
+@dataclass(frozen=True)
+class DraftWriter:
+    """Drafts one person's positions. It never sees their scores, which may rest on sensitive entries."""
+
+    evaluator: Evaluator
+    embedder: Embedder
+    model: ChatModel | None
+
+    async def write(self, policy: DisclosurePolicy, topic: DraftTopic) -> PositionDraft:
+        """Return a draft, which has no text if nothing bears on the question. Raises RetrievalError."""
+        request = await self._build_request(policy, topic)
+        if not request.profile.entries:
+            return PositionDraft()
+        material = DraftMaterial(request, topic.idea_limits)
+        result = await DRAFT.within(request.timeout_s).run(self.model, self.embedder, material)
+        outline = result.value
+
+        stated = {entry.id: _word_entry(entry, request.profile.timezone) for entry in outline.stated}
+        ideas = _word_ideas(outline, topic, request.replace(profile=policy.profile))
+        return PositionDraft(
+            text=_join_lines([*outline.paragraphs, *stated.values(), *ideas]),
+            stated=tuple(Source(id=id, text=line) for id, line in stated.items()),
+            cited=outline.cited,
+            read=tuple(sorted({entry.id for entry in outline.read})),
+            fallback=result.fallback,
+        )
+
+    async def _build_request(self, policy: DisclosurePolicy, topic: DraftTopic) -> MatchRequest:
+        whole = policy.profile
+        entries = tuple(list_draftable(policy))
+        profile = Profile(person=whole.person, name=whole.name, timezone=whole.timezone, entries=entries)
+        options: list[MatchOption] = []
+        for issue in topic.proposal.issues:
+            if issue.concerns(profile.person):
+                options += list_match_options(issue)
+        evaluator = replace(self.evaluator.restrict(policy), for_owner=True, load_namespace=None)
+        return await evaluator.build_request(profile, topic.proposal, options)
+
+
+def list_draftable(policy: DisclosurePolicy) -> list[ProfileEntry]:
+    """Return the entries that a draft may state. One that shares its sentence with any other loses its words."""
+    profile = policy.profile
+    withheld = {entry.id: entry for entry in profile.entries if not policy.is_draftable(entry)}
+    current = hide_withheld_words(profile, [*policy.unused, *withheld.values()]).current
+    return [entry for entry in current if entry.id not in withheld]
+
+
+def _word_entry(entry: ProfileEntry, timezone: str) -> str:
+    """Use the person's sentence, unless it would release a typed value that says more than the sentence does."""
+    words, description = entry.quote, entry.value.describe(timezone)
+    if entry.is_term and not set(split_words(description)) <= set(split_words(words)):
+        words = description
+    return " ".join(words.split())
+
+
+def _word_ideas(outline: Outline, topic: DraftTopic, request: MatchRequest) -> list[str]:
+    """Return a line for each new idea that breaks no rule of the project and no constraint in the request's profile."""
+    lines = []
+    for issue, ideas in outline.ideas.items():
+        for idea in select_candidates(request, issue, ideas, topic.idea_limits[issue], screen_option).candidates:
+            choice = Choice(issue=issue, candidates=(idea,))
+            if keeps_context(topic.proposal, [choice]):
+                lines.append(topic.format_idea(issue, idea))
+    return lines
+
+
+def _join_lines(lines: list[str]) -> str:
+    """Leave out repetitions, and whole lines that would make the text too long to send."""
+    text = ""
+    for line in dict.fromkeys(split_lines("\n".join(lines))):
+        if len(text) + len(line) <= MAX_COMMENT_LENGTH:
+            text += f"{line}\n"
+    return text.strip()

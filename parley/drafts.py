@@ -1,0 +1,85 @@
+"""A position that a twin drafts for its person. It is plain text, so nothing goes with it that they cannot see."""
+
+from typing import Literal
+
+from parley.arguments import Source
+from parley.candidates import build_candidate
+from parley.errors import RequestError
+from parley.fallback import Fallback
+from parley.options import Candidate
+from parley.proposals import Proposal
+from parley.records import Value
+
+MAX_IDEA_LABEL, _MAX_IDEA_TEXT = 150, 1200
+_SEPARATOR = " — "
+
+
+class PositionDraft(Value):
+    """What only its person may read until they send it.
+
+    Attributes:
+        text: One point per line. Empty if the twin has nothing to say.
+        stated: The entries that have a line of their own, each with that line.
+        cited: The IDs of the entries on which an LLM's prose and ideas rest.
+        read: The IDs of all entries that it may reveal.
+        absent: Why none was written: the person has discarded it, or has chosen another speaking mode.
+    """
+
+    text: str = ""
+    stated: tuple[Source, ...] = ()
+    cited: tuple[str, ...] = ()
+    read: tuple[str, ...] = ()
+    fallback: Fallback | None = None
+    absent: Literal["discarded", "off"] | None = None
+
+
+class DraftTopic(Value):
+    """What one person's position is about.
+
+    Attributes:
+        proposal: The question, with the options that the person can see.
+        version: How often its issues have been edited.
+        idea_limits: How many options the person may add, by the name of each issue that takes any.
+    """
+
+    proposal: Proposal
+    version: int
+    idea_limits: dict[str, int]
+
+    def format_prefix(self, issue: str) -> str:
+        """Return the words that begin a line with an idea for the issue of this name."""
+        return "I propose:" if len(self.proposal.issues) == 1 else f"I propose ({issue}):"
+
+    def format_idea(self, issue: str, idea: Candidate) -> str:
+        """Return the line that proposes an idea for the issue of this name."""
+        return _SEPARATOR.join(filter(None, (f"{self.format_prefix(issue)} {idea.label}", idea.text)))
+
+    def parse_ideas(self, text: str) -> dict[str, tuple[Candidate, ...]]:
+        """Return the ideas in a position's text, by issue name. Raises RequestError (422)."""
+        ideas = {}
+        for issue, limit in self.idea_limits.items():
+            prefix = self.format_prefix(issue)
+            lines = [line.removeprefix(prefix) for line in split_lines(text) if line.startswith(prefix)]
+            if len(lines) > limit:
+                raise RequestError("That is too many ideas.", 422, f"Keep up to {limit} lines with “{prefix}”.")
+            if lines:
+                ideas[issue] = tuple(map(_parse_idea, lines))
+        return ideas
+
+
+def build_idea(label: str, details: str) -> Candidate:
+    """Build a candidate that holds nothing but these words."""
+    return build_candidate(label).replace(text=details)
+
+
+def split_lines(text: str) -> list[str]:
+    """Return the lines that are not blank, with single spaces between their words."""
+    return [" ".join(line.split()) for line in text.splitlines() if line.strip()]
+
+
+def _parse_idea(line: str) -> Candidate:
+    label, _, details = line.partition(_SEPARATOR)
+    if not 0 < len(label.strip()) <= MAX_IDEA_LABEL or len(details) > _MAX_IDEA_TEXT:
+        advice = f"Name it in up to {MAX_IDEA_LABEL} characters. Up to {_MAX_IDEA_TEXT} more may follow “{_SEPARATOR}”."
+        raise RequestError("An idea is empty or too long.", 422, advice)
+    return build_idea(label, details)
