@@ -6,7 +6,6 @@ from dataclasses import dataclass, field
 from actors.matching.similarity import SimilarityService
 from parley.arguments import Source
 from parley.ballots import SealedStance
-from parley.disclosure import collect_evidence
 from parley.proposals import Proposal
 from parley.text.words import collect_stems, measure_overlap
 
@@ -47,7 +46,8 @@ async def gather_material(
     """
     sources = list(_split_comments(allowed, proposal))
     topics = [proposal.question, *(each.label for issue in proposal.issues for each in issue.list_subjects())]
-    essential = collect_evidence(stances.values()).union(each.id for each in proposal.comments)
+    essential = {id for stance in stances.values() for id in stance.evidence}
+    essential.update(each.id for each in proposal.comments)
     stems = collect_stems(" ".join(topics))
 
     def rank(source: Source) -> tuple[bool, int, str]:

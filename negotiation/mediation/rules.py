@@ -65,9 +65,12 @@ class MoveRules:
             secret=self.ballot is not None and self.ballot.secret and argument is None,
             version=self.proposal.version,
         )
-        if any(each.key == checked.key for each in earlier):
+        if any(_repeats(checked, each) for each in earlier):
             raise MoveRejected("move_repeated")
-        return label_move(checked, self.proposal, self.options)
+        labelled = label_move(checked, self.proposal, self.options)
+        if any(each.remark == labelled.id for each in self.proposal.withdrawals):
+            raise MoveRejected("move_not_disclosable")
+        return labelled
 
     def _admit_argument(self, move: Move) -> Argument | None:
         """A twin argues only in a room that shows reasons. It cites its person, or says that it has no answer."""
@@ -244,3 +247,12 @@ class MoveRules:
 
     def _find_option(self, id: str | None) -> Option | None:
         return next((each for each in self.options if each.id == id), None)
+
+
+def _repeats(move: Move, earlier: Move) -> bool:
+    """It is the same act, or says in the same words what its speaker has said before."""
+    if move.key == earlier.key:
+        return True
+    if move.kind != "argue" or move.speaker != earlier.speaker or not (move.argument and earlier.argument):
+        return False
+    return move.argument.words == earlier.argument.words

@@ -58,9 +58,12 @@ def likes(**scores: float) -> list[ProfileValue]:
 def make_twin(person: str, *values: ProfileValue, late: bool = False, **options: Any) -> ProfileTwin:
     at = OPENED_AT + timedelta(minutes=1) if late else NOW
     stated = (
-        Statement(value=x, quote=x.key, origin="form", status="confirmed", stated_at=at, valid_from=at) for x in values
+        Statement(value=x, quote=x.describe(), origin="form", status="confirmed", stated_at=at, valid_from=at)
+        for x in values
     )
-    drafts = (build_profile_draft(person, each.quote, each).model_copy(update={"occurred_at": at}) for each in stated)
+    drafts = (
+        build_profile_draft(person, each.value.key, each).model_copy(update={"occurred_at": at}) for each in stated
+    )
     return ProfileTwin(person, drafts, at, **options)
 
 
@@ -93,7 +96,8 @@ class Negotiation(RoomHarness):
         return await self.run()
 
     async def list_moves(self) -> list[tuple[str, str]]:
-        return [(move.speaker, move.kind) for move in (await self.history()).current.moves]
+        """The moves that are more than an argument."""
+        return [(move.speaker, move.kind) for move in (await self.history()).current.moves if move.kind != "argue"]
 
     async def find_ending(self) -> str:
         return select(await self.events(), DebateEnded)[0].event.ended_by
@@ -372,7 +376,7 @@ async def test_majority_cannot_use_a_deadlock_to_add_its_own_favourite() -> None
 
 async def test_deadline_ends_the_debate() -> None:
     class LateDebate:
-        speakers, tokens_left, seconds_left = ("ana", "ben"), 1, 1e-9
+        speakers, tokens_left, seconds_left, transcript = ("ana", "ben"), 1, 1e-9, ()
         is_agreed, select_speaker = staticmethod(lambda: False), staticmethod(lambda: "ana")
 
     assert await run_group_chat(LateDebate()) == "deadline"

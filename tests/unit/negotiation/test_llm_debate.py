@@ -103,10 +103,10 @@ async def test_twin_with_nothing_to_say_makes_no_call() -> None:
 async def test_mediator_revises_its_draft_against_an_objection() -> None:
     def object_to_curry(data: Any) -> list[object]:
         listed = data["issues"]["1"]["candidates"]
-        return [call("object", candidates=[find(listed, "curry")])] if len(listed) == 3 else []
+        return [call("say", kind="object", candidates=[find(listed, "curry")])] if len(listed) == 3 else []
 
     def draft(data: Any) -> list[object]:
-        label = "Tacos" if "I object to Curry. Ben does not like curry." in str(data["debate"]) else "Curry"
+        label = "Tacos" if "I object to Curry." in str(data["debate"]) else "Curry"
         return [call("draft_compromise", new=[{"issue": 1, "label": label}])]
 
     model = make_model(ben=object_to_curry, mediator=draft)
@@ -120,13 +120,14 @@ async def test_trade_is_offered_and_accepted() -> None:
         return [find(data["issues"][key]["candidates"], word) for key, word in (("1", "pizza"), ("2", "museum"))]
 
     model = make_model(
-        ana=lambda data: [call("offer_trade", candidates=find_deal(data))],
-        ben=lambda data: [call("accept", candidates=find_deal(data))],
+        ana=lambda data: [call("say", kind="trade", candidates=find_deal(data))],
+        ben=lambda data: [call("say", kind="accept", candidates=find_deal(data))],
     )
     ana = make_twin("ana", *likes(pizza=1, sushi=-1, lake=0.6, museum=-0.3), model=model)
     ben = make_twin("ben", *likes(pizza=-0.3, sushi=0.6, lake=-1, museum=1), model=model)
     run = await decide([ana, ben], model, DINNER, OUTING)
     assert {("ana", "offer"), ("ben", "accept")} <= {(move.speaker, move.kind) for move in run.moves}
+    assert "I offer to accept Museum in exchange for Pizza." in [move.text for move in run.moves]
 
 
 @pytest.mark.parametrize("settings", [None, SECRET])
@@ -153,9 +154,9 @@ async def test_invalid_moves_are_counted_and_the_valid_one_is_kept() -> None:
         call("bribe"),
         call("inform", candidate=2, evidence=99),
         call("inform", candidate=2, evidence=1),
-        call("accept", candidates=[0]),
-        call("object", candidates=[1]),
-        call("object", candidates=[2]),
+        call("say", kind="accept", candidates=[0]),
+        call("say", kind="object", candidates=[1]),
+        call("say", kind="object", candidates=[2]),
     ]
     model = make_model(ana=lambda _: calls)
     run = await decide(make_rivals(model), model, DINNER)
@@ -220,11 +221,12 @@ async def test_twins_see_what_others_proposed_for_a_set() -> None:
 async def test_ability_check_passes_only_right_moves() -> None:
     def move(data: Any, candidate: int = 2) -> list[object]:
         closure, van = (find(data["evidence"], word) for word in ("closed", "van"))
-        return [call("inform", candidate=candidate, evidence=closure), call("offer_help", need=1, evidence=van)]
+        reason = call("say", kind="comment", evidence=[find(data["evidence"], "cages")], text="The cages are small.")
+        return [reason, call("inform", candidate=candidate, evidence=closure), call("offer_help", need=1, evidence=van)]
 
     assert await check_ability(make_model(ana=move)) == []
     assert len(await check_ability(make_model(ana=lambda data: move(data, 3)))) == 2
-    assert len(await check_ability(make_model())) == 2
+    assert len(await check_ability(make_model())) == 3
 
 
 def test_markers_of_written_rooms_are_only_in_peoples_notes() -> None:
