@@ -139,6 +139,7 @@ FROM event e JOIN person p ON p.uid = coalesce(e.payload -> 'proposed', e.payloa
 WHERE e.kind IN ('candidates', 'position') AND e.payload @@ '$.*.importing == true' AND NOT EXISTS (
     SELECT FROM event later
     WHERE later.stream = e.stream AND later.version > e.version
+      AND coalesce(later.payload #>> '{submission,kind}', '') NOT IN ('comment', 'withdrawal')
       AND (later.kind IN ('submission', 'round') OR (later.kind = 'verdict' AND later.payload ->> 'closed_by' IS NOT NULL)));
 
 -- name: rooms_of_person

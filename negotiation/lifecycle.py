@@ -14,7 +14,7 @@ from negotiation.outcomes.conflicts import is_current
 from negotiation.outcomes.turnout import has_doubted_vote
 from negotiation.people.participation import can_leave
 from negotiation.state import RoomHistory
-from parley.arguments import Comment
+from parley.arguments import Comment, Withdrawal
 from parley.errors import RequestError
 from parley.identity import is_pseudonym
 from parley.outcomes import Question
@@ -44,7 +44,7 @@ def find_close_reason(history: RoomHistory, verdict: Verdict, members: Collectio
     """
     if verdict.outcome == "cancelled":
         return "organiser"
-    if history.has_new_submissions or (verdict.outcome == "failed" and history.has_result):
+    if history.has_uncounted_input or (verdict.outcome == "failed" and history.has_result):
         return None
     if history.list_since_closing(CloseRequested):
         return "organiser"
@@ -89,6 +89,8 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
     Raises:
         RequestError: The room does not accept it in its present state (409).
     """
+    if isinstance(submission, Withdrawal):
+        return [submission]
     if isinstance(submission, ProfileChanged | ContextChanged) and history.status != "open":
         return []
     if isinstance(submission, CloseRequested) and submission.accept is not None:
@@ -213,7 +215,7 @@ def takes_position(history: RoomHistory, person: str, now: datetime) -> bool:
 
 def _is_repeated(history: RoomHistory, answer: RoomAnswer) -> bool:
     """Whether the person has given this answer, and has not changed it, voted or left since."""
-    for earlier in reversed([*history.get_submissions().get_own(answer.person).values()]):
+    for earlier in reversed(history.get_submissions().list_input(answer.person)):
         if not isinstance(earlier, RoomAnswer) or earlier.question == answer.question:
             return earlier == answer
     return False

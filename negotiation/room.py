@@ -191,7 +191,7 @@ class Room:
         verdict = await VotingRound(
             self._participants, self._journal, self._debate, self._mediator, self._context
         ).run()
-        if history.has_new_submissions and not can_recount_incrementally(history):  # steady votes must not starve it
+        if history.has_uncounted_input and not can_recount_incrementally(history):  # steady votes must not starve it
             raise RoundSuperseded
         await self._commit_verdict(verdict)
 
@@ -216,18 +216,20 @@ class Room:
             verdict = verdict.replace(questions=keep_most_urgent(verdict.interim_questions))
             await self._journal.write(VerdictReached(round=record.number, verdict=verdict))
             return
-        verdict = verdict.replace(questions=keep_most_urgent(list_lasting_questions(verdict, closed_by)))
-        related = book_verdict(history, verdict, self._participants)
+        final = verdict.replace(questions=keep_most_urgent(list_lasting_questions(verdict, closed_by)))
+        related = book_verdict(history, final, self._participants)
         if with_memories:
-            related += build_verdict_memories(history, verdict, self._participants)
+            related += build_verdict_memories(history, final, self._participants)
         closing = VerdictReached(
-            round=record.number, verdict=verdict, closed_by=closed_by, checked_version=record.input_version
+            round=record.number, verdict=final, closed_by=closed_by, checked_version=history.version
         )
         try:
             await self._journal.write(closing, related=related)
         except ClosingConflict as conflict:
             await self._journal.catch_up()
-            raise RoundSuperseded from conflict
+            if history.has_uncounted_input:
+                raise RoundSuperseded from conflict
+            await self._commit_verdict(verdict, with_memories=with_memories)
         except BookingConflict as conflict:
             await self._journal.write(Submitted(submission=CountRetried()))
             raise RoundSuperseded from conflict

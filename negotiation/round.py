@@ -120,7 +120,7 @@ class VotingRound:
         positions = self._apply_mandates(twins, proposal)
         counted = overrule_positions(self._config, proposal, positions)
         pool = await self._build_pool(proposal, counted)
-        if self._journal.history.has_new_submissions and not can_recount_incrementally(self._journal.history):
+        if self._journal.history.has_uncounted_input and not can_recount_incrementally(self._journal.history):
             raise RoundSuperseded
         if pool.options:
             await self._collect_ballots(proposal, pool, positions)

@@ -16,7 +16,7 @@ from negotiation.people.consent import ConsentLog
 from negotiation.people.participation import apply_submissions
 from negotiation.people.submissions import Submissions
 from negotiation.vetoes import overrule_ballot
-from parley.arguments import Comment
+from parley.arguments import Comment, Withdrawal
 from parley.ballots import (
     Absence,
     Move,
@@ -70,11 +70,15 @@ from parley.rooms.submissions import (
     Removed,
     Reopened,
     RoomCancelled,
+    Submission,
     Vote,
 )
 from parley.verdicts import Verdict
 
 RoomPhase = Literal["understanding", "positions", "ballots", "debate", "ratify", "done", "recount"]
+
+MAX_ANSWERED_COMMENTS = 5
+"""This many of a person's comments start a round, which costs LLM calls. Twins read later ones at the next count."""
 
 
 @dataclass
@@ -261,10 +265,12 @@ class RoomHistory:
     @property
     def has_new_submissions(self) -> bool:
         """Whether a submission calls for another round. In a draft or a closed room, none does."""
-        verdict = self.current.verdict
-        if self.status in ("draft", "closed") or (verdict is not None and verdict.outcome == "cancelled"):
-            return False
-        return bool(self.submissions) and self.submissions[-1].version > self.current.input_version
+        return self.has_uncounted_input or any(map(self._awaits_reply, self._list_new_submissions()))
+
+    @property
+    def has_uncounted_input(self) -> bool:
+        """Whether a new submission must be counted before the room may close. A comment need not."""
+        return any(map(self._is_input, self._list_new_submissions()))
 
     @property
     def is_cancelled(self) -> bool:
@@ -438,6 +444,28 @@ class RoomHistory:
                 case _:
                     continue
         return None
+
+    def _list_new_submissions(self) -> list[Submission]:
+        verdict = self.current.verdict
+        if self.status in ("draft", "closed") or (verdict is not None and verdict.outcome == "cancelled"):
+            return []
+        return [each.event.submission for each in self.submissions[self._count_submissions(self.current) :]]
+
+    def _is_input(self, submission: Submission) -> bool:
+        match submission:
+            case Comment():
+                return submission.is_position
+            case Withdrawal(remark=id):  # nothing rests on a comment that no round has read
+                return not any(isinstance(each, Comment) and each.id == id for each in self._list_new_submissions())
+            case _:
+                return True
+
+    def _awaits_reply(self, submission: Submission) -> bool:
+        config = self.get_config()
+        if config.is_secret or config.is_large or config.proposal.bargaining or not config.has_debate:
+            return False
+        own = [each for each in self.get_submissions().select(Comment) if each.person == submission.person]
+        return any(each is submission for each in own[:MAX_ANSWERED_COMMENTS])
 
     def _find_offer(self, option: str, before_version: int) -> Attendance | None:
         for record in reversed(self.rounds):

@@ -4,6 +4,7 @@ from collections.abc import Collection
 
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.visibility import Visibility
+from parley.arguments import Comment, Withdrawal
 from parley.ballots import SealedPosition, SealedStance
 from parley.profile.conditions import Offer
 from parley.profile.entries import Profile
@@ -144,7 +145,8 @@ def describe_recount(history: RoomHistory, earlier: Visibility, later: Visibilit
     """
     config, known, last, current = later.config, earlier.submissions, earlier.record, later.record
     visible = {person for person in config.proposal.participants if earlier.shows(person) and later.shows(person)}
-    causes = dict.fromkeys(_describe_cause(each, later) for id, each in later.submissions.items() if id not in known)
+    new = (each for id, each in later.submissions.items() if id not in known)
+    causes = dict.fromkeys(_describe_cause(each, later) for each in new if not isinstance(each, Comment | Withdrawal))
     if config.is_large and len(causes) > _MAX_LISTED_CHANGES:
         causes = [f"of {len(history.get_submissions(current)) - len(known)} votes or other changes"]
     before, now = _describe_result(history, last, last.verdict), _describe_result(history, current, verdict)

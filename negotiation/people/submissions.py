@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import override
 
 from negotiation.people.consent import ConsentLog
-from parley.arguments import Comment
+from parley.arguments import Comment, Withdrawal
 from parley.errors import RequestError
 from parley.options import Candidate, Option
 from parley.outcomes import Question, QuestionPart
@@ -65,6 +65,10 @@ class Submissions(Mapping[str, Submission]):
     def get_own(self, person: str | None) -> Mapping[str, Submission]:
         """Return the submissions that concern one person, or the whole room if None."""
         return self._by_person.get(person, {})
+
+    def list_input(self, person: str) -> list[Submission]:
+        """Return a person's submissions without their part in the conversation, oldest first."""
+        return [each for each in self.get_own(person).values() if not isinstance(each, Comment | Withdrawal)]
 
     def list_votes(self, person: str | None) -> list[Vote]:
         """Return a person's own votes, oldest first. `OwnInput` says what still counts."""

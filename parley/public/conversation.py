@@ -24,6 +24,7 @@ class Remark(Public):
         headline: What the move does, worded by code. Only this can commit somebody.
         text: A person's comment, or an LLM's argument.
         quotes: The person's own words on which a twin's argument rests.
+        sources: The IDs of the entries and comments behind a move, for its own person only.
         proposals: The written proposals that it puts forward.
         option: The ID of the option that it is about or puts forward.
         candidates: The IDs of the candidates that it is about or puts forward.
@@ -41,6 +42,7 @@ class Remark(Public):
     headline: str = ""
     text: str = ""
     quotes: tuple[str, ...] = ()
+    sources: tuple[str, ...] = ()
     proposals: tuple[Wording, ...] = ()
     option: str | None = None
     candidates: tuple[str, ...] = ()
@@ -53,3 +55,14 @@ class Remark(Public):
     def is_anonymous(self) -> bool:
         """Whether a twin said it without its person's name."""
         return self.voice == "twin" and not self.author
+
+    def describe(self) -> str:
+        """Return it as plain text. Further lines are indented, so that nobody's words can pose as another speaker."""
+        if self.is_withdrawn:
+            return f"{self.label}: (withdrawn)"
+        parts = [self.headline, self.text]
+        if not self.text:
+            parts += [f"“{quote}”" for quote in self.quotes]
+        parts += [f"{each.label}: {each.text}" for each in self.proposals]
+        lines = "\n".join(filter(None, parts)).splitlines()
+        return f"{self.label}: " + "\n    ".join(lines)

@@ -20,13 +20,16 @@ PANEL = "Twins and decisions"
 app = Typer()
 command = partial(app.command, rich_help_panel=PANEL)
 people = Typer(help="Add people and see what their twins know.", no_args_is_help=True)
-rooms = Typer(help="Show, close or reopen a room, vote in it, or answer its questions.", no_args_is_help=True)
+rooms = Typer(
+    help="Show, close or reopen a room, vote or comment in it, or answer its questions.", no_args_is_help=True
+)
 app.add_typer(people, name="people", rich_help_panel=PANEL)
 app.add_typer(rooms, name="rooms", rich_help_panel=PANEL)
 
 Person = Annotated[str, Argument(help="The person's ID, such as ana.")]
 RoomId = Annotated[str, Argument(help="The room's ID, as printed by `parley decide`.")]
-Explain = Annotated[bool, Option("--explain", help="Print the verdict's full explanation and the debate.")]
+RemarkId = Annotated[str, Argument(help="The remark's ID, from `parley rooms show --as PERSON`.")]
+Explain = Annotated[bool, Option("--explain", help="Print the verdict's full explanation, and each remark's ID.")]
 
 _DRAFT_STATES = {
     "unsent": "Only you see this draft. Add --send, --send-text TEXT or --discard.",
@@ -201,15 +204,53 @@ def cast_vote(
     room: RoomId,
     person: Person,
     option: Annotated[str, Argument(help="The label of their favourite option.")],
+    comment: Annotated[str | None, Option(help="A reason to post in the room, with their name.")] = None,
     reopen: Annotated[bool, Option("--reopen", help="Reopen the room if it is closed.")] = False,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
     """Cast a person's own vote, and show the room. Unless the poll is secret, its participants see the vote."""
     with open_client(url) as client:
-        client.cast_vote(room, person, option=option, reopen=reopen)
+        client.cast_vote(room, person, option=option, why=comment, post_why=bool(comment), reopen=reopen)
         print(client.get_ballot(room, person).notice, file=sys.stderr)
         _report_room(client, room, False, as_json, person)
+
+
+@rooms.command("comment")
+def post_comment(
+    room: RoomId,
+    person: Person,
+    text: Annotated[str, Argument(help="Everybody in the room sees it, with the person's name.")],
+    reply_to: Annotated[str | None, Option(help="The ID of a remark, from `parley rooms show --explain`.")] = None,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Say something in a room, and show it with the twins' replies. A comment is not a vote."""
+    with open_client(url) as client:
+        client.post_comment(room, person=person, text=text, replies_to=reply_to)
+        _report_room(client, room, False, as_json, person)
+
+
+@rooms.command("withdraw")
+def withdraw_remark(room: RoomId, remark: RemarkId, url: Url = None, as_json: Json = False) -> None:
+    """Take back your comment, or what your twin said."""
+    with open_client(url) as client:
+        client.withdraw_remark(room, remark)
+    report(as_json, {"withdrawn": remark}, "Withdrawn.")
+
+
+@rooms.command("correct")
+def correct_remark(
+    room: RoomId,
+    remark: RemarkId,
+    text: Annotated[str, Argument(help="What you say instead, under your name.")],
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Replace your comment, or what your twin said, in this room. To change what it knows, use `parley chat`."""
+    with open_client(url) as client:
+        correction = client.correct_remark(room, remark, text=text)
+        _report_room(client, room, False, as_json, correction.author)
 
 
 @rooms.command("close")
@@ -334,22 +375,19 @@ def _report_room(client: "Client", room_id: str, explain: bool, as_json: bool, r
     room = client.wait_for_room(room_id)
     if reader:
         room = client.get_room(room_id, person=reader)
-    report(as_json, room, *_describe_room(room, explain), *_describe_wait(room), *describe_fallbacks(room))
+    lines = [*_describe_room(room, explain), *_describe_wait(room), *_describe_conversation(room, explain)]
+    report(as_json, room, *lines, *describe_fallbacks(room))
     if not as_json:
         print(f"Room: {room_id}", file=sys.stderr)
 
 
 def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Table]:
-    from parley.debate import MEDIATOR
-
     if (verdict := room.verdict) is None:
         yield room.headline
         return
     summary = verdict.summary
     if explain:
         yield verdict.explanation
-        names = room.config.names | {MEDIATOR: "Mediator"}
-        yield from (f"{names.get(move.speaker, 'Somebody')}: {move.text}" for move in room.debate)
     else:
         yield summary.decision
         if summary.tasks:
@@ -370,6 +408,17 @@ def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Ta
     if verdict.provisional or (verdict.best_guess and room.closed_by == "twins"):
         yield from (f"Open question: {each}" for each in verdict.open_questions)
         yield "To see what somebody is asked: parley rooms questions ROOM PERSON"
+
+
+def _describe_conversation(room: "models.RoomState", explain: bool) -> Iterator[str]:
+    from parley.public.conversation import Remark
+
+    if room.conversation:
+        yield "\nConversation"
+    for remark in room.conversation:
+        yield Remark.model_validate(remark, from_attributes=True).describe()
+        if (explain or remark.is_yours) and not remark.is_withdrawn:
+            yield f"    ID: {remark.id}"
 
 
 def _build_grid(grid: "models.VoteGrid", names: Mapping[str, str]) -> Table:

@@ -12,6 +12,7 @@ from functools import cached_property
 from typing import Annotated, Any, Literal, get_type_hints
 
 from pydantic import BaseModel, Field, ValidationError
+from serving.schemas.comments import CommentIn, RemarkIn
 
 from memory.journal.project_context import ProjectNote
 from memory.journal.registry import Project
@@ -21,6 +22,7 @@ from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId
 from parley.outcomes import Turnout
 from parley.public.ballots import OptionTotal
+from parley.public.conversation import Remark
 from parley.public.grid import VoteGrid
 from parley.public.verdicts import PublicVerdict
 from parley.rooms.lifecycle import RoomStatus
@@ -51,6 +53,7 @@ from serving.schemas.rooms import (
 from serving.services import (
     actions,
     chat,
+    comments,
     context,
     drafts,
     members,
@@ -208,6 +211,14 @@ class _AnswerArguments(RoomAnswerIn, _OwnRoomArguments): ...
 class _PositionArguments(PositionIn, _OwnRoomArguments): ...
 
 
+class _CommentArguments(_Retryable, CommentIn, _InRoom): ...
+
+
+class _WithdrawalArguments(_InRoom):
+    remark: str = Field(description="Its ID, from get_conversation.")
+    correction: RemarkIn | None = Field(None, description="What the person says instead.")
+
+
 class _ProposalArguments(Schema):
     project: ProjectId | None = None
 
@@ -257,6 +268,12 @@ class QuestionList(BaseModel):
     draft: OwnDraft
 
 
+class RemarkList(BaseModel):
+    """Remarks of a room's conversation, oldest first."""
+
+    remarks: list[Remark]
+
+
 class RoomReport(BaseModel):
     """A room without its ballots, to save context. `labels` is by option ID."""
 
@@ -282,7 +299,7 @@ class RoomReport(BaseModel):
 
 def build_room_report(state: RoomState) -> RoomReport:
     """Shorten a room's state for an agent."""
-    debate = [f"{move.speaker or 'somebody'}: {move.text}" for move in state.debate]
+    debate = [remark.describe() for remark in state.conversation if not remark.is_withdrawn]
     return RoomReport.model_validate(dict(state) | {"debate": debate})
 
 
@@ -399,6 +416,29 @@ async def send_draft(arguments: _PositionArguments, call: OperationCall) -> Subm
 async def answer_room(arguments: _AnswerArguments, call: OperationCall) -> SubmissionOut:
     """Pass on that person's own answer or ratings, which the room then counts. Never answer in their place."""
     return await room_submissions.answer_room(call.replica, call.access, arguments.room_id, arguments.person, arguments)
+
+
+@register("reads")
+async def get_conversation(arguments: _InRoom, call: OperationCall) -> RemarkList:
+    """Get what people, twins and the mediator said in a room, with IDs and citations."""
+    return RemarkList(remarks=(await rooms.get_room(call.replica, call.access, arguments.room_id)).conversation)
+
+
+@register("adds")
+async def post_comment(arguments: _CommentArguments, call: OperationCall) -> Remark:
+    """Post the own words of the person for whom you are signed in, under their name. Never write in their place."""
+    key = arguments.idempotency_key or call.key
+    return await comments.post_comment(call.replica, call.access, arguments.room_id, arguments, key)
+
+
+@register("replaces")
+async def withdraw_remark(arguments: _WithdrawalArguments, call: OperationCall) -> RemarkList:
+    """At that person's request, take back what they or their twin said. Returns the correction, if they gave one."""
+    target = call.replica, call.access, arguments.room_id, arguments.remark
+    if arguments.correction:
+        return RemarkList(remarks=[await comments.correct_remark(*target, arguments.correction)])
+    await comments.withdraw_remark(*target)
+    return RemarkList(remarks=[])
 
 
 @register("adds")

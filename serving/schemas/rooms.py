@@ -289,7 +289,8 @@ class VoteIn(Schema):
     )
     ideas: dict[str, Annotated[Title, Field(max_length=100)]] = Field({}, description="A new option by issue name.")
     version: int | None = Field(None, description="That of the ballot. If the options have been edited since: 409.")
-    why: FreeText | None = Field(None, max_length=2_000, description="For your twin only. The room never sees it.")
+    why: FreeText | None = Field(None, max_length=2_000, description="For your twin only, unless you set `post_why`.")
+    post_why: bool = Field(default=False, description="Also post `why` as a comment, with your name.")
     reopen: bool = Field(default=False, description="If the room is closed, reopen it. See `may_reopen`.")
 
     @model_validator(mode="after")

@@ -3,6 +3,8 @@
 import asyncio
 from textwrap import shorten
 
+from negotiation.comments import build_remark_drafts, write_comment
+
 from negotiation.cards import parse_ratings, read_ratings
 from negotiation.config import parse_correction
 from negotiation.goals import apply_goal
@@ -17,6 +19,7 @@ from negotiation.people.submissions import SKIP_CARD, BallotPaper
 from negotiation.state import RoomHistory
 from negotiation.understanding import Understanding, describe_understanding
 from negotiation.withdrawal.tracing import TakenBack
+from parley.arguments import Comment
 from parley.context_checks import fill_shortlists
 from parley.errors import ClosingConflict, RequestError
 from parley.events.room import Submitted
@@ -127,9 +130,8 @@ async def cast_vote(
     """
     history = await load_room_to_vote(uid, id, replica, body)
     vote, paper = parse_vote(history, uid, body)
-    return await submit(
-        vote, history, replica, body.why or "", paper=paper, name=key, reopener=access if body.reopen else None
-    )
+    reopener, comment = access if body.reopen else None, parse_posted_reason(history, uid, body)
+    return await submit(vote, history, replica, body.why or "", paper, key, reopener, comment)
 
 
 @operation(is_self("uid") & in_room("id"))
@@ -149,6 +151,12 @@ def parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, Ball
         form = build_ballot_form(history, uid)
         return form.parse(body.answers, body.ideas).replace(version=version), BallotPaper(form.issues, paper.options)
     return paper.parse_vote(uid, body.option, body.scores).replace(version=version), paper
+
+
+def parse_posted_reason(history: RoomHistory, uid: str, body: VoteIn) -> Comment | None:
+    """Return a vote's reason as a comment, if its person wants it posted. Raises RequestError (409, 422)."""
+    reason = (body.why or "").strip()
+    return write_comment(history, uid, reason) if body.post_why and reason else None
 
 
 @operation(LOCAL_OWNER)
@@ -275,7 +283,7 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
         case Vote(card=str(card)):
             return card not in history.get_submissions().answered_questions
         case Vote(person=person):  # it may cover a newer constraint, or replace a later answer
-            *_, last = history.get_submissions().get_own(person).values()
+            *_, last = history.get_submissions().list_input(person)
             return last != submission or any(each.is_binding for each in history.list_open_questions(person))
         case CandidateAnswer(question=question):
             return question not in history.get_submissions().answered_questions
@@ -336,6 +344,7 @@ async def submit(
     paper: BallotPaper | None = None,
     name: str = "",
     reopener: Access | None = None,
+    comment: Comment | None = None,
 ) -> SubmissionOut:
     """Store a submission and what the twin learns from it, then start the room. Safe to retry.
 
@@ -347,6 +356,7 @@ async def submit(
         name: An idempotency key. A submission with one is stored only once, even if the person has submitted something
             else since.
         reopener: The caller, if they want a closed room reopened for it.
+        comment: Posted in the same transaction.
 
     Raises:
         RequestError: The room does not accept it in its present state (409), or the caller may not reopen it (403).
@@ -357,7 +367,8 @@ async def submit(
             return SubmissionOut(id=named)
     own = history.get_submissions().get_own(submission.person)
     earlier = [(id, each) for id, each in own.items() if each.kind == submission.kind]
-    if earlier and earlier[-1][1] == submission and not (name or _is_renewal(submission, history)):
+    posted = build_remark_drafts(history, comment, replica.adapters.clock) if comment else []
+    if earlier and earlier[-1][1] == submission and not (name or posted or _is_renewal(submission, history)):
         return SubmissionOut(id=earlier[-1][0])
     if not isinstance(submission, Left | Removed):  # Nobody can use up their own removal.
         check_submission_limit(len(earlier))
@@ -374,10 +385,10 @@ async def submit(
     elif isinstance(submission, IssuesReviewed):
         learned = await build_reversal_drafts(replica, history, submission.issues)
     try:
-        await replica.adapters.journal.append([*drafts, *learned], new_transaction())
+        await replica.adapters.journal.append([*posted, *drafts, *learned], new_transaction())
     except ClosingConflict:
         closed = await load_history(room, replica)
-        return await submit(submission, closed, replica, why, paper, name, reopener)
+        return await submit(submission, closed, replica, why, paper, name, reopener, comment)
     await replica.hosts.start_room(room)
     return SubmissionOut(id=str(drafts[-1].id))
 

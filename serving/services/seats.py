@@ -5,11 +5,13 @@ from typing import NamedTuple
 
 from memory.accounts.links import InvitationLink
 from memory.accounts.seats import SeatRequest
+from negotiation.comments import build_remark_drafts
 from negotiation.journal import build_submission_drafts
 from negotiation.people.participation import can_leave
 from negotiation.people.submissions import BallotPaper
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader
+from parley.arguments import Comment
 from parley.errors import ClosingConflict, RequestError
 from parley.journal import Draft
 from parley.rooms.config import RoomConfig
@@ -27,6 +29,7 @@ from serving.services.room_submissions import (
     build_twin_drafts,
     check_submission_limit,
     name_submission,
+    parse_posted_reason,
     parse_vote,
     submit,
 )
@@ -39,6 +42,7 @@ class _Ballot(NamedTuple):
     vote: Vote
     paper: BallotPaper
     why: str
+    comment: Comment | None
 
 
 @operation(manages_room("id"))
@@ -114,18 +118,22 @@ async def _approve(room: str, request: SeatRequest, replica: Replica) -> None:
 
 def _read_ballot(body: VoteIn, person: str, history: RoomHistory, *, is_delayed: bool = False) -> _Ballot:
     vote, paper = parse_vote(history, person, body)
-    return _Ballot(vote.replace(is_delayed=is_delayed), paper, body.why or "")
+    return _Ballot(
+        vote.replace(is_delayed=is_delayed), paper, body.why or "", parse_posted_reason(history, person, body)
+    )
 
 
 async def _join_and_vote(
     join: Joined, ballot: _Ballot | None, history: RoomHistory, replica: Replica, *, is_approved: bool
 ) -> bool:
     """Return whether the room has the vote. If it no longer takes votes, only the twin learns it."""
-    cast, learned = list[Draft](), list[Draft]()
+    cast, learned, posted = list[Draft](), list[Draft](), list[Draft]()
     if ballot:
-        vote, paper, why = ballot
+        vote, paper, why, comment = ballot
+        if comment:
+            posted = build_remark_drafts(history, comment, replica.adapters.clock)
         earlier = history.get_submissions().list_votes(join.person)
-        if join.person in history.get_config().proposal.participants and vote in earlier[-1:]:
+        if join.person in history.get_config().proposal.participants and vote in earlier[-1:] and not posted:
             return True
         await limit_ideas([join, vote], history, replica)
         learned = await build_twin_drafts(vote, history, paper, replica, why)
@@ -133,7 +141,7 @@ async def _join_and_vote(
             check_submission_limit(len(earlier))
             cast = build_submission_drafts(history, vote, name_submission(vote, len(earlier)), replica.adapters.clock)
     try:
-        await append_join(join, history, replica, is_approved=is_approved, related=[*cast, *learned])
+        await append_join(join, history, replica, is_approved=is_approved, related=[*posted, *cast, *learned])
     except ClosingConflict:
         closed = await load_public_history(history.get_config().proposal.room, replica)
         return await _join_and_vote(join, ballot, closed, replica, is_approved=is_approved)
