@@ -1,9 +1,10 @@
 """Turn a room's moves and comments into one conversation for one reader."""
 
 from collections.abc import Iterator, Sequence
+from heapq import merge
 
 from negotiation.state import RoomHistory
-from negotiation.visibility import Visibility
+from negotiation.visibility import Reader
 from parley.arguments import Argument, Comment
 from parley.debate import MEDIATOR
 from parley.options import derive_option_id
@@ -14,19 +15,29 @@ from parley.public.moves import PublicMove
 class Conversation:
     """What one reader may follow of a room. Comments and withdrawals show at once, before any round includes them."""
 
-    def __init__(self, history: RoomHistory, visibility: Visibility) -> None:
-        self._history, self._reader = history, visibility.reader
+    def __init__(self, history: RoomHistory, reader: Reader) -> None:
+        self._history, self._reader = history, reader
         self._config = history.get_config()
         self._withdrawn = {each.remark for each in self._config.proposal.withdrawals}
 
     def list_remarks(self, moves: Sequence[PublicMove]) -> list[Remark]:
-        """Return the comments and these published moves, oldest first. Only insiders get any."""
-        if not self._reader.insider:
-            return []
-        remarks = [*map(self.publish_move, moves), *map(self.publish_comment, self._list_comments())]
-        ordered = self._sort(remarks)
+        """Return these published moves in their order, with each comment where it was made."""
+        said_at, began = self._history.said_at, dict[int | None, int]()
+        for move in sorted(moves, key=lambda each: said_at[each.id]):
+            began.setdefault(move.version, said_at[move.id])
+
+        def locate(remark: Remark) -> int:
+            """The moment of an anonymous move would tell whose turn it was."""
+            return began[remark.version] if remark.is_anonymous else said_at[remark.id]
+
+        comments = map(self.publish_comment, filter(self.shows_comment, self._list_comments()))
+        ordered = list(merge(map(self.publish_move, moves), comments, key=locate))
         shown = {each.id for each in ordered}
         return [each.replace(replies_to=[id for id in each.replies_to if id in shown]) for each in ordered]
+
+    def shows_comment(self, comment: Comment) -> bool:
+        """Return whether the reader may see a comment. Somebody who has left still sees their own."""
+        return self._reader.insider or comment.person == self._reader.person
 
     def publish_comment(self, comment: Comment) -> Remark:
         """Return a comment or position, without its content if it has been withdrawn."""
@@ -38,7 +49,7 @@ class Conversation:
             kind="position" if comment.is_position else "comment",
             is_yours=comment.person == self._reader.person,
         )
-        if comment.id in self._withdrawn:
+        if comment.is_withdrawn or comment.id in self._withdrawn:
             return remark.replace(is_withdrawn=True)
         return remark.replace(text=comment.text, replies_to=[comment.replies_to] if comment.replies_to else [])
 
@@ -66,6 +77,7 @@ class Conversation:
             headline=move.text,
             text=argument.text,
             quotes=[source.text for source in argument.citations],
+            sources=argument.source_ids if remark.is_yours else (),
             proposals=[Wording(label=each.label, text=each.text) for each in proposed if each.text],
             option=move.option or (derive_option_id(move.choices) if move.choices else None),
             candidates=[*move.candidates, *(each.id for each in proposed)],
@@ -76,16 +88,3 @@ class Conversation:
         """Yield all comments but the positions that a later one has replaced."""
         listed = self._withdrawn.union(each.id for each in self._config.proposal.comments)
         return (each for each in self._history.get_submissions().select(Comment) if each.id in listed)
-
-    def _sort(self, remarks: Sequence[Remark]) -> list[Remark]:
-        """Anonymous moves come last in their version, alphabetically, because their neighbours would identify them."""
-        said_at = self._history.said_at
-        ends: dict[int | None, int] = {}
-        for remark in remarks:
-            ends[remark.version] = max(ends.get(remark.version, 0), said_at[remark.id])
-
-        def locate(remark: Remark) -> tuple[int, bool, str, str]:
-            place = ends[remark.version] if remark.is_anonymous else said_at[remark.id]
-            return place, remark.is_anonymous, remark.headline, remark.id
-
-        return sorted(remarks, key=locate)

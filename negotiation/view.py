@@ -33,11 +33,11 @@ from negotiation.state import RoomHistory, RoundRecord
 from negotiation.tally.explanation import explain_published, state_outcome
 from negotiation.tally.inputs import TallyInput
 from negotiation.visibility import Reader, RoomPermissions, Visibility
-from parley.arguments import WITHDRAWN
+from parley.arguments import WITHDRAWN, Comment, Withdrawal
 from parley.ballots import IssueStance, Move, ProposalVersion, SealedBallot, SealedPosition, SealedStance
 from parley.disclosure import Permissions, seal_objection, seal_stances
 from parley.journal import Episode
-from parley.moves import describe_move, redact_fact, redact_promise
+from parley.moves import describe_move, order_moves, redact_fact, redact_promise
 from parley.options import NO_OPINION, Option
 from parley.outcomes import Attendance, Ineligible
 from parley.proposals import MAX_SMALL_ROOM, Proposal, format_option
@@ -107,13 +107,20 @@ class RoundView:
                 return frames.UnsealedFrame(at=at, ballots=tuple(self.list_ballots()))
             case events.MoveMade(move=move):
                 shown = self.publish_move(move)
-                return frames.MoveFrame(at=at, **dict(shown)) if shown else None
+                if shown is None:
+                    return None
+                return frames.MoveFrame(at=at, remark=self.conversation.publish_move(shown), **dict(shown))
             case events.ProposalAmended(version=version):
                 return frames.VersionFrame(at=at, **dict(self.publish_version(version)))
             case events.VotesTallied(verdict=verdict):
                 return frames.VerdictFrame(at=at, **dict(self.publish_verdict(verdict)))
             case events.VerdictReached(verdict=verdict, closed_by=closed_by):
                 return frames.VerdictFrame(at=at, closed_by=closed_by, **dict(self.publish_verdict(verdict)))
+            case events.Submitted(submission=Comment() as comment) if self.conversation.shows_comment(comment):
+                remark = self.conversation.publish_comment(comment)
+                return frames.SubmissionFrame(at=at, kind=comment.kind, person=comment.person, remark=remark)
+            case events.Submitted(submission=Comment(kind=kind) | Withdrawal(kind=kind)):
+                return frames.SubmissionFrame(at=at, kind=kind, person=None)  # a withdrawn move may be anonymous
             case events.Submitted(submission=submission):
                 person = submission.person if visibility.shows_author(submission) else None
                 return frames.SubmissionFrame(at=at, kind=submission.kind, person=person)
@@ -221,7 +228,7 @@ class RoundView:
 
     def list_moves(self) -> list[PublicMove]:
         """Return the visible part of the debate."""
-        return list(filter(None, map(self.publish_move, self.record.moves)))
+        return list(filter(None, map(self.publish_move, order_moves(self.record.moves))))
 
     def list_remarks(self) -> list[Remark]:
         """Return the visible part of the debate together with people's comments, oldest first."""
@@ -230,7 +237,7 @@ class RoundView:
     @cached_property
     def conversation(self) -> Conversation:
         """Words moves and comments as remarks for this reader."""
-        return Conversation(self._history, self.visibility)
+        return Conversation(self._history, self._reader)
 
     def publish_version(self, version: ProposalVersion) -> PublicVersion:
         """Return a version with the visible part of the moves that caused it."""

@@ -8,6 +8,7 @@ from parley.events.room import ActionStatus
 from parley.options import Candidate, Option
 from parley.public.ballots import PublicAbsence, PublicBallot
 from parley.public.base import Public
+from parley.public.conversation import Remark
 from parley.public.moves import PublicMove, PublicVersion
 from parley.public.rooms import PublicConfig
 from parley.public.verdicts import PublicVerdict
@@ -58,7 +59,9 @@ class UnsealedFrame(Frame):
 
 
 class MoveFrame(Frame, PublicMove):
-    """`move`: one act in the debate."""
+    """`move`: one act in the debate, and the same as a `remark` of the conversation."""
+
+    remark: Remark
 
 
 class DebatedFrame(Frame):
@@ -78,10 +81,14 @@ class VerdictFrame(Frame, PublicVerdict):
 
 
 class SubmissionFrame(Frame):
-    """`submission`: an input that counts from the next round. `person` is None if the reader may not know."""
+    """`submission`: an input that counts from the next round. `person` is None if the reader may not know.
+
+    A `comment` comes with its `remark`. A `withdrawal` can remove several texts, so read the room again after it.
+    """
 
     kind: str
     person: str | None
+    remark: Remark | None = None
 
 
 class RoundFrame(Frame):

@@ -254,4 +254,4 @@ type Submission = Annotated[
 
 def is_signed(submission: Submission) -> bool:
     """Return whether a submission's person is shown even if their ballot is secret."""
-    return isinstance(submission, Comment | Joined | Left | Removed | AttendanceChanged)
+    return isinstance(submission, Joined | Left | Removed | AttendanceChanged)
