@@ -12,7 +12,6 @@ from functools import cached_property
 from typing import Annotated, Any, Literal, get_type_hints
 
 from pydantic import BaseModel, Field, ValidationError
-from serving.schemas.comments import CommentIn, RemarkIn
 
 from memory.journal.project_context import ProjectNote
 from memory.journal.registry import Project
@@ -30,6 +29,7 @@ from serving.auth.access import Access
 from serving.replica import Replica
 from serving.schemas.base import Schema
 from serving.schemas.chat import ChatIn, ChatOut
+from serving.schemas.comments import CommentIn, RemarkIn
 from serving.schemas.drafts import OwnDraft, PositionIn
 from serving.schemas.people import ContextIn, ContextOut, ProjectIn, ProjectOut
 from serving.schemas.plans import Brief, BriefIn, PlanIn

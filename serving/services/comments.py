@@ -24,7 +24,7 @@ from serving.services.rooms import load_history, load_own_room
 async def post_comment(
     replica: Replica, access: Access, id: Uid, body: CommentIn, idempotency_key: str | None = None
 ) -> Remark:
-    """Say something to a room in which you have a seat. Your twin may argue from it, and other twins may reply.
+    """Say something to a room in which you have a seat. Your twin may argue from it.
 
     Repeating your latest comment, or a request with the same `Idempotency-Key`, adds nothing.
     """

@@ -3,9 +3,8 @@
 import asyncio
 from textwrap import shorten
 
-from negotiation.comments import build_remark_drafts, write_comment
-
 from negotiation.cards import parse_ratings, read_ratings
+from negotiation.comments import build_remark_drafts, write_comment
 from negotiation.config import parse_correction
 from negotiation.goals import apply_goal
 from negotiation.journal import build_submission_draft, build_submission_drafts

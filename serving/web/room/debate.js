@@ -1,20 +1,10 @@
-// The debate: its moves, the versions of the proposal, and what twins claimed and promised.
+// A room's conversation with the ballots between its parts, and what twins promised in it.
 
-import { h } from "../lib/dom.js";
-import { avatar, hue, tag } from "../lib/widgets.js";
-
-const MEDIATOR = "@mediator";
-/** @type {Record<string, string>} */
-const VERBS = {
-  propose: "proposes",
-  amend: "amends",
-  inform: "reports",
-  ask: "asks",
-  answer: "answers",
-  object: "objects",
-  offer: "offers",
-  accept: "accepts",
-};
+import { createConversation } from "../conversation/conversation.js";
+import { del, path, post, put } from "../lib/api.js";
+import { h, redraw } from "../lib/dom.js";
+import { tag } from "../lib/widgets.js";
+import { announceChange } from "./status.js";
 
 /**
  * The statuses of parley/terms.py: label and tone.
@@ -30,47 +20,65 @@ const STATUSES = {
   delegated: ["approved in advance", "good"],
 };
 
-/** @param {Room} state @param {Api.PublicMove[]} moves */
-export const renderMoves = (state, moves) =>
-  h(
-    "ol.stack.debate",
-    moves.map((move) => renderMove(state, move)),
-  );
-
-/** @param {Room} state @param {Api.PublicMove} move */
-function renderMove({ participants, name }, { speaker, kind, text, claim, commitment }) {
-  const index = participants.indexOf(speaker);
-  const who = speaker === MEDIATOR ? "Mediator" : speaker ? `${name(speaker)}’s twin` : "Somebody’s twin";
-  const status = (claim ?? commitment)?.status;
-  return h(
-    "li",
-    { class: hue(index) },
-    avatar(speaker ? who : "?", index),
-    h("div", h("b", who), " ", h("small", VERBS[kind]), " ", status && tag(...STATUSES[status]), h("p", text)),
-  );
+/**
+ * Return the `element` and `update(state)`.
+ * @param {Room} first
+ */
+export function createDebate({ room_id: id, me, secret }) {
+  const conversation = createConversation(me, {
+    notice: `Everybody in this room sees it with your name${secret ? ", although the poll is secret" : ""}. It is not a vote.`,
+    post: (body) => post("/rooms/{id}/comments", { id, body: { ...body, person: me.uid } }).finally(announceChange),
+    correct: (remark, text) =>
+      put("/rooms/{id}/remarks/{remark}", { id, remark, body: { text } }).finally(announceChange),
+    withdraw: (remark) => del("/rooms/{id}/remarks/{remark}", { id, remark }).finally(announceChange),
+  });
+  const note = h("p.hint");
+  const element = h("section.stack.debate", h("h2", "Conversation"), conversation.log, note, conversation.composer);
+  /** @param {Room} state */
+  const update = (state) => {
+    const mayWrite = state.isParticipant && state.status !== "cancelled";
+    element.hidden = !state.conversation.length && (!mayWrite || state.status === "draft");
+    conversation.show(listLines(state), state.participants, mayWrite);
+    redraw(note, state.fingerprint, () => mayWrite && explainSilence(state));
+  };
+  return { element, update };
 }
 
 /**
- * A timeline of the ballots, with the moves that led from each to the next.
+ * Each new ballot follows the last move on the version before it.
  * @param {Room} state
  */
-export function renderVersions(state) {
-  const { versions, verdict, winner } = state;
-  /** @param {string} title @param {string} leader @param {HTMLOListElement[]} after */
-  const ballot = (title, leader, ...after) =>
-    h("li.stack", h("div", h("h3.kicker", title), h("p", leader ?? "No option was ahead")), after);
-  return h(
-    "div",
-    h("p.lead", "Each new fact, option or offer leads to another sealed ballot."),
-    h(
-      "ol.versions",
-      { "aria-label": "Ballots" },
-      versions.map(({ number, previous_leader, changes }) =>
-        ballot(`Ballot ${number - 1}`, previous_leader, renderMoves(state, changes)),
-      ),
-      verdict ? ballot("Final ballot", winner) : ballot(`Ballot ${versions.at(-1).number}`, "In progress"),
-    ),
-  );
+function listLines({ conversation, debate, versions }) {
+  const moves = [...debate, ...versions.flatMap(({ changes }) => changes)];
+  const statuses = new Map(moves.map(({ id, claim, commitment }) => [id, (claim ?? commitment)?.status]));
+  /** @type {import("../conversation/conversation.js").Line[]} */
+  const lines = conversation.map((remark) => ({ remark, status: STATUSES[statuses.get(remark.id)], dividers: [] }));
+  for (const { number, previous_leader } of versions) {
+    const before = previous_leader ? ` Ahead until then: ${previous_leader}` : "";
+    const last = lines.findLast(({ remark }) => remark.version && remark.version < number);
+    last?.dividers.push(`Ballot ${number}: the twins vote again.${before}`);
+  }
+  return lines;
+}
+
+/**
+ * Say why no twin is speaking, and what the reader can do.
+ * @param {Room} state
+ */
+function explainSilence({ status, phase, secret, config, conversation, project, verdict }) {
+  if (secret || config.disclosure === "scores")
+    return "Twins give no reasons in this poll, because those would reveal their votes.";
+  if (["poll", "schedule"].includes(config.mode)) return "Twins only vote in this room, but you can give your reasons.";
+  if (verdict?.outcome === "held") return "The twins wait until everybody has agreed to this question.";
+  if (status === "open" && phase !== "done") return "The twins are thinking…";
+  const closed = status === "closed" && "The room is closed, so twins no longer reply. ";
+  if (conversation.some(({ voice, author }) => voice === "twin" && author)) return closed;
+  return [
+    closed,
+    "No twin has given a reason: each uses only what its person allows. Write your own view, or ",
+    h("a", { href: path`#/privacy/${project}` }, "choose how your twin speaks for you"),
+    ".",
+  ];
 }
 
 /**

@@ -7,6 +7,7 @@ import { actions } from "../lib/widgets.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderCard } from "./card.js";
 import { renderConflict } from "./conflicts.js";
+import { createDebate } from "./debate.js";
 import { createDetails } from "./details.js";
 import { renderGrid } from "./grid.js";
 import { renderControls, renderDraft, renderEndings } from "./manage.js";
@@ -37,6 +38,7 @@ export function createScreen(first, remove) {
   // The whole ballot asks what the card does.
   ballot.element.addEventListener("toggle", () => (own.card.hidden = ballot.element.open));
   const [reasons, seatRequests] = [createOwnReasons(), h("div")];
+  const debate = createDebate(first);
   const children = [
     renderBackLink(first),
     h("h1", first.question),
@@ -59,8 +61,8 @@ export function createScreen(first, remove) {
       shared.plan,
       shared.opinions,
       shared.grid,
-      details.changes,
       shared.controls,
+      debate.element,
       nextSteps.element,
       !isAlone && participation.invitation,
       participation.people,
@@ -71,7 +73,7 @@ export function createScreen(first, remove) {
   ];
   /** @param {Room} state */
   const update = (state) => {
-    for (const part of [shared, ballot, reasons, own, participation, nextSteps, details]) part.update(state);
+    for (const part of [shared, ballot, reasons, own, participation, debate, nextSteps, details]) part.update(state);
   };
   return { children, seatRequests, update };
 }

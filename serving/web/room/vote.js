@@ -16,11 +16,11 @@ const SCORES = [["", "Twin’s score"], ...[5, 4, 3, 2, 1, 0].map((score) => [sc
 export function openVoteDialog(state, send) {
   /** @param {Fields} data */
   const cast = async (data) => {
-    const { option, why, ...given } = Object.fromEntries([...data].filter(([, value]) => value));
+    const { option, why, post_why, ...given } = Object.fromEntries([...data].filter(([, value]) => value));
     const scores = Object.fromEntries(Object.entries(given).map(([label, score]) => [label, Number(score)]));
     if (!option && !Object.keys(scores).length)
       throw new Problem({ detail: "Pick your favourite, or give some scores." });
-    await send({ option, why, scores });
+    await send({ option, why, scores, post_why: Boolean(post_why) });
   };
   /** @param {string} id */
   const favourite = (id) => h("li", checkbox(state.labels[id], { type: "radio", name: "option", value: id }));
@@ -57,7 +57,8 @@ export function openVoteDialog(state, send) {
       h("summary", "Give scores, item by item"),
       h(".stack", state.issues.map(renderScores)),
     ),
-    field("Reason (optional)", input("why"), "Only your twin sees this."),
+    field("Reason (optional)", input("why"), "Only your twin sees this, unless you post it."),
+    checkbox("Post it in the conversation, with my name", { name: "post_why" }),
     submitButton("Cast my vote"),
   );
 }

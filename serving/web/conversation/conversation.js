@@ -1,0 +1,138 @@
+// A live conversation with a comment box. It knows nothing of rooms.
+
+import { h, redraw } from "../lib/dom.js";
+import { actions, field, form, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
+import { offerEntryEdits } from "./entries.js";
+import { renderRemark, summarise } from "./remark.js";
+
+const MAX_LENGTH = 4000;
+
+/**
+ * @typedef {object} Channel Where the reader's words go.
+ * @property {string} notice Who will read them.
+ * @property {(body: Api.CommentIn) => Promise<unknown>} post
+ * @property {(remark: string, text: string) => Promise<unknown>} correct
+ * @property {(remark: string) => Promise<unknown>} withdraw
+ *
+ * @typedef {object} Line A remark, with a tag on it and the dividers after it.
+ * @property {Api.Remark} remark
+ * @property {TagStyle} [status]
+ * @property {string[]} dividers
+ */
+
+/**
+ * Return the `log`, the `composer` and `show()`. A remark is redrawn only if it changes, and the composer never.
+ * @param {Session} me @param {Channel} channel
+ */
+export function createConversation(me, channel) {
+  const log = h(".stack.remarks", { role: "log", "aria-label": "Conversation" });
+  const composer = createComposer(channel);
+  /** @type {Map<string, HTMLElement>} */
+  const rows = new Map();
+
+  /** @param {Api.Remark} remark @param {boolean} mayWrite */
+  const renderControls = (remark, mayWrite) => [
+    mayWrite && !remark.is_yours && quietButton("Reply", () => composer.replyTo(remark)),
+    mayWrite && remark.is_yours && remark.author && quietButton("Correct", () => correct(me, remark, channel)),
+    remark.is_yours && quietButton("Withdraw", () => withdraw(me, remark, channel)),
+  ];
+
+  /** @param {Line[]} lines @param {string[]} people In the order of their colours. @param {boolean} mayWrite */
+  const show = (lines, people, mayWrite) => {
+    const remarks = new Map(lines.map(({ remark }) => [remark.id, remark]));
+    for (const [id, row] of rows) {
+      if (remarks.has(id)) continue;
+      row.remove();
+      rows.delete(id);
+    }
+    for (const [position, line] of lines.entries()) {
+      const { id, author, replies_to } = line.remark;
+      const [index, answered] = [people.indexOf(author), replies_to.map((each) => remarks.get(each))];
+      if (!rows.has(id)) rows.set(id, h(".stack"));
+      const row = rows.get(id);
+      if (log.children[position] !== row) log.insertBefore(row, log.children[position] ?? null);
+      redraw(row, [line, index, answered, mayWrite], () => [
+        renderRemark(line.remark, { index, answered, status: line.status }, renderControls(line.remark, mayWrite)),
+        line.dividers.map((text) => h("p.divider", text)),
+      ]);
+    }
+    composer.element.hidden = !mayWrite;
+    composer.refresh(remarks);
+  };
+  return { log, composer: composer.element, show };
+}
+
+/** @param {string} text */
+const textBox = (text = "") =>
+  h("textarea", { name: "text", rows: 3, maxlength: MAX_LENGTH, required: true, dir: "auto" }, text);
+
+/** @param {Channel} channel */
+function createComposer(channel) {
+  const [box, reference] = [textBox(), h(".replying")];
+  /** @type {Api.Remark} */
+  let answered;
+  /** @param {Api.Remark} [remark] */
+  const setAnswered = (remark) => {
+    answered = remark;
+    redraw(
+      reference,
+      remark,
+      () =>
+        remark && [h("span.reference", `To ${summarise(remark)}`), quietButton("Cancel reply", () => setAnswered())],
+    );
+  };
+  const send = async () => {
+    const text = box.value;
+    await channel.post({ text, replies_to: answered?.id });
+    if (box.value === text) box.value = "";
+    setAnswered();
+  };
+  /** @param {Api.Remark} remark */
+  const replyTo = (remark) => {
+    setAnswered(remark);
+    box.focus();
+  };
+  /** @param {Map<string, Api.Remark>} remarks */
+  const refresh = (remarks) => setAnswered(remarks.get(answered?.id));
+  const element = form(
+    send,
+    reference,
+    field("Your comment", box, channel.notice),
+    actions(h("button", "Post comment")),
+  );
+  return { element, replyTo, refresh };
+}
+
+/** @param {Session} me @param {Api.Remark} remark @param {Channel} channel */
+function correct(me, remark, channel) {
+  const isTwin = remark.voice === "twin";
+  /** @param {Fields} data */
+  const save = async (data) => {
+    await channel.correct(remark.id, data.get("text"));
+    await offerEntryEdits(me, remark.sources);
+  };
+  openFormDialog(
+    isTwin ? "Correct your twin" : "Correct your comment",
+    save,
+    h("p", "The remark is withdrawn, and your words are posted instead."),
+    field("What you want to say", textBox(remark.text || remark.quotes.join(" ")), channel.notice),
+    submitButton("Post correction"),
+  );
+}
+
+/** @param {Session} me @param {Api.Remark} remark @param {Channel} channel */
+function withdraw(me, remark, channel) {
+  const save = async () => {
+    await channel.withdraw(remark.id);
+    await offerEntryEdits(me, remark.sources);
+  };
+  openFormDialog(
+    "Withdraw this remark?",
+    save,
+    h(
+      "p",
+      "It disappears for everybody, together with what an AI wrote after reading it. Your twin will not use these words here again. This cannot be undone.",
+    ),
+    actions(h("button.primary.bad", "Withdraw remark")),
+  );
+}

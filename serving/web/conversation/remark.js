@@ -1,0 +1,70 @@
+// One remark of a conversation: who speaks, what they answer, their words, and what those rest on.
+
+import { h } from "../lib/dom.js";
+import { actions, avatar, button, hue, tag } from "../lib/widgets.js";
+
+/**
+ * @param {Api.Remark} remark
+ * @param {{ index: number, answered: Api.Remark[], status?: TagStyle }} context `index` picks the colour.
+ * @param {Child} controls
+ */
+export function renderRemark(remark, { index, answered, status }, controls) {
+  const { id, label, voice, author, is_withdrawn } = remark;
+  const classes = [`by-${voice}`, hue(index), is_withdrawn ? "withdrawn" : ""];
+  const extras = !is_withdrawn && [status && tag(...status), actions(controls)];
+  return h(
+    "article.remark",
+    { id: `remark-${id}`, class: classes.join(" "), tabindex: -1, "aria-label": label },
+    avatar(voice === "twin" && !author ? "?" : label, index),
+    h(
+      ".speech",
+      h("header", h("b", label), h("small", describeOrigin(remark)), extras),
+      answered.map((earlier) => renderReference(remark, earlier)),
+      renderWords(remark),
+    ),
+  );
+}
+
+/** @param {Api.Remark} remark */
+function describeOrigin({ voice, kind, author, text, proposals, is_yours, is_withdrawn }) {
+  if (is_withdrawn) return "withdrawn";
+  if (voice === "person") return kind === "position" ? "sent this position" : "in person";
+  if (is_yours && !author) return "yours, shown without your name";
+  return (text || proposals.length > 0) && "written by AI";
+}
+
+/**
+ * Quotes fold away beneath an argument. Without one, they are all that the twin says.
+ * @param {Api.Remark} remark
+ */
+function renderWords({ id, headline, text, proposals, quotes }) {
+  const quoted = quotes.map((quote) => h("blockquote", { dir: "auto" }, `“${quote}”`));
+  const title = `Based on ${quotes.length} ${quotes.length === 1 ? "quote" : "quotes"}`;
+  return [
+    headline && h("p.headline", headline),
+    proposals.map((each) => h("p.wording", { dir: "auto" }, proposals.length > 1 && `${each.label}: `, each.text)),
+    text && h("p", { dir: "auto" }, text),
+    text && quotes.length > 0 ? h("details", { id: `quotes-${id}` }, h("summary", title), quoted) : quoted,
+  ];
+}
+
+/** @param {Api.Remark} remark */
+export const summarise = ({ label, text, headline, quotes }) =>
+  `${label}: ${text || quotes[0] || headline || "(withdrawn)"}`;
+
+/** @param {Api.Remark} remark @param {Api.Remark} earlier */
+function renderReference(remark, earlier) {
+  const isCorrection = remark.voice === "person" && earlier.is_withdrawn && earlier.author === remark.author;
+  const label = isCorrection ? "Corrects an earlier remark" : `To ${summarise(earlier)}`;
+  return button(label, () => revealRemark(earlier.id), { class: "reference" });
+}
+
+/**
+ * Scroll to a remark and highlight it.
+ * @param {string} id
+ */
+export function revealRemark(id) {
+  const element = document.getElementById(`remark-${id}`);
+  element?.scrollIntoView({ block: "center" });
+  element?.focus({ preventScroll: true });
+}
