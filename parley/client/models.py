@@ -1766,12 +1766,13 @@ class Remark(Model):
     or is spoken for. Empty for the mediator and for an anonymous move.     voice: Who chose the words.
     label: The speaker in words, such as "Ana", "Ana's twin", "A twin" or "Mediator".     headline: What the
     move does, worded by code. Only this can commit somebody.     text: A person's comment, or an LLM's
-    argument.     quotes: The person's own words on which a twin's argument rests.     proposals: The written
-    proposals that it puts forward.     option: The ID of the option that it is about or puts forward.
-    candidates: The IDs of the candidates that it is about or puts forward.     replies_to: The IDs of the
-    earlier remarks that it answers or builds on.     version: The number of the ballot that a move follows,
-    from 1. None for a comment.     is_yours: The reader or their twin said it, so they may withdraw or correct
-    it.     is_withdrawn: Its author has taken it back, so it has no content.
+    argument.     quotes: The person's own words on which a twin's argument rests.     sources: The IDs of the
+    entries and comments behind a move, for its own person only.     proposals: The written proposals that it
+    puts forward.     option: The ID of the option that it is about or puts forward.     candidates: The IDs of
+    the candidates that it is about or puts forward.     replies_to: The IDs of the earlier remarks that it
+    answers or builds on.     version: The number of the ballot that a move follows, from 1. None for a comment.
+    is_yours: The reader or their twin said it, so they may withdraw or correct it.     is_withdrawn: Its author
+    has taken it back, so it has no content.
     """
 
     id: str
@@ -1785,6 +1786,7 @@ class Remark(Model):
     headline: str
     text: str
     quotes: list[str]
+    sources: list[str]
     proposals: list[Wording]
     option: str | None
     candidates: list[str]
@@ -2269,7 +2271,9 @@ class VoteIn(Model):
     version: int | None = None
     """That of the ballot. If the options have been edited since: 409."""
     why: str | None = None
-    """For your twin only. The room never sees it."""
+    """For your twin only, unless you set `post_why`."""
+    post_why: bool = False
+    """Also post `why` as a comment, with your name."""
     reopen: bool = False
     """If the room is closed, reopen it. See `may_reopen`."""
 

@@ -603,6 +603,7 @@ class Operations:
         ideas: Mapping[str, str] = NOT_GIVEN,
         version: int | None = NOT_GIVEN,
         why: str | None = NOT_GIVEN,
+        post_why: bool = NOT_GIVEN,
         reopen: bool = NOT_GIVEN,
     ) -> models.SubmissionOut:
         """Vote in person, while the room is open. The vote replaces your twin's and any earlier one of yours.
@@ -653,6 +654,33 @@ class Operations:
     @operation("DELETE", "/rooms/{id}/drafts/{uid}")
     def discard_draft(self, id: str, uid: str) -> None:
         """Discard your twin's draft. A position that you have sent stays until you withdraw it."""
+
+    @operation("POST", "/rooms/{id}/comments", headers=["idempotency_key"])
+    def post_comment(
+        self,
+        id: str,
+        *,
+        text: str,
+        idempotency_key: str | None = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+        replies_to: str | None = NOT_GIVEN,
+    ) -> models.Remark:
+        """Say something to a room in which you have a seat. Your twin may argue from it.
+
+        Repeating your latest comment, or a request with the same `Idempotency-Key`, adds nothing.
+        """
+
+    @operation("PUT", "/rooms/{id}/remarks/{remark}")
+    def correct_remark(self, id: str, remark: str, *, text: str) -> models.Remark:
+        """Withdraw your comment or what your twin said, and post your own words instead. Both happen, or neither."""
+
+    @operation("DELETE", "/rooms/{id}/remarks/{remark}")
+    def withdraw_remark(self, id: str, remark: str) -> None:
+        """Take back your comment or what your twin said, also after you have left or the room has ended.
+
+        Your twin no longer argues from the same words in this room. Its vote, and a decision that was made,
+        stay.
+        """
 
     @operation("POST", "/rooms/{id}/close")
     def close_room(self, id: str, *, accept: str | None = NOT_GIVEN) -> models.SubmissionOut:
