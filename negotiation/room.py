@@ -30,7 +30,7 @@ from negotiation.withdrawal.permissions import PermissionResolver, load_taken_ba
 from parley.arguments import Withdrawal
 from parley.ballots import Absence
 from parley.errors import BookingConflict, ClosingConflict, Fenced, RequestError, TwinError
-from parley.events.room import RoundFailed, Submitted, VerdictReached
+from parley.events.room import RecordWritten, RoundFailed, Submitted, VerdictReached
 from parley.identity import is_pseudonym
 from parley.outcomes import Question
 from parley.ports import Participant
@@ -62,6 +62,7 @@ class Room:
         project: Supplies the project's current context and its earlier rooms.
         load_twins: Supplies the twins again when the participants have changed.
         find_resolver: Tells what a person allows now. Without it, only withdrawals in the room take anything back.
+        write_record: Sums up the conversation once the room has closed. Without it, the record has quotes.
     """
 
     def __init__(
@@ -75,8 +76,10 @@ class Room:
         project: ProjectRecords | None = None,
         load_twins: Callable[[RoomConfig], Awaitable[Mapping[str, Participant]]] | None = None,
         find_resolver: Callable[[str], PermissionResolver] | None = None,
+        write_record: Callable[[], Awaitable[RecordWritten]] | None = None,
     ) -> None:
         self._config = config
+        self._write_record = write_record
         self._load_twins = load_twins
         self._find_resolver = find_resolver
         self._participants = participants
@@ -100,6 +103,7 @@ class Room:
         try:
             await self._open()
             await self._unseat_erased()
+            await self._finish_record()
             await self._journal.watch_deadline()
             while not self._journal.history.is_settled:
                 if self._journal.history.has_new_submissions:
@@ -107,6 +111,7 @@ class Room:
                     await self._begin_round()
                 with suppress(RoundSuperseded):
                     await self._decide_or_abort()
+                await self._finish_record()
                 await self._journal.watch_deadline()
             await self._journal.close()
             verdict = self._journal.history.current.verdict
@@ -127,6 +132,20 @@ class Room:
             await self._journal.begin_round(is_afresh=True)
         else:
             await self._journal.begin_round(incremental=can_recount_incrementally(history))
+
+    async def _finish_record(self) -> None:
+        """The decision is already committed, so nothing that goes wrong here can delay or change it."""
+        if not self._journal.history.awaits_record:
+            return
+        written = RecordWritten()
+        try:
+            if self._write_record:
+                written = await self._write_record()
+        except Exception as error:
+            if is_transient(error):
+                raise
+            log.exception("the decision record could not be written, so it has quotes")
+        await self._journal.write(written)
 
     async def _unseat_erased(self) -> None:
         """An erased person has left for good. A closed room keeps their pseudonym, unless its result waits for them."""
@@ -220,8 +239,13 @@ class Room:
         related = book_verdict(history, final, self._participants)
         if with_memories:
             related += build_verdict_memories(history, final, self._participants)
+        has_words = history.get_config().proposal.comments or any(move.argument for move in record.moves)
         closing = VerdictReached(
-            round=record.number, verdict=final, closed_by=closed_by, checked_version=history.version
+            round=record.number,
+            verdict=final,
+            closed_by=closed_by,
+            checked_version=history.version,
+            awaits_record=bool(self._write_record and record.tally and has_words),
         )
         try:
             await self._journal.write(closing, related=related)

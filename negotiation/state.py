@@ -43,6 +43,7 @@ from parley.events.room import (
     PoolBuilt,
     PositionTaken,
     ProposalAmended,
+    RecordWritten,
     RoomEvent,
     RoomOpened,
     RoundFailed,
@@ -101,6 +102,7 @@ class RoundRecord:
         moves: The debate on all versions, with the names of secret speakers.
         versions: How the debate changed the proposal, oldest first.
         questions: What the round asked people, by question ID.
+        written: What an LLM wrote for the decision record, after the round had closed the room.
     """
 
     number: int = 1
@@ -130,6 +132,7 @@ class RoundRecord:
     failures: tuple[RoundFailed, ...] = ()
     tally: Verdict | None = None
     verdict_episode: Episode[VerdictReached] | None = None
+    written: RecordWritten | None = None
 
     @property
     def version(self) -> int:
@@ -271,6 +274,12 @@ class RoomHistory:
     def has_uncounted_input(self) -> bool:
         """Whether a new submission must be counted before the room may close. A comment need not."""
         return any(map(self._is_input, self._list_new_submissions()))
+
+    @property
+    def awaits_record(self) -> bool:
+        """Whether the room has closed, and an LLM has yet to write its part of the decision record."""
+        closing = self.current.verdict_episode if self.status == "closed" else None
+        return closing is not None and closing.event.awaits_record and self.current.written is None
 
     @property
     def is_cancelled(self) -> bool:
@@ -534,6 +543,8 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
         case VerdictReached(verdict=verdict):
             record.verdict_episode = episode.narrow(VerdictReached)
             record.questions |= {each.id: each for each in verdict.questions}
+        case RecordWritten():
+            record.written = event
         case ActionRecorded():
             pass
         case Submitted(submission=submission):

@@ -3,7 +3,7 @@
 Each record is built field by field, so a new field stays private until it is added here.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import islice
 from statistics import fmean
@@ -26,7 +26,15 @@ from negotiation.results.details import (
 from negotiation.results.headline import AWAITS_CONSENT, describe_lead, describe_wait
 from negotiation.results.personal import PersonalResult
 from negotiation.results.ruled_out import RuledOut, find_ruled_out
-from negotiation.results.summary import COUNTS_REMOVED, list_reasons, list_task_shares, suggest_next_step
+from negotiation.results.sides import SideFinder, Sides
+from negotiation.results.summary import (
+    COUNTS_REMOVED,
+    Explanation,
+    cite_views,
+    explain_count,
+    list_task_shares,
+    suggest_next_step,
+)
 from negotiation.results.support import describe_reach
 from negotiation.results.votes import PublicVotes
 from negotiation.state import RoomHistory, RoundRecord
@@ -142,7 +150,7 @@ class RoundView:
         if not self.visibility.shows_votes:
             return None
         voters = self.visibility.public_voters[: MAX_SMALL_ROOM if sample else None]
-        return self._votes.build_grid({self._reader.person or "", *voters})
+        return self.votes.build_grid({self._reader.person or "", *voters})
 
     def list_ballots(self, *, sample: bool = False) -> list[PublicBallot]:
         """Return the visible ballots in the order in which they were cast, once all are in.
@@ -214,7 +222,7 @@ class RoundView:
                 scores.append(stance.score)
         step = self.visibility.total_step
         if step is None or not scores:
-            return OptionTotal(option=option.id, ruled_out=False, mean_score=self._votes.find_mean(option))
+            return OptionTotal(option=option.id, ruled_out=False, mean_score=self.votes.find_mean(option))
         return OptionTotal(option=option.id, ruled_out=False, mean_score=_round_score(fmean(scores), step), step=step)
 
     def publish_groups(self) -> OpinionMap | None:
@@ -329,6 +337,25 @@ class RoundView:
             open_questions=word_open_questions(self._config, result.pending),
         )
 
+    def explain_verdict(self, verdict: Verdict, published: PublicResult) -> Explanation:
+        """Return all the sentences of which the summary of this round's `published` verdict has a few."""
+        return self._explain(verdict, published, self._collect_visible_inputs(verdict))
+
+    def _explain(self, verdict: Verdict, result: PublicResult, inputs: TallyInput) -> Explanation:
+        ruled_out = find_ruled_out(verdict.certificate.vetoes, inputs.proposal, inputs.options)
+        return explain_count(inputs, result, self.list_moves(), self.votes, ruled_out)
+
+    def list_sides(self, verdict: Verdict, people: Sequence[str]) -> list[Sides]:
+        """Return which of these people are publicly for and against each candidate of this round, and why."""
+        proposal = self._listed if self.visibility.shows_prose else self._proposal
+        return SideFinder(self.visibility, self.votes, self.list_remarks(), people).list_sides(proposal, verdict.winner)
+
+    def _cite_views(self, verdict: Verdict) -> Iterator[str]:
+        """A large room cites only its speakers and its first participants."""
+        remarks, everybody = self.list_remarks(), self._config.proposal.participants
+        cited = {*everybody[:MAX_SMALL_ROOM], *(each.author for each in remarks)}
+        return cite_views(self._config, self.list_sides(verdict, [x for x in everybody if x in cited]), remarks)
+
     def describe_change(self, verdict: Verdict) -> str:
         """Say what has changed since the room last closed, and why. Empty until it has had a result."""
         earlier = [each for each in self._history.closings if each.number < self.record.number]
@@ -351,7 +378,8 @@ class RoundView:
         return self._history.build_proposal(self.record)
 
     @cached_property
-    def _votes(self) -> PublicVotes:
+    def votes(self) -> PublicVotes:
+        """The scores that are public."""
         return PublicVotes(self.visibility, self._proposal)
 
     def _publish_blank_verdict(self, verdict: Verdict) -> PublicVerdict:
@@ -373,15 +401,15 @@ class RoundView:
             return VerdictSummary(decision=decision)
         if person is not None and person in config.proposal.participants:
             for_you = PersonalResult(person, inputs, self._submissions, verdict).describe(is_open=is_open)
-        ruled_out = find_ruled_out(verdict.certificate.vetoes, inputs.proposal, inputs.options)
+        explanation = self._explain(verdict, result, inputs)
         next_step = suggest_next_step(config, result, is_open=is_open)
         if self.record is self._history.current and self._history.list_late_removals():
             next_step = f"{next_step} {COUNTS_REMOVED}".strip()
         return VerdictSummary(
             decision=decision,
-            works_for=describe_reach(inputs, self._votes, verdict),
-            why=list_reasons(inputs, result, self.list_moves(), self._votes, ruled_out),
-            assumption=self._describe_assumption(result, ruled_out),
+            works_for=describe_reach(inputs, self.votes, verdict),
+            why=explanation.summarise(self._cite_views(verdict)),
+            assumption=self._describe_assumption(result, explanation.ruled_out),
             next_step=next_step,
             for_you=for_you,
             tasks=list_task_shares(inputs, verdict.winner) if verdict.winner else (),
@@ -442,7 +470,7 @@ class RoundView:
 
     def _publish_attendance(self, attendance: Attendance) -> PublicAttendance:
         option, absent = self._history.get_option(attendance.option, self.record), attendance.cannot_come
-        named = tuple(x for x in absent if self.visibility.is_open(x) or self._votes.has_refused_time(x, option))
+        named = tuple(x for x in absent if self.visibility.is_open(x) or self.votes.has_refused_time(x, option))
         return PublicAttendance(
             option=option.id, label=attendance.label, cannot_come=named, misses_others=named != absent
         )
@@ -453,6 +481,8 @@ def is_observable(episode: Episode, history: RoomHistory) -> bool:
     match episode.event:
         case events.RoomOpened() | events.Submitted() | events.RoundStarted() | events.ActionRecorded():
             return True
+        case events.RecordWritten():  # a stream has ended by then
+            return False
         case events.VerdictReached(closed_by=str()):
             return True
         case events.BallotCast(ballot=ballot) if not history.is_secret:  # a removed person has one only for a veto

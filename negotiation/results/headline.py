@@ -1,6 +1,7 @@
 """Say where a room stands while nothing is decided."""
 
 from negotiation.outcomes.turnout import get_turnout
+from negotiation.results.wording import capitalise
 from negotiation.state import RoomHistory
 from negotiation.tally.explanation import format_result
 from parley.outcomes import Outcome, Turnout
@@ -41,9 +42,7 @@ def describe_lead(config: RoomConfig, verdict: PublicResult) -> str:
         return f"In the lead: {result}."
     if any(issue.declines(candidate) for issue, candidate in config.proposal.list_parts(verdict.winner)):
         return "So far, the answer is no."
-    if result.partition(" ")[0].islower():  # "iPad" keeps its spelling
-        result = result[0].upper() + result[1:]
-    return f"{result} leads."
+    return f"{capitalise(result)} leads."
 
 
 def describe_wait(turnout: Turnout | None) -> str:

@@ -1,15 +1,16 @@
 """Say why a count came out as it did, and what to do next. Every argument holds only what the reader may see."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from itertools import islice
 
 from negotiation.options.assignment import sum_hours
 from negotiation.results.ruled_out import RuledOut
+from negotiation.results.sides import Reason, Sides
 from negotiation.results.support import compare_support, is_refusal
 from negotiation.results.votes import PublicVotes
-from negotiation.results.wording import MAX_LISTED, format_by_issue, join_all, join_some
+from negotiation.results.wording import format_by_issue, join_all, join_some, quote_briefly
 from negotiation.tally.explanation import (
     TURN_TAKING,
     describe_bargain,
@@ -19,13 +20,13 @@ from negotiation.tally.inputs import TallyInput
 from negotiation.understanding import describe_ignored_dates
 from negotiation.vetoes import describe_veto_rule
 from negotiation.voting.registry import describe_win
-from parley.ballots import OWN_VOTE_REASON
 from parley.context import ContextStatus, describe_checks
 from parley.debate import MEDIATOR
-from parley.options import NO_OPINION, Choice, Option, make_option
+from parley.options import REFUSED_BELOW, Choice, Option, make_option
 from parley.outcomes import IneligibleReason, Outcome
 from parley.profile.facts import Knowledge
 from parley.proposals import format_option
+from parley.public.conversation import Remark
 from parley.public.moves import PublicMove
 from parley.public.verdicts import PublicAttendance, PublicResult, TaskShare
 from parley.rooms.config import RoomConfig
@@ -49,30 +50,89 @@ _PLAIN_RULES = {
 }
 
 
-def list_reasons(
+@dataclass(frozen=True)
+class Explanation:
+    """Why a count came out as it did, in sentences.
+
+    Attributes:
+        caveats: What makes the result provisional, and what the project's context says against an option.
+        notes: What else a reader must know to understand the result.
+        grounds: The facts, offers and votes that decided it, the most informative first.
+        vote: The one of `grounds` that says how the winner came out on top.
+        losers: What could not win. Some of it is `ruled_out`.
+    """
+
+    caveats: tuple[str, ...]
+    notes: tuple[str, ...]
+    grounds: tuple[str, ...]
+    vote: str
+    losers: tuple[str, ...]
+    ruled_out: RuledOut
+
+    def summarise(self, views: Iterable[str]) -> tuple[str, ...]:
+        """Return the few sentences that a verdict shows first, with people's `views` among them."""
+        return (*self.caveats[:_MAX_CAVEATS], *self.notes, *self.grounds[:_MAX_REASONS], *views, *self.losers)
+
+
+def explain_count(
     inputs: TallyInput, verdict: PublicResult, moves: Sequence[PublicMove], votes: PublicVotes, ruled_out: RuledOut
-) -> tuple[str, ...]:
-    """Return a few sentences: caveats, then why the winner won, then what could not win."""
-    winner, vetoes = verdict.winner, verdict.certificate.veto_rule
+) -> Explanation:
+    """Say why the winner won or why there is none, without anybody's personal reasons."""
+    config, winner, vetoes = inputs.config, verdict.winner, verdict.certificate.veto_rule
     caveats = (
-        describe_veto_rule(vetoes) if vetoes and (vetoes.overruled or verdict.outcome == "all_vetoed") else "",
-        *describe_pending(inputs.config, verdict),
+        *describe_pending(config, verdict),
         _cite_context(verdict, "unknown"),
         _cite_context(verdict, "violated"),
     )
+    notes = [*_describe_removals(config)]
+    if vetoes and (vetoes.overruled or verdict.outcome == "all_vetoed"):
+        notes.append(describe_veto_rule(vetoes))
+    notes += [*describe_ignored_dates(config), *_describe_optional(verdict)]
+    vote, grounds = "", _explain_no_winner(inputs, verdict)
     if winner:
         vote = _describe_procedure(inputs, verdict) or _describe_vote(inputs, verdict, moves, votes, ruled_out)
-        reasons = _explain_winner(inputs, verdict, winner, moves, vote)
-    else:
-        reasons = _explain_no_winner(inputs, verdict)
-    return (
-        *_describe_removals(inputs.config),
-        *islice(filter(None, caveats), _MAX_CAVEATS),
-        *describe_ignored_dates(inputs.config),
-        *_describe_optional(verdict),
-        *islice(filter(None, reasons), _MAX_REASONS),
-        *filter(None, _describe_losers(inputs, verdict, ruled_out)),
+        grounds = _explain_winner(inputs, verdict, winner, moves, vote)
+    return Explanation(
+        caveats=tuple(filter(None, caveats)),
+        notes=tuple(filter(None, notes)),
+        grounds=tuple(filter(None, grounds)),
+        vote=vote,
+        losers=tuple(filter(None, _describe_losers(inputs, verdict, ruled_out))),
+        ruled_out=ruled_out,
     )
+
+
+def cite_views(config: RoomConfig, candidates: Sequence[Sides], remarks: Sequence[Remark]) -> Iterator[str]:
+    """Yield a few disclosed reasons for the winner, or else against a rival, and then the case against the winner."""
+    chosen = [each for each in candidates if each.is_chosen]
+    support = _cite_reasons(config, [x for each in chosen for x in each.list_reasons(is_for=True)], _MAX_REASONS)
+    rivals = [each for each in candidates if not each.is_chosen and each.list_reasons(is_for=False)]
+    comments = [each for each in remarks if each.voice == "person" and each.text]
+    if support:
+        yield support
+    elif rivals:
+        yield f"Against {rivals[0].label}: {_cite_reasons(config, rivals[0].list_reasons(is_for=False), 1)}"
+    elif chosen and comments:  # code cannot tell which side they take
+        yield from (f"{each.label} wrote {quote_briefly(each.text)}" for each in comments[:_MAX_REASONS])
+    if len(chosen) == 1 and not config.is_large:
+        yield from _cite_opponents(config, chosen[0])
+
+
+def _cite_opponents(config: RoomConfig, winner: Sides) -> Iterator[str]:
+    """`describe_reach` has named those who refuse a thing, but not those who dislike it or who lost to a "no"."""
+    dislikes = any(winner.scores[person] >= REFUSED_BELOW for person in winner.opponents)
+    if dislikes or (winner.opponents and winner.issue.declines(winner.candidate)):
+        yield f"Against this result: {config.format_names(winner.opponents)}."
+    objection = _cite_reasons(config, winner.list_reasons(is_for=False), 1)
+    if objection:
+        yield f"On the other side, {objection}"
+
+
+def _cite_reasons(config: RoomConfig, reasons: Iterable[Reason], limit: int) -> str:
+    first: dict[str, Reason] = {}
+    for reason in reasons:
+        first.setdefault(reason.person, reason)
+    return " ".join(each.attribute(config.format_names([each.person])) for each in islice(first.values(), limit))
 
 
 def _describe_removals(config: RoomConfig) -> Iterator[str]:
@@ -115,7 +175,6 @@ def _explain_winner(
         yield _describe_origin(inputs, winner, moves)
     yield vote
     yield _cite_context(verdict, "not_applied")
-    yield _describe_support(inputs, winner)
 
 
 def _explain_no_winner(inputs: TallyInput, verdict: PublicResult) -> Iterator[str]:
@@ -251,27 +310,6 @@ def _describe_favourites(inputs: TallyInput, verdict: PublicResult) -> str:
     if len(satisfied) == len(config.electors):
         return "Nobody prefers another of the possible options."
     return f"It is the favourite of {join_some([*map(inputs.get_name, satisfied)])}."
-
-
-def _describe_support(inputs: TallyInput, winner: Option) -> str:
-    """Give one reason each for a few supporters, preferring reasons that have not been given yet."""
-    opinions, given = inputs.opinions, dict[str, str]()
-    stances = {each.person: stance for each in inputs.ballots if (stance := each.find_stance(winner.id))}
-    for person in sorted(stances, key=lambda each: (-stances[each].score, each)):
-        delegated = {  # "would rather leave this to somebody else" says little about a split
-            reason
-            for choice in _list_assignments(inputs, winner)
-            for each in choice.candidates
-            if each.id != person and (stance := opinions.find_stance(person, choice.issue, each.id))
-            for reason in stance.reasons
-        }
-        reasons = [each for each in stances[person].reasons if each not in (*delegated, OWN_VOTE_REASON)]
-        if reasons and stances[person].score > NO_OPINION:
-            given[person] = min(reasons, key=lambda each: each in given.values())
-        if len(given) == MAX_LISTED:
-            break
-    clauses = [f"{inputs.get_name(person)} {reason}" for person, reason in given.items()]
-    return f"{join_some(clauses)}." if clauses else ""
 
 
 def _list_assignments(inputs: TallyInput, winner: Option) -> list[Choice]:

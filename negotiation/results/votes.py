@@ -6,9 +6,13 @@ from functools import cached_property
 from statistics import fmean
 
 from negotiation.people.ballot_form import BallotAnswer, find_answer, list_ballot_issues
+from negotiation.people.mandate import Mandate
 from negotiation.people.own_input import OwnInput
+from negotiation.people.revisions import Target
 from negotiation.visibility import Visibility
-from parley.options import NO_OPINION, Candidate, Option
+from parley.ballots import SealedPosition, SealedStance
+from parley.disclosure import seal_stance
+from parley.options import NO_OPINION, Candidate, Option, make_option
 from parley.proposals import Proposal, format_option
 from parley.public.grid import GridCell, GridRow, VoteGrid
 from parley.questions import Issue
@@ -28,6 +32,7 @@ class PublicVotes:
     def __init__(self, visibility: Visibility, proposal: Proposal) -> None:
         self._visibility, self._proposal = visibility, proposal
         self._config, self._record = visibility.config, visibility.record
+        self._open_stances: dict[str, dict[Target, SealedStance]] = {}
 
     def collect_answers(self, option: Option) -> dict[str, BallotAnswer]:
         """Return the public answers to a whole option, by person. A vote by hand comes before an open ballot."""
@@ -37,6 +42,42 @@ class PublicVotes:
             if answer:
                 answers[person] = answer
         return answers
+
+    def find_part_score(self, person: str, issue: Issue, candidate: Candidate) -> float | None:
+        """Return an elector's public score for one candidate. A twin's faint guess is neutral."""
+        if not self._config.is_elector(person):
+            return None
+        by_hand = self._find_score(person, issue, candidate)
+        if person in self._cast and self._cast[person].scores:
+            as_option = self._find_whole_score(person, make_option([issue.choose(candidate)]))
+            by_hand = by_hand if as_option is None else as_option
+        stance = self.find_open_stance(person, issue, candidate)
+        if stance is None or (by_hand is not None and not stance.veto):
+            return by_hand
+        return stance.score if stance.is_clear else NO_OPINION
+
+    def find_open_stance(self, person: str, issue: Issue, candidate: Candidate) -> SealedStance | None:
+        """Return what an open ballot says about one candidate, with the reasons that may be named now."""
+        if person not in self._open_stances:
+            self._open_stances[person] = self._index_open_stances(person)
+        stance = self._open_stances[person].get((issue.name, candidate.id))
+        if stance and stance.grounds:
+            return seal_stance(stance, self._visibility.get_permissions(person))
+        return stance
+
+    def _index_open_stances(self, person: str) -> dict[Target, SealedStance]:
+        """A position has the parts that a ballot scores only together."""
+        ballot = self._record.sealed_ballots.get(person)
+        if ballot is None or not self._visibility.is_open(person):
+            return {}
+        position = self._record.positions.get(person) or SealedPosition(person=person)
+        mandate = Mandate(person, self._config, self._visibility.submissions)
+        stances = mandate.apply_to_position(position, self._proposal).index_stances()
+        for option in self._record.options:
+            stance = ballot.find_stance(option.id)
+            if stance and len(option.parts) == 1:
+                stances[min(option.parts)] = stance
+        return stances
 
     def find_mean(self, option: Option) -> float | None:
         """Return the mean score of a single candidate if every voter scored it by hand, or else None."""

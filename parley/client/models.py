@@ -463,6 +463,25 @@ class DeadLetterOut(Model):
     at: datetime
 
 
+class DecisionRecord(Model):
+    """What a room decided and why. It holds nothing that only its reader may know.
+
+    Attributes:     byline: The date and the participants.     sources: In the order of their first citation,
+    which gives their numbers from 1.     is_summarised: An LLM worded the points that cite remarks. Otherwise
+    they are quotes.     is_pending: An LLM is still writing, so the wording will change. The decision will not.
+    fallback: Why the LLM wrote nothing.
+    """
+
+    question: str
+    status: Literal["draft", "open", "closed", "cancelled"]
+    byline: str
+    sections: list[RecordSection]
+    sources: list[RecordSource]
+    is_summarised: bool
+    is_pending: bool
+    fallback: parley.fallback.Fallback | None
+
+
 class Diet(Model):
     """A named diet, foods that the person does not eat (`excludes`), or both."""
 
@@ -1743,6 +1762,34 @@ class ReconciliationReport(Model):
     mem0: ProjectionCounts
     graph: ProjectionCounts
     consistent: bool
+
+
+class RecordPoint(Model):
+    """One statement of a record, in plain text.
+
+    Attributes:     subject: The options or people that it is about, if the section does not say.     remarks:
+    The IDs of the remarks on which it rests. Without any, code wrote it from the ballots and their count.
+    """
+
+    subject: str
+    text: str
+    remarks: list[str]
+
+
+class RecordSection(Model):
+    """One or more points under a heading."""
+
+    name: Literal["decision", "reasons", "alternatives", "dissent", "open_points", "also_said"]
+    title: str
+    points: list[RecordPoint]
+
+
+class RecordSource(Model):
+    """A cited remark: its ID in the room's conversation, its speaker and its first words."""
+
+    remark: str
+    label: str
+    excerpt: str
 
 
 class RedriveOut(Model):

@@ -591,6 +591,14 @@ class Operations:
     def stream_room_events(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
         """Stream a room's visible events as server-sent events, from `Last-Event-ID` until all is counted."""
 
+    @operation("GET", "/rooms/{id}/record", query=["wait_s"])
+    def get_record(self, id: str, *, wait_s: float = NOT_GIVEN) -> models.DecisionRecord:
+        """Get a room's decision with its reasons, rejected alternatives, dissent and open points."""
+
+    @operation("GET", "/rooms/{id}/record.md")
+    def get_record_markdown(self, id: str) -> str:
+        """Get a room's decision record as Markdown."""
+
     @operation("PUT", "/rooms/{id}/votes/{uid}")
     def cast_vote(
         self,

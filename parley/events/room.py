@@ -10,6 +10,7 @@ from parley.cost import Cost
 from parley.debate import StopReason
 from parley.events.base import Event
 from parley.fallback import Fallback
+from parley.minutes import Minutes
 from parley.questions import Issue
 from parley.rooms.config import RoomConfig
 from parley.rooms.groups import Grouping
@@ -158,7 +159,8 @@ class RoundFailed(Event):
 class VerdictReached(Event):
     """The result of one round. Only one that closes the room, as `closed_by` says, is a decision.
 
-    The journal refuses it if a submission follows the stream version `checked_version`.
+    The journal refuses it if a submission follows the stream version `checked_version`. If it `awaits_record`,
+    a `RecordWritten` follows.
     """
 
     kind: Literal["verdict"] = "verdict"
@@ -166,6 +168,15 @@ class VerdictReached(Event):
     verdict: Verdict
     closed_by: CloseReason | None = None
     checked_version: int | None = None
+    awaits_record: bool = False
+
+
+class RecordWritten(Event):
+    """An LLM's part of the decision record. Without `minutes`, the record quotes the conversation."""
+
+    kind: Literal["record"] = "record"
+    minutes: Minutes | None = None
+    fallback: Fallback | None = None
 
 
 class ActionRecorded(Event):
@@ -224,6 +235,7 @@ RoomEvent = (
     | VotesTallied
     | RoundFailed
     | VerdictReached
+    | RecordWritten
     | ActionRecorded
     | Submitted
     | RoundStarted

@@ -199,6 +199,17 @@ def show_room(
         _report_room(client, room, explain, as_json, person)
 
 
+@rooms.command("record")
+def show_record(room: RoomId, url: Url = None, as_json: Json = False) -> None:
+    """Print a room's decision record as Markdown: the decision, reasons, alternatives, dissent and open points."""
+    with open_client(url) as client:
+        client.wait_for_room(room)
+        if as_json:
+            report(as_json, client.get_record(room))
+        else:
+            report(as_json, None, *client.get_record_markdown(room).splitlines())
+
+
 @rooms.command("vote")
 def cast_vote(
     room: RoomId,

@@ -23,6 +23,7 @@ from parley.outcomes import Turnout
 from parley.public.ballots import OptionTotal
 from parley.public.conversation import Remark
 from parley.public.grid import VoteGrid
+from parley.public.record import DecisionRecord
 from parley.public.verdicts import PublicVerdict
 from parley.rooms.lifecycle import RoomStatus
 from serving.auth.access import Access
@@ -61,6 +62,7 @@ from serving.services import (
     projects,
     proposals,
     recommendations,
+    records,
     room_lifecycle,
     room_submissions,
     rooms,
@@ -396,6 +398,12 @@ async def get_room(arguments: _WaitArguments, call: OperationCall) -> RoomReport
     """Get a room's status, debate, verdict and actions. While it is open, `winner` only leads."""
     await rooms.wait_for_room(call.replica, call.access, arguments.room_id, arguments.wait_s)
     return build_room_report(await rooms.get_room(call.replica, call.access, arguments.room_id))
+
+
+@register("reads")
+async def get_record(arguments: _InRoom, call: OperationCall) -> DecisionRecord:
+    """Get a room's decision with its reasons, rejected alternatives, dissent and open points."""
+    return await records.get_record(call.replica, call.access, arguments.room_id)
 
 
 @register("reads")

@@ -37,6 +37,12 @@ class CalendarResponse(Response):
     media_type = "text/calendar"
 
 
+class MarkdownResponse(Response):
+    """A Markdown document."""
+
+    media_type = "text/markdown"
+
+
 async def chat(
     replica: ReplicaDep, access: AccessDep, uid: Uid, body: ChatIn, stream: bool = True
 ) -> Response | ChatOut:

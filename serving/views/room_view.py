@@ -1,12 +1,16 @@
 """A room's state and events for one reader. Every route that shows anything of a room goes through `RoomView`."""
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from typing import Self
 
 from actors.directory import TwinHandle
 from negotiation.deadline import find_deadline
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.people.ballot_form import list_ballot_issues
+from negotiation.record.builder import build_record
+from negotiation.record.llm import write_minutes
+from negotiation.record.proceedings import Proceedings
 from negotiation.results.headline import write_headline
 from negotiation.review import build_review
 from negotiation.state import RoomHistory, RoundRecord
@@ -26,13 +30,16 @@ from parley.events.room import (
     GroupsFormed,
     MoveMade,
     PositionTaken,
+    RecordWritten,
     TurnTaken,
 )
 from parley.identity import parse_owner
 from parley.journal import Episode, select
+from parley.ports import ChatModel
 from parley.proposals import format_option
 from parley.public.conversation import Remark
 from parley.public.frames import RoomFrame
+from parley.public.record import DecisionRecord
 from parley.questions import Issue
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Vote
@@ -185,6 +192,21 @@ class RoomView:
         if self.history.current.verdict is None:
             moves |= {move.id: move for move in self.get_round(self.history.current).list_moves()}
         return shown.conversation.list_remarks(list(moves.values()))
+
+    def build_record(self) -> DecisionRecord:
+        """Return the decision record. It is meant to be passed on, so it lacks the reader's own secret ballot."""
+        return build_record(self.history, self._get_shared_round(), 0)
+
+    async def write_record(self, model: ChatModel) -> RecordWritten:
+        """Have an LLM sum up the conversation of a closed room."""
+        if self.history.status != "closed":
+            return RecordWritten()
+        earlier = [each.written.minutes for each in self.history.closings if each.written]
+        return await write_minutes(model, Proceedings(self._get_shared_round()), filter(None, earlier))
+
+    def _get_shared_round(self) -> RoundView:
+        anybody = replace(self._reader, person=None)
+        return RoundView(self.history, self.get_latest_round().record, self._permissions, anybody)
 
     def _list_issues(self, record: RoundRecord) -> list[Issue]:
         """List what a round voted on or, if its count is withheld, what is on everybody's ballot."""

@@ -25,10 +25,13 @@ from negotiation.mediation.job import build_mediator
 from negotiation.room import FailingRoom, Room, is_transient
 from negotiation.room_actor import RoomHost
 from negotiation.tally.audit import AuditedParticipant
+from negotiation.visibility import Reader
 from parley.errors import Fenced, SyncError
+from parley.events.room import RecordWritten
 from parley.identity import parse_owner, room_address
 from parley.liveness import AsyncLazy
 from parley.log import bind_scope
+from parley.ports import ChatModel
 from parley.processes import ServerFailed
 from parley.proposals import MAX_SMALL_ROOM
 from parley.rooms.config import RoomConfig
@@ -39,7 +42,8 @@ from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.project_context import ProjectContextService
 from serving.projection.conflicts import ConflictNotifier
 from serving.projection.projector import Projector, ProjectorDependencies
-from serving.projection.recounts import RecountScheduler
+from serving.projection.recounts import RecountScheduler, read_stream
+from serving.views.room_view import RoomView
 
 log = logging.getLogger(__name__)
 
@@ -200,16 +204,24 @@ class HostedRoomFactory:
 
 
 async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, journal: RoomJournal) -> Room:
-    load_twins = partial(_load_twins, adapters, twins)
+    model, load_twins = adapters.model, partial(_load_twins, adapters, twins)
     return Room(
         config,
         await load_twins(config),
         journal,
-        mediator=build_mediator(adapters.model),
+        mediator=build_mediator(model),
         project=ProjectContextService(adapters),
         load_twins=load_twins,
         find_resolver=lambda person: twins.twin(person).resolve_permissions,
+        write_record=partial(_write_record, adapters, twins, model, config.proposal.room) if model else None,
     )
+
+
+async def _write_record(adapters: Adapters, twins: Directory, model: ChatModel, room: str) -> RecordWritten:
+    """The LLM reads the room as every participant may."""
+    episodes = await read_stream(adapters.journal, room_address(room))
+    view = await RoomView.load(episodes, Reader(insider=True), twins.twin)
+    return await view.write_record(model)
 
 
 async def _load_twins(adapters: Adapters, twins: Directory, config: RoomConfig) -> dict[str, AuditedParticipant]:

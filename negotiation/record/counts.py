@@ -1,0 +1,173 @@
+"""The points that only code words: the decision, who voted how, and what the count leaves open."""
+
+from collections.abc import Iterator, Sequence
+
+from negotiation.record.proceedings import Dissent, Proceedings
+from negotiation.results.sides import Sides
+from negotiation.results.wording import join_all, join_some
+from negotiation.tally.explanation import describe_pending
+from parley.context import describe_checks
+from parley.public.record import RecordPoint
+from parley.questions.yes_no import Motion
+from parley.terms import COUNTED_CLAIMS
+
+
+def state_decision(proceedings: Proceedings) -> Iterator[RecordPoint]:
+    """Yield the result, its full wording, and how the vote went."""
+    verdict, plan, chosen = proceedings.verdict, proceedings.config.proposal.plan, proceedings.chosen
+    yield RecordPoint(text=verdict.summary.decision)
+    for sides in chosen:
+        drafts = [id for id, each in proceedings.remarks.items() if each.proposals and sides.key[1] in each.candidates]
+        yield RecordPoint(subject=sides.label if chosen[1:] else "", text=sides.candidate.text, remarks=drafts[:1])
+    if plan:
+        yield RecordPoint(subject="The plan", text="; ".join(each.label for each in plan.items))
+    for share in verdict.summary.tasks:
+        yield RecordPoint(subject=share.name, text=", ".join(share.tasks))
+    yield RecordPoint(text=" ".join([*proceedings.explanation.notes, verdict.changed]).strip())
+    count = verdict.summary.works_for
+    if len(chosen) == 1 and chosen[0].scores:
+        count = count_sides(proceedings, chosen[0])
+    elif any(each.scores for each in chosen) and not verdict.summary.tasks:
+        count = ""  # the reasons have a count for each part
+    sentences = [count, proceedings.explanation.vote, *_describe_voters(proceedings)]
+    yield RecordPoint(subject="Vote", text=" ".join(filter(None, sentences)))
+
+
+def count_sides(proceedings: Proceedings, sides: Sides) -> str:
+    """Return the public votes on a candidate, or "": "2 for (Ana and Ben), 1 against (Cleo)."."""
+    in_favour, against = "for", "against"
+    if sides.issue.declines(sides.candidate):
+        in_favour, against = "for “no”", "against “no”"
+        if not any(each.issue.name == sides.issue.name for each in proceedings.rejected):
+            against = "for “yes”"
+    neutral = sorted(sides.scores.keys() - {*sides.supporters, *sides.opponents})
+    groups = {in_favour: sides.supporters, against: sides.opponents}
+    if len(proceedings.chosen) == 1 and sides.is_chosen:
+        groups["neutral"] = neutral
+    counts = []
+    for side, people in groups.items():
+        if people and proceedings.config.is_large:
+            counts.append(f"{len(people)} {side}")
+        elif people:
+            counts.append(f"{len(people)} {side} ({proceedings.config.format_names(people)})")
+    return f"{', '.join(counts)}." if counts else ""
+
+
+def _describe_voters(proceedings: Proceedings) -> Iterator[str]:
+    visibility, config = proceedings.view.visibility, proceedings.config
+    if not visibility.record.sealed_ballots:
+        return
+    if not visibility.shows_votes:
+        yield "The poll was secret." if config.is_secret else "Only participants see the votes and the debate."
+        yield "Twins voted for whoever did not vote in person."
+        return
+    by_hand = set(visibility.public_voters)
+    by_twin = set(config.electors).intersection(visibility.record.sealed_ballots) - by_hand
+    if by_hand and by_twin:
+        yield f"{config.format_names(by_hand)} voted in person; twins voted for the others."
+    elif by_hand:
+        yield "The votes were cast in person."
+    else:
+        yield "The votes were cast by people's twins, not in person."
+    secret = len(by_twin & visibility.hidden)
+    if secret:
+        yield f"Secret ballots: {secret} of {len(by_hand | by_twin)}."
+
+
+def describe_rejection(proceedings: Proceedings, sides: Sides) -> str:
+    """Say what kept a candidate from winning, as far as the count shows. It may be ""."""
+    verdict, candidate = proceedings.verdict, sides.candidate
+    barred = {each.reason for each in verdict.ineligible if (each.issue, each.id) == sides.key}
+    if "past" in barred:
+        return "Already past."
+    if candidate in proceedings.config.proposal.list_over_budget():
+        return "Over budget."
+    count, ruled_out = count_sides(proceedings, sides), proceedings.explanation.ruled_out
+    if ruled_out.proposal.find_candidate(*sides.key) is None:
+        return "It was not on the last ballot."
+    if sides.key in ruled_out.parts:
+        return f"Not possible for somebody. {count}".strip()
+    if "refused" in barred and not count:
+        return "Most who answered refuse it."
+    content = set(proceedings.list_preferring(sides)) - proceedings.dissent.keys()
+    if content and proceedings.chosen:
+        return f"{count} First choice of {proceedings.config.format_names(content)}."
+    return count
+
+
+def describe_dissent(proceedings: Proceedings, dissent: Dissent) -> str:
+    """Say how a person's public vote differs from the result."""
+    sentences = []
+    if dissent.against:
+        sentences.append(f"Against {_name_parts(proceedings, dissent.against)}.")
+    if dissent.preferred:
+        verb = "Also wanted" if all(each.issue.picks_several for each in dissent.preferred) else "Preferred"
+        sentences.append(f"{verb} {join_some([name_option(proceedings, each) for each in dissent.preferred])}.")
+    return " ".join(sentences)
+
+
+def _name_parts(proceedings: Proceedings, parts: Sequence[Sides]) -> str:
+    if len(proceedings.chosen) == 1:
+        return "this result"
+    return join_all([name_option(proceedings, each) for each in parts])
+
+
+def name_option(proceedings: Proceedings, sides: Sides) -> str:
+    """Return a candidate's label. Among several issues, "yes" and "no" say what they answer."""
+    if isinstance(sides.issue, Motion) and proceedings.config.proposal.issues[1:]:
+        return f"{sides.label} to {sides.issue.name}"
+    return sides.label
+
+
+def qualify_dissent(proceedings: Proceedings, *, is_listed: bool) -> Iterator[RecordPoint]:
+    """Yield what the dissent on single candidates does not show. `is_listed`: there is some."""
+    winner, view = proceedings.verdict.winner, proceedings.view
+    if winner is None:
+        return
+    refusing = {person for person, answer in view.votes.collect_answers(winner).items() if answer == "no"}
+    refusing -= proceedings.dissent.keys()
+    if refusing and proceedings.chosen[1:]:
+        is_listed = True
+        yield RecordPoint(subject=proceedings.config.format_names(refusing), text="Against this result as a whole.")
+    hidden = view.visibility.hidden.difference(proceedings.config.removed)
+    if any(hidden - sides.scores.keys() for sides in proceedings.chosen):
+        yield RecordPoint(text="Votes that are not shown here may be against this result.")
+    elif not is_listed:
+        yield RecordPoint(text="No vote was against this result.")
+
+
+def list_unsettled(proceedings: Proceedings, unsent_drafts: int) -> Iterator[RecordPoint]:
+    """Yield what makes the result less than firm, and who has not been heard."""
+    verdict, config = proceedings.verdict, proceedings.config
+    doubts = describe_checks(each for each in verdict.context if each.status == "unknown")
+    for text in (*describe_pending(config, verdict), *doubts, verdict.summary.assumption, verdict.summary.next_step):
+        yield RecordPoint(text=text)
+    yield from _list_unsettled_terms(proceedings)
+    unfilled = [each.name for each in config.proposal.issues if all(x.key[0] != each.name for x in proceedings.chosen)]
+    if unfilled and verdict.winner:
+        yield RecordPoint(text=f"Nothing was chosen for {join_all(unfilled)}.")
+    if verdict.turnout and verdict.turnout.expected and not verdict.turnout.is_complete:
+        yield RecordPoint(text=f"{verdict.turnout.describe()}.")
+    heard = {each.author for each in proceedings.remarks.values() if each.author and (each.text or each.quotes)}
+    for sides in proceedings.sides:
+        heard.update(each.person for each in sides.reasons)
+    silent = set(config.proposal.participants) - heard
+    if heard and silent:
+        yield RecordPoint(text=f"No reasons are on record from {config.format_names(silent)}.")
+    if unsent_drafts:
+        yield RecordPoint(text=f"Positions that twins drafted, but their people have not sent: {unsent_drafts}.")
+
+
+def _list_unsettled_terms(proceedings: Proceedings) -> Iterator[RecordPoint]:
+    """A move has the status of the time when it was made, and the verdict has the last."""
+    verdict = proceedings.verdict
+    doubted = [each.fact for each in verdict.claims if each.fact and each.status not in COUNTED_CLAIMS]
+    pending = {(each.candidate, each.text) for each in verdict.commitments if each.status == "pending"}
+    for move in proceedings.view.list_moves():
+        remark, promise = proceedings.remarks.get(move.id), move.commitment
+        if remark and move.claim and move.claim.fact in doubted:
+            yield RecordPoint(subject="Unsettled fact", text=f"{remark.headline} ({remark.label})", remarks=(move.id,))
+        elif remark and promise and (promise.candidate, promise.text) in pending:
+            yield RecordPoint(
+                subject="Not yet approved", text=f"{remark.headline} ({remark.label})", remarks=(move.id,)
+            )

@@ -1,0 +1,47 @@
+"""Export a decision record as Markdown."""
+
+from collections.abc import Mapping
+from string import digits
+
+from parley.public.record import DecisionRecord, RecordPoint
+
+_ESCAPES = str.maketrans({mark: f"\\{mark}" for mark in "\\`*_[]<>#|~&"})
+_AUTHORSHIP = "An LLM summed up these remarks. The decision and the votes are taken from the ballots."
+
+
+def format_record(record: DecisionRecord) -> str:
+    """Return a record as CommonMark. Nobody's text can add a heading, a list, a link, an image or HTML."""
+    numbers = {source.remark: number for number, source in enumerate(record.sources, 1)}
+    blocks = [f"# {_escape(record.question)}", _escape(record.byline)]
+    for section in record.sections:
+        lines = [_format_point(point, numbers) for point in section.points]
+        blocks.append(f"## {section.title}")
+        if section.name == "decision":
+            blocks += lines
+        else:
+            blocks.append("\n".join(f"- {line}" for line in lines))
+    if record.sources:
+        lines = [f"{numbers[each.remark]}. {_escape(f'{each.label}: {each.excerpt}')}" for each in record.sources]
+        blocks += ["## Sources", "\n".join(lines)]
+    if record.is_summarised:
+        blocks.append(_AUTHORSHIP)
+    return "\n\n".join(blocks) + "\n"
+
+
+def _format_point(point: RecordPoint, numbers: Mapping[str, int]) -> str:
+    line = _escape(point.text)
+    if point.subject:
+        line = f"**{_escape(point.subject)}:** {line}"
+    if point.remarks:
+        line += f" [{', '.join(map(str, sorted(numbers[id] for id in point.remarks)))}]"
+    return line
+
+
+def _escape(text: str) -> str:
+    """Put text on one line, and disarm its inline markup and any list marker at its start."""
+    line = " ".join(text.split()).translate(_ESCAPES)
+    line = "".join(each for each in line if each >= " ")  # a terminal would obey control characters
+    rest = line.lstrip(digits)
+    if line.startswith(("-", "+")) or rest.startswith((". ", ") ")):
+        return f"{line.removesuffix(rest)}\\{rest}"
+    return line

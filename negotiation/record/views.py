@@ -1,0 +1,145 @@
+"""The points that give people's views: from an LLM's notes where there are any, and otherwise in quotes."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from negotiation.record.counts import count_sides, describe_dissent, describe_rejection, name_option
+from negotiation.record.proceedings import Proceedings
+from negotiation.results.sides import Reason, Sides
+from negotiation.results.wording import MAX_LISTED, join_all, quote_briefly
+from parley.minutes import Minutes, Note
+from parley.public.record import RecordPoint
+
+_MAX_QUOTES = 8
+_NO_MINUTES = Minutes(fingerprints=(), reasons=(), alternatives=(), dissent=(), open_points=())
+
+
+class Views:
+    """Writes the sections of one record. It quotes nothing twice, so `list_other_remarks` comes last."""
+
+    def __init__(self, proceedings: Proceedings, minutes: Minutes | None) -> None:
+        self._proceedings, self._minutes = proceedings, minutes or _NO_MINUTES
+        self._quoted = set[tuple[str, str]]()
+
+    def list_reasons(self) -> Iterator[RecordPoint]:
+        """Yield why people want the winner. If it has several parts, each gets a point with its count."""
+        proceedings, notes = self._proceedings, self._minutes.reasons
+        parts = [*proceedings.chosen, *proceedings.optional]
+        if len(parts) > 1:
+            for sides in parts:
+                own = [each for each in notes if each.options == (sides.key,)]
+                notes = [each for each in notes if each not in own]
+                yield self._justify_part(sides, own)
+        elif parts and not notes:
+            for reason in parts[0].list_reasons(is_for=True)[:_MAX_QUOTES]:
+                yield from self._quote([reason])
+        yield from map(self._attribute, notes)
+
+    def _justify_part(self, sides: Sides, notes: Sequence[Note]) -> RecordPoint:
+        subject = name_option(self._proceedings, sides)
+        views = list(map(self._attribute, notes)) or self._quote(sides.list_reasons(is_for=True))
+        if sides.issue.subject_kind == "task":
+            return _join(sides.issue.name, views)
+        if not sides.is_chosen:
+            subject += " (not for everybody)"
+        if not (sides.is_chosen or notes):
+            views += self._quote(sides.list_reasons(is_for=False))
+        return _join(subject, [*views, RecordPoint(text=count_sides(self._proceedings, sides))])
+
+    def list_alternatives(self) -> Iterator[RecordPoint]:
+        """Yield each rejected candidate with what spoke against it. Near-identical ones share a point."""
+        proceedings, notes = self._proceedings, self._minutes.alternatives
+        left = {each.key: each for each in proceedings.rejected}
+        for note in notes:
+            group = [left.pop(key) for key in note.options if key in left]
+            yield self._reject(group, [self._attribute(note)])
+        for sides in sorted(left.values(), key=lambda each: (-len(each.reasons), -len(each.supporters))):
+            point = self._reject([sides], self._quote(sides.list_reasons(is_for=False)))
+            yield point.replace(text=point.text or "Not chosen; no reason is on record.")
+
+    def _reject(self, group: Sequence[Sides], views: Sequence[RecordPoint]) -> RecordPoint:
+        if not group:
+            return _join("", views)
+        best = max(group, key=lambda each: len(each.supporters))
+        subject = name_option(self._proceedings, best)
+        similar = [each.label for each in group if each is not best]
+        if similar:
+            subject += f" (similar: {join_all(similar)})"
+        return _join(subject, [*views, RecordPoint(text=describe_rejection(self._proceedings, best))])
+
+    def list_dissent(self) -> Iterator[RecordPoint]:
+        """Yield everybody whose public vote dissents, and those without one who argued against the winner."""
+        proceedings, people = self._proceedings, dict[RecordPoint, list[str]]()
+        for person in proceedings.config.proposal.participants if proceedings.chosen else ():
+            dissent = proceedings.dissent.get(person)
+            notes = [each for each in self._minutes.dissent if person in each.people]
+            views = [RecordPoint(text=each.text, remarks=each.remarks) for each in notes]
+            views = views or self._quote_dissenter(person)
+            if dissent:
+                vote = describe_dissent(proceedings, dissent)
+            elif views:
+                vote = "Raised an objection, which is not a vote."
+            else:
+                continue
+            people.setdefault(_join("", [RecordPoint(text=vote), *views]), []).append(person)
+        for point, holders in people.items():
+            yield point.replace(subject=proceedings.config.format_names(holders))
+
+    def _quote_dissenter(self, person: str) -> list[RecordPoint]:
+        dissent, reasons = self._proceedings.dissent.get(person), list[Reason]()
+        for sides in self._proceedings.chosen:
+            reasons += sides.list_reasons(is_for=False)
+        for sides in dissent.preferred if dissent else ():
+            reasons += sides.list_reasons(is_for=True)
+        own = [each for each in reasons if each.person == person]
+        if self._proceedings.config.is_large:  # only those who spoke are listed one by one
+            own = [each for each in own if each.remark]
+        return self._quote(own, with_names=False)
+
+    def list_open_points(self) -> Iterator[RecordPoint]:
+        """Yield what the conversation left open. Code can tell only which questions got no reply."""
+        if self._minutes is not _NO_MINUTES:
+            yield from map(self._attribute, self._minutes.open_points)
+            return
+        remarks = self._proceedings.remarks.values()
+        answered = {id for each in remarks for id in each.replies_to}
+        for remark in remarks:
+            if remark.kind == "ask" and remark.text and remark.id not in answered:
+                text = f"{remark.label} asked, and got no answer: {quote_briefly(remark.text)}"
+                yield RecordPoint(text=text, remarks=(remark.id,))
+
+    def list_other_remarks(self) -> Iterator[RecordPoint]:
+        """Yield people's own words that code could not assign to a side, one point per person."""
+        if self._minutes is not _NO_MINUTES:
+            return
+        said = dict[str, list[Reason]]()
+        for remark in self._proceedings.remarks.values():
+            for words in remark.text.splitlines() if remark.voice == "person" else remark.quotes:
+                if remark.author and words.strip():
+                    said.setdefault(remark.author, []).append(Reason(remark.author, True, words, remark.id))
+        for person in list(said)[:_MAX_QUOTES]:
+            yield _join(self._proceedings.get_name(person), self._quote(said[person], with_names=False))
+
+    def _quote(self, reasons: Iterable[Reason], *, with_names: bool = True) -> list[RecordPoint]:
+        points = []
+        for reason in reasons:
+            if (reason.person, reason.words) in self._quoted or len(points) == MAX_LISTED:
+                continue
+            self._quoted.add((reason.person, reason.words))
+            text = reason.attribute(self._proceedings.get_name(reason.person))
+            if reason.remark and not with_names:
+                text = quote_briefly(reason.words)
+            points.append(RecordPoint(text=text, remarks=(reason.remark,) if reason.remark else ()))
+        return points
+
+    def _attribute(self, note: Note) -> RecordPoint:
+        """Every sentence of an LLM is marked as the view of particular speakers, never of the group."""
+        names = list(map(self._proceedings.get_name, note.people))
+        speakers = dict.fromkeys(self._proceedings.remarks[id].label for id in note.remarks)
+        return RecordPoint(
+            text=f"{note.text.removesuffix('.')} ({', '.join(names or speakers)}).", remarks=note.remarks
+        )
+
+
+def _join(subject: str, parts: Sequence[RecordPoint]) -> RecordPoint:
+    remarks = dict.fromkeys(id for each in parts for id in each.remarks)
+    return RecordPoint(subject=subject, text=" ".join(each.text for each in parts if each.text), remarks=tuple(remarks))
