@@ -7,6 +7,7 @@ from typing import Protocol
 from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
 from actors.moves.interface import MovePolicy
+from memory.journal.registry import Project
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn
 from parley.extraction import PreferenceExtractor
@@ -33,6 +34,10 @@ async def _is_never_importing(person: str) -> bool:
 
 async def _list_no_rooms(person: str) -> Mapping[str, str]:
     return {}
+
+
+async def _describe_nothing(project: str) -> str:
+    return ""
 
 
 async def _schedule_nothing(person: str) -> None:
@@ -95,6 +100,10 @@ class PeopleLookup(Protocol):
         """Return the person's current details."""
         ...
 
+    async def get_project(self, id: str) -> Project:
+        """Return a project. Raises RequestError (404)."""
+        ...
+
     async def get_memberships(self, person: str) -> frozenset[str]:
         """Return the IDs of the projects that the person is a member of."""
         ...
@@ -123,8 +132,9 @@ class TwinDependencies:
     model: ChatModel | None = None
     move_policy: MovePolicy | None = None
     shared_votes: SharedVotes = _load_no_votes
+    get_description: Callable[[str], Awaitable[str]] = _describe_nothing  # of a project
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
     list_open_rooms: Callable[[str], Awaitable[Mapping[str, str]]] = _list_no_rooms  # the project of each, by room ID
-    schedule_values: Callable[[str], Awaitable[None]] = _schedule_nothing  # a later call of `Twin.refresh_values`
+    schedule_values: Callable[[str], Awaitable[None]] = _schedule_nothing  # `refresh_values` and `refresh_lists`
     open_workspace: Callable[[], Awaitable[Workspace]] = _open_no_workspace
     match_timeout_s: float | None = None  # in a room, after which the twin votes without the LLM

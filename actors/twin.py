@@ -22,7 +22,7 @@ from actors.mailbox import Mailbox
 from actors.matching.similarity import SimilarityService
 from actors.prediction.predictor import Predictor
 from actors.profile.corrections import find_entry, plan_correction
-from actors.profile.disclosure import DisclosureOverview, DisclosurePolicy, build_consent_drafts
+from actors.profile.disclosure import DisclosurePolicy, build_consent_drafts
 from actors.profile.fold import FoldState, ProfileFold, drop_credential_entries
 from actors.profile.forms import Form, plan_form
 from actors.profile.golden import GoldenFact, GoldenFactResult
@@ -34,8 +34,10 @@ from actors.profile.memories import (
     make_account_memory_id,
     make_style_memory_id,
 )
+from actors.profile.overview import DisclosureOverview, build_overview
 from actors.profile.recording import Recorder
 from actors.reconciliation import repair_projections
+from actors.review.reviewer import Reviewer
 from actors.values.corrections import plan_value_edit
 from actors.values.llm import WRITE_VALUES
 from actors.values.writer import AccountWriter
@@ -50,12 +52,12 @@ from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.conflicts import ConflictCause, ConflictQuery
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
-from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, Permissions
+from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, ListAddition, Permissions
 from parley.drafts import DraftTopic, PositionDraft
 from parley.errors import RetrievalError, SyncError, TwinError, VoteError
 from parley.events.chat import MessageSent
 from parley.events.interview import InterviewAnswered
-from parley.events.twin import Disclosed, DraftDiscarded, Explained, Recommended
+from parley.events.twin import Disclosed, DraftDiscarded, EntriesReviewed, Explained, PreferenceStated, Recommended
 from parley.extraction import ProfileUpdate
 from parley.fallback import Fallback
 from parley.identity import derive_id, make_chat_key, new_transaction, person_group, twin_address
@@ -73,7 +75,7 @@ from parley.text.quotation import sanitise_name
 
 _BATCH_SIZE = 1000
 _SNAPSHOT_INTERVAL = 200  # events
-_SNAPSHOT_SCHEMA = "profile-5"  # Change it when the fold changes, so that older snapshots are ignored.
+_SNAPSHOT_SCHEMA = "profile-6"  # Change it when the fold changes, so that older snapshots are ignored.
 
 
 class _Snapshot(Value):
@@ -99,7 +101,8 @@ class Twin:
         self._recorder, self._extraction_lock = Recorder(principal, dependencies, self._fold), asyncio.Lock()
         self._similarity = SimilarityService(dependencies.embedder)
         self._retrieval = Retrieval(principal, dependencies)
-        self._conversation = Conversation(principal, dependencies, self._retrieval)
+        self._reviewer = Reviewer(self._fold, dependencies, self._save_review)
+        self._conversation = Conversation(principal, dependencies, self._retrieval, self._reviewer.list_additions)
         self._predictor = Predictor(principal.uid, dependencies, self._similarity)
         evaluator = Evaluator(
             dependencies.matcher,
@@ -250,7 +253,8 @@ class Twin:
                 await self._project(self._unprojected[:_BATCH_SIZE])
             await self._update_profile_memories()
             await self._save_snapshot()
-        if self._dependencies.model and self._fold.state.account.is_due:
+        has_unreviewed = self._fold.list_speaking_projects() and select_events(batch, PreferenceStated)
+        if self._dependencies.model and (self._fold.state.account.is_due or has_unreviewed):
             await self._dependencies.schedule_values(self.principal.uid)
         return self._position
 
@@ -322,7 +326,8 @@ class Twin:
 
     async def describe_recorded(self, recorded: ProfileUpdate) -> list[str]:
         """Tell the person what was recorded and how it will count, in the sentences that a chat uses."""
-        return list(describe_changes(recorded, self._fold))
+        additions = await self._reviewer.list_additions([each.id for each in recorded.entries])
+        return [*describe_changes(recorded, self._fold), *(each.describe() for each in additions)]
 
     async def search_memories(self, query: str, limit: int) -> list[Memory]:
         """Return the memories closest to a query, including messages that are not embedded yet."""
@@ -509,18 +514,42 @@ class Twin:
 
     # --- disclosure
 
-    async def get_disclosure(self, project: str) -> DisclosureOverview:
-        """Return the person's settings for a project, and the level of each entry."""
+    async def get_disclosure(self, project: str, names: Sequence[str] = ()) -> DisclosureOverview:
+        """Return the person's settings and list for a project whose members have these `names`."""
         await self._refresh()
-        return await asyncio.to_thread((await self._load_policy(project)).build_overview)
+        return await asyncio.to_thread(build_overview, await self._load_policy(project), names)
 
-    async def change_disclosure(self, change: DisclosureChange, transaction: str) -> DisclosureOverview:
-        """Apply a change once per transaction. Raises RequestError (404, 422)."""
+    async def change_disclosure(self, change: DisclosureChange, transaction: str) -> Fallback | None:
+        """Apply a change once per transaction. Return the review's fallback, if any. Raises RequestError (404)."""
         async with self._edit_lock:
             await self._refresh()
             drafts = build_consent_drafts(self._fold, change, transaction, self._dependencies.clock.now())
             await self._dependencies.journal.append(drafts, transaction, fence=self.fence)
-        return await self.get_disclosure(change.project)
+        await self._catch_up()
+        if change.mode == "speak_for_me":
+            return await self._reviewer.review(change.project, is_choosing=True)
+        return None
+
+    async def review_entries(self, project: str) -> Fallback | None:
+        """Have the LLM, if any, judge what `speak_for_me` would cover in a project. Return why it failed, if so."""
+        await self._refresh()
+        return await self._reviewer.review(project)
+
+    async def refresh_lists(self) -> None:
+        """Review new entries wherever the twin speaks for its person, so that no room has to wait for that."""
+        await self._refresh()
+        for project in await self._reviewer.list_projects():
+            await self._reviewer.review(project)
+
+    async def list_additions(self, documents: Collection[str]) -> list[ListAddition]:
+        """Return what the files with these SHA-256 hashes have added to the list of each project."""
+        entries = (await self.profile()).current
+        return await self._reviewer.list_additions({x.id for x in entries if x.span and x.span.document in documents})
+
+    async def _save_review(self, event: EntriesReviewed) -> None:
+        transaction, now = new_transaction(), self._dependencies.clock.now()
+        draft = Draft(stream=self._stream, key=f"review:{transaction}", occurred_at=now, event=event)
+        await self._apply_written(await self._dependencies.journal.append([draft], transaction, fence=self.fence))
 
     async def resolve_permissions(self, project: str, evidence: Sequence[Collection[str]]) -> list[Permissions]:
         """Return what the person allows now, for each of several ballots with these evidence IDs."""
@@ -531,6 +560,7 @@ class Twin:
     async def brief(self, project: str, topic: str) -> MemberBrief:
         """Return what the person discloses on a topic, after journaling it."""
         await self._refresh()
+        await self._reviewer.catch_up(project)
         brief = await write_brief(await self._load_policy(project), topic, self._similarity, self._dependencies.model)
         if named := sorted(each.id for each in (*brief.needs, *brief.wants)):
             name = BRIEF_PREFIX + derive_id("brief", project, self._dependencies.clock.now().date()).hex[:16]
@@ -554,6 +584,7 @@ class Twin:
             trusted=project in await self._dependencies.people.get_trusted_projects(self.principal.uid),
             is_guest=project not in await self._dependencies.people.get_memberships(self.principal.uid),
             proposal=proposal,
+            posts=await self._retrieval.shared.list_own_posts(project, proposal.question if proposal else ""),
         )
 
     # --- drafts
@@ -670,6 +701,7 @@ class Twin:
             if self._fold.state.has_deferred_items:  # first, so that a finished import's statements are all read
                 self._fold.is_importing = await self._dependencies.is_importing(self.principal.uid)
             await self._refresh()
+            await self._reviewer.catch_up(proposal.project)
             policy = await self._load_policy(proposal.project, proposal)
             with bind_scope(room=proposal.room):
                 yield policy

@@ -134,13 +134,15 @@ async def create_family(http: httpx.AsyncClient) -> str:
         ],
     }
     uids = {name: f"{name.lower()}-{project}" for name in profiles}
+    ticked = {}
     for name, uid in uids.items():
         (await http.put(f"/people/{uid}", json={"name": name})).raise_for_status()
         entries = [{"value": each} for each in profiles[name]]
-        (await http.post(f"/twin/{uid}/profile/entries", json={"entries": entries})).raise_for_status()
+        saved = (await http.post(f"/twin/{uid}/profile/entries", json={"entries": entries})).raise_for_status()
+        ticked[name] = {each["id"]: "quoted" for each in saved.json()["entries"]}
     (await http.put(f"/projects/{project}", json={"title": "Family", "members": [*uids.values()]})).raise_for_status()
     for name in ("Helen", "Sam"):
-        consent = {"open_ballot": True, "categories": {"money": "named", "tastes": "named"}}
+        consent = {"mode": "speak_for_me", "entries": ticked[name]}  # The mode alone covers no price limit.
         (await http.patch(f"/people/{uids[name]}/projects/{project}/disclosure", json=consent)).raise_for_status()
     return project
 

@@ -28,8 +28,13 @@ DisclosureLevel = Literal["named", "counts", "unused"]
 """`named`: the twin may give the entry as a reason and propose from it. `counts`: it affects scores and vetoes, but is
 never named. `unused`: the twin votes as if it did not know it."""
 
+EntryChoice = Literal[DisclosureLevel, "quoted"]
+"""An exception for one entry. `named` releases its value, and `quoted` also the person's sentence and reason."""
+
 SpeakingMode = Literal["speak_for_me", "show_me_first", "only_vote"]
 """How a twin represents its person in a project. `show_me_first` holds until they choose."""
+
+_MAX_QUOTED_ADDITIONS = 10
 
 UNNAMED_REASON = "a dealbreaker"
 """The reason of a veto whose constraint may not be named."""
@@ -38,36 +43,82 @@ UNNAMED_REASON = "a dealbreaker"
 class DisclosureSettings(Value):
     """One person's settings for one project.
 
-    `entries` are by journal ID, and take precedence over `categories`.
+    Attributes:
+        mode: None until they choose.
+        entries: Exceptions by journal ID, which take precedence over the mode and `categories`.
+        categories: Restrictions from before there were modes. They can be lifted, but no longer set.
     """
 
     mode: SpeakingMode | None = None
-    open_ballot: bool = False
+    entries: dict[str, EntryChoice] = Field(default_factory=dict)
     categories: dict[DisclosureCategory, DisclosureLevel] = Field(default_factory=dict)
-    entries: dict[str, DisclosureLevel] = Field(default_factory=dict)
+
+    def get_level(self, entry_id: str) -> DisclosureLevel | None:
+        """Return the level that the person chose for this very entry, if any."""
+        choice = self.entries.get(entry_id)
+        return "named" if choice == "quoted" else choice
 
 
 class DisclosureChange(Value):
-    """A change to `DisclosureSettings`.
+    """A change to `DisclosureSettings`. None ends the exception for an entry, or the restriction of a category.
 
-    An entry set to None follows its category.
+    Only older journals have `open_ballot`, or a level for a category. What those allowed has lapsed, because a mode
+    allows more. `unused` holds until it is lifted, and `counts` until the person chooses `speak_for_me`.
     """
 
     project: str
     mode: SpeakingMode | None = None
+    entries: dict[str, EntryChoice | None] = Field(default_factory=dict)
+    categories: dict[DisclosureCategory, DisclosureLevel | None] = Field(default_factory=dict)
     open_ballot: bool | None = None
-    categories: dict[DisclosureCategory, DisclosureLevel] = Field(default_factory=dict)
-    entries: dict[str, DisclosureLevel | None] = Field(default_factory=dict)
 
     def apply(self, settings: DisclosureSettings) -> DisclosureSettings:
         """Return the settings after this change."""
         kept = {id: level for id, level in settings.entries.items() if id not in self.entries}
+        lasting = ("unused",) if self.mode == "speak_for_me" else ("unused", "counts")
+        categories = settings.categories | self.categories
         return DisclosureSettings(
             mode=self.mode or settings.mode,
-            open_ballot=settings.open_ballot if self.open_ballot is None else self.open_ballot,
-            categories=settings.categories | self.categories,
             entries=kept | {id: level for id, level in self.entries.items() if level is not None},
+            categories={name: level for name, level in categories.items() if level and level in lasting},
         )
+
+
+Screening = Literal["harmless", "sensitive_wording", "sensitive"]
+"""What an LLM found in an entry. With `sensitive_wording`, its value may be repeated, but not its sentence."""
+
+
+class Relevance(Value):
+    """Whether an LLM found that an entry bears on a project. `topic` is a hash of the title and description."""
+
+    is_relevant: bool
+    topic: str
+
+
+class ListAddition(Value):
+    """What a message or an import added to the words that a twin may repeat in a project.
+
+    Attributes:
+        title: The project's title.
+        unknown: How many more sentences wait for the person's release, because no LLM has judged them.
+    """
+
+    project: str
+    title: str
+    words: tuple[str, ...]
+    unknown: int = 0
+
+    def describe(self) -> str:
+        """Tell the person, quoting the first few."""
+        sentences = []
+        if self.words:
+            quoted = [f"“{each}”" for each in self.words[:_MAX_QUOTED_ADDITIONS]]
+            if len(self.words) > len(quoted):
+                quoted.append(f"and {len(self.words) - len(quoted)} more.")
+            sentences.append(f"Added to what may be said for you in “{self.title}”: {' '.join(quoted)}")
+        if self.unknown:
+            sentences.append(f"Waiting for your release in “{self.title}”, as it may be sensitive: {self.unknown} new.")
+        return " ".join(sentences)
 
 
 BRIEF_PREFIX = "brief-"
@@ -101,6 +152,7 @@ class Permissions(Value):
         open_ballot: Others may see the person's scores and hear their twin in the debate.
         named: The IDs of the evidence that may be named.
         quotable: The IDs of the sources that may be quoted under the person's name, even with a secret ballot.
+        unquotable: Fingerprints of the sentences of those entries that may now be given only by their value.
         releasable: The IDs of the entries that a position which the person has sent may go on stating.
         speaks: The twin may do more than vote.
     """
@@ -108,6 +160,7 @@ class Permissions(Value):
     open_ballot: bool = False
     named: frozenset[str] = frozenset()
     quotable: frozenset[str] = frozenset()
+    unquotable: frozenset[str] = frozenset()
     releasable: frozenset[str] = frozenset()
     speaks: bool = False
 

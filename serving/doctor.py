@@ -216,11 +216,12 @@ async def _check_abilities(settings: Settings, postgres: Postgres) -> AsyncItera
     from actors.interview.job import INTERVIEW
     from actors.matching.job import MATCH
     from actors.moves.job import DEBATE
+    from actors.review.llm import SCREEN
     from ingestion.extraction.job import EXTRACT
     from negotiation.parsing.job import PARSE
     from parley.llm.openai_model import OpenAIModel
 
-    jobs = (EXTRACT, MATCH, PARSE, ANSWER, DEBATE, INTERVIEW)
+    jobs = (EXTRACT, MATCH, PARSE, ANSWER, DEBATE, INTERVIEW, SCREEN)
     async with AsyncExitStack() as stack:
         # An open circuit breaker would make a slow model look like an outage.
         main_model = settings.model.replace(smaller=None)

@@ -18,6 +18,7 @@ from actors.stores_host import Stores
 from actors.twin import Twin
 from ingestion.extraction.job import build_extractor
 from memory.feedback import FeedbackStore
+from memory.journal.project_context import ContextStore
 from memory.journal.snapshots import PostgresSnapshots
 from parley.errors import Fenced
 from parley.liveness import AsyncLazy
@@ -85,6 +86,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         publish=adapters.streams.publish,
         extractor=build_extractor(adapters.model),
         matcher=build_matcher(adapters.model, stores.embedder),
+        get_description=ContextStore(adapters.postgres).get_description,
         is_importing=adapters.documents.has_unfinished_import,
         shared_votes=FeedbackStore(adapters.postgres).list_shared_votes,
         list_open_rooms=partial(list_open_rooms, adapters.journal),

@@ -1,7 +1,7 @@
 """Answer one chat message: retrieve, filter by access, generate, run any command, and report changes."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
@@ -27,7 +27,8 @@ from actors.profile.citations import cite_entries
 from actors.profile.fold import ProfileFold
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import as_stored, build_memories, cite_memory
-from parley.answers import Answer, PendingCommand
+from parley.answers import Answer, PageLink, PendingCommand
+from parley.disclosure import ListAddition
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten
 from parley.extraction import ProfileUpdate
@@ -63,7 +64,14 @@ def build_answer_draft(message: Episode[MessageSent], answer: Answer, now: datet
 class Conversation:
     """Answers messages. The twin commits what it returns; only a confirmed room or vote is written from here."""
 
-    def __init__(self, principal: Principal, dependencies: TwinDependencies, retrieval: Retrieval) -> None:
+    def __init__(
+        self,
+        principal: Principal,
+        dependencies: TwinDependencies,
+        retrieval: Retrieval,
+        list_additions: Callable[[Collection[str]], Awaitable[list[ListAddition]]],
+    ) -> None:
+        self._list_additions = list_additions
         self._principal, self._dependencies, self._retrieval = principal, dependencies, retrieval
 
     async def answer(
@@ -207,6 +215,8 @@ class Conversation:
         is_statement: bool,
     ) -> Answer:
         sentences = list(describe_changes(recorded, fold))
+        additions = await self._list_additions([x.id for x in recorded.entries if not (x.private or x.unused)])
+        sentences += (each.describe() for each in additions)
         if confidential:
             sentences.append(describe_confidential(confidential, fold))
         if is_statement and not sentences:
@@ -222,6 +232,9 @@ class Conversation:
             fallbacks=(recorded.fallback,) if recorded.fallback else (),
             rejected=recorded.rejected,
             importing=importing,
+            links=tuple(
+                PageLink(label=f"Your list for {x.title}", fragment=f"#/privacy/{x.project}") for x in additions
+            ),
         )
 
 

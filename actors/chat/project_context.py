@@ -1,13 +1,14 @@
 """Keyword search over the texts that were shared with a project."""
 
 import asyncio
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 
 from actors.dependencies import TwinDependencies
 from actors.profile.attribution import PROJECT
 from memory.retrieval.keyword_index import KeywordIndex
+from parley.arguments import Source
 from parley.context import ContextSource
 from parley.errors import RequestError, RetrievalError, SyncError
 from parley.events.project import DocumentShared, NoteAdded, PassageShared, SentencesWithheld
@@ -17,7 +18,9 @@ from parley.profile.withheld import remove_withheld
 from parley.records import Authorship, Evidence, Span
 from parley.text.credentials import has_credentials, redact_credentials
 from parley.text.quotation import sanitise_name
+from parley.text.sentences import BlockKind, split_blocks, split_sentences
 
+_MAX_POST_CHARS = 700
 _SMALL_PROJECT_TEXTS = 8
 """Up to this many texts are all returned. Their relevance is judged later, by meaning."""
 
@@ -34,6 +37,7 @@ class SharedContext:
         self._indices: dict[str, KeywordIndex] = {}
         self._copies: dict[tuple[str, Span], Episode[PassageShared]] = {}  # the indexed one, by project and place
         self._common: set[tuple[str, Span]] = set()  # the places that several members claim as their own words
+        self._posts: dict[str, list[Source]] = {}  # the paragraphs of each of the person's own texts
         self._withheld: dict[str, dict[str, Sequence[str]]] = {}  # person -> cause -> fingerprints
 
     async def search(self, project: str, query: str, limit: int) -> list[Evidence]:
@@ -53,6 +57,30 @@ class SharedContext:
         names = {uid: await self._load_name(uid) for uid in {each.person for each in passages}}
         cited = [self._cite_text(text, score, names) for text, score in found]
         return [each for each in cited if each.quote]
+
+    async def list_own_posts(self, project: str, question: str) -> list[Source]:
+        """Return the paragraphs of the person's notes and own shared words: the best keyword matches, then the newest.
+
+        Raises:
+            RetrievalError: The project's stream cannot be read.
+        """
+        async with self._lock:
+            await self._catch_up(project)
+        texts, posts = self._texts[project], list[Source]()
+        for id in dict.fromkeys([*self._indices[project].search(question), *reversed(texts)]):
+            if not self._is_own(project, texts[id].event):
+                continue
+            if id not in self._posts:
+                paragraphs = enumerate(_split_paragraphs(texts[id].event.text))
+                self._posts[id] = [Source(id=f"{id}:{at}", text=x) for at, x in paragraphs if not has_credentials(x)]
+            posts += self._posts[id]
+        withheld = set[str]().union(*self._withheld.get(self._person, {}).values())
+        return [each for each in posts if remove_withheld(each.text, withheld) == each.text]
+
+    def _is_own(self, project: str, text: NoteAdded | PassageShared) -> bool:
+        if isinstance(text, NoteAdded):
+            return text.by == self._person and not text.is_description
+        return self._attribute_passage(project, text) == ("own", None)
 
     async def _load_name(self, uid: str) -> str:
         try:
@@ -145,6 +173,17 @@ def search_shared_documents(events: Sequence[Episode], query: str, limit: int) -
         for each in sorted((texts[id] for id in found), key=lambda each: (each.occurred_at, each.version))
         if (text := remove_withheld(_read_passage(each.event), withheld))
     ]
+
+
+def _split_paragraphs(text: str) -> Iterator[str]:
+    """Yield the paragraphs and list items, and a long one sentence by sentence."""
+    for block in split_blocks(text):
+        if block.kind in (BlockKind.HEADING, BlockKind.QUOTE, BlockKind.CODE):
+            continue
+        spans = [(block.start, block.end)]
+        if block.end - block.start > _MAX_POST_CHARS:
+            spans = split_sentences(text, block.start, block.end)
+        yield from (text[start:end] for start, end in spans)
 
 
 def _read_passage(passage: PassageShared) -> str:

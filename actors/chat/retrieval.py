@@ -113,7 +113,7 @@ class Retrieval:
 
     def __init__(self, principal: Principal, dependencies: TwinDependencies) -> None:
         self._principal, self._dependencies = principal, dependencies
-        self._shared = SharedContext(principal.uid, dependencies)
+        self.shared = SharedContext(principal.uid, dependencies)
         self._namespace: Namespace | None = None
         self._indexing = asyncio.Lock()
         self._indexed_version = 0  # of the last event that `index_backlog` has handled
@@ -180,7 +180,7 @@ class Retrieval:
     async def gather(self, request: RetrievalRequest, redact: Redactor) -> Retrieved:
         """Query all sources at once. One that is unavailable is named in `missing`."""
         query = rewrite_query(request.text, [self._principal.name, *self._principal.aliases])
-        found, started = Retrieved(undated=self._shared.undated), time.perf_counter()
+        found, started = Retrieved(undated=self.shared.undated), time.perf_counter()
         own, shared = Retrieved(), Retrieved()  # separate results keep the order independent of timing
         searches = [self._load_turns(request, found), self._search_memories(request, redact, found)]
         if request.projects is None:
@@ -251,9 +251,9 @@ class Retrieval:
         for project in sorted(projects):
             await self._search_facts(project_group(project), query, found, anchored=request.projects is None)
             try:
-                found.add(await self._shared.search(project, query.keywords, _MAX_SHARED))
+                found.add(await self.shared.search(project, query.keywords, _MAX_SHARED))
                 if request.wide:
-                    found.surrounding += await self._shared.search(project, query.keywords, _MAX_SURROUNDING)
+                    found.surrounding += await self.shared.search(project, query.keywords, _MAX_SURROUNDING)
             except RetrievalError:
                 found.missing.append(f"project {project}")
 

@@ -1,56 +1,44 @@
 """Resolve a person's disclosure settings for one project into a level for each piece of evidence."""
 
-from collections.abc import Iterable
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from datetime import datetime
 from functools import cached_property
+from itertools import islice
 
-from actors.matching.offline.labels import read_label
 from actors.profile.bookings import list_competing
 from actors.profile.corrections import find_entry, find_repetitions
 from actors.profile.fold import ProfileFold, drop_credential_entries
+from actors.profile.sensitivity import (
+    Sensitivity,
+    has_harmless_wording,
+    is_about_person,
+    judge_sensitivity,
+    shows_in_scores,
+)
 from actors.profile.validity import is_repetition
+from memory.retrieval.keyword_index import extract_terms
 from parley.arguments import Source
-from parley.disclosure import DisclosureChange, DisclosureLevel, DisclosureSettings, Permissions, SpeakingMode
-from parley.errors import RequestError
+from parley.disclosure import (
+    DisclosureChange,
+    DisclosureLevel,
+    DisclosureSettings,
+    Permissions,
+    Screening,
+    SpeakingMode,
+)
 from parley.events.twin import ConsentChanged
 from parley.identity import twin_address
 from parley.journal import Draft
 from parley.profile.account import ValueStatement
 from parley.profile.base import DisclosureCategory
-from parley.profile.entries import Profile, ProfileEntry, Statement
-from parley.profile.facts import Knowledge
-from parley.profile.food import Diet
-from parley.profile.tastes import Opinion, Preference
+from parley.profile.claims import identify_claim, list_outdated
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.tastes import Leaning
+from parley.profile.withheld import fingerprint_clauses, fingerprint_sentence, fingerprint_texts, remove_withheld
 from parley.proposals import Proposal
-from parley.records import Value
-from parley.text.words import split_words
 
-NEVER_NAMED_IN_BULK: tuple[DisclosureCategory, ...] = ("access", "notes")
-
-_RELIGIOUS_DIETS = ("halal", "kosher")
-
-
-class EntryDisclosure(Value):
-    """How one entry is treated in one project.
-
-    Attributes:
-        level: The level that applies.
-        chosen: The person set it for this entry, not through its category.
-        sensitive: Only a choice for this very entry lets it be named.
-    """
-
-    id: str
-    category: DisclosureCategory
-    level: DisclosureLevel
-    chosen: bool
-    sensitive: bool
-
-
-class DisclosureOverview(Value):
-    """A person's settings for one project, and what follows from them for each current entry and choice."""
-
-    settings: DisclosureSettings
-    entries: tuple[EntryDisclosure, ...]
+_MAX_POSTS = 20
 
 
 class DisclosurePolicy:
@@ -63,6 +51,10 @@ class DisclosurePolicy:
         is_guest: The person is no member of the project.
         settings: Used instead of the stored settings.
         proposal: The question of the room in which the twin votes, if any.
+        posts: The paragraphs that the person has posted to all members, the most relevant first.
+
+    Attributes:
+        whole: The profile with its unused entries.
     """
 
     def __init__(
@@ -74,22 +66,26 @@ class DisclosurePolicy:
         is_guest: bool = False,
         settings: DisclosureSettings | None = None,
         proposal: Proposal | None = None,
+        posts: Sequence[Source] = (),
     ) -> None:
-        self._fold, self._project, self._trusted, self._proposal = fold, project, trusted, proposal
-        self.is_guest = is_guest
+        self._fold, self.project, self._trusted, self._proposal = fold, project, trusted, proposal
+        self.is_guest, self._posts = is_guest, posts
+        self._comments = [each for each in proposal.comments if each.person == fold.person] if proposal else []
+        withdrawals = [each for each in proposal.withdrawals if each.person == fold.person] if proposal else []
+        self._withdrawn = {id for each in withdrawals for id in each.sources}
         self.booking_version = fold.state.booking_version
         self.settings = settings or fold.state.disclosure.get(project, DisclosureSettings())
         self.mode: SpeakingMode = self.settings.mode or "show_me_first"
-        self._whole = drop_credential_entries(fold.profile)
-        self._entries = {entry.id: entry for entry in self._whole.entries}
+        self.whole = drop_credential_entries(fold.profile)
+        self._entries = {entry.id: entry for entry in self.whole.entries}
         self._chosen_by_key = {self._entries[id].value.key: id for id in self.settings.entries if id in self._entries}
-        self._switched_off = [entry for entry in self._whole.entries if entry.unused]
-        self._calendar = {each.evidence_id for each in (*self._whole.busy, *self._whole.calendars)}
+        self._switched_off = [entry for entry in self.whole.entries if entry.unused]
+        self._calendar = {each.evidence_id for each in (*self.whole.busy, *self.whole.calendars)}
 
     @cached_property
     def unused(self) -> tuple[ProfileEntry, ...]:
         """The entries that must not influence the project's rooms."""
-        return tuple(entry for entry in self._whole.entries if self._find_ceiling(entry) == "unused")
+        return tuple(entry for entry in self.whole.entries if self._is_unused(entry))
 
     @cached_property
     def profile(self) -> Profile:
@@ -101,7 +97,7 @@ class DisclosurePolicy:
         """
         unused = {entry.id for entry in self.unused}
         unsaid = {each.id for each in self.unused if each.private and (each.confidential or self._adds_reason(each))}
-        profile = self._whole
+        profile = self.whole
         if unsaid or any(entry.is_one_off for entry in profile.entries):  # A closed room keeps its own.
             profile = drop_credential_entries(self._fold.build_profile_without(unsaid))
         busy = (
@@ -124,7 +120,7 @@ class DisclosurePolicy:
     def _adds_reason(self, entry: ProfileEntry) -> bool:
         if not entry.reason:
             return False
-        replaced = [each for each in self._whole.entries if each.value.key == entry.value.key and not each.private]
+        replaced = [each for each in self.whole.entries if each.value.key == entry.value.key and not each.private]
         return bool(replaced) and is_repetition(entry, replaced[-1])
 
     def _select_for_room(self, entries: list[ProfileEntry]) -> tuple[ProfileEntry, ...]:
@@ -142,14 +138,10 @@ class DisclosurePolicy:
         hides_entry = any(not (entry.private or self._is_switched_off(entry)) for entry in self.unused)
         hides_any = hides_entry or "unused" in self.settings.entries.values()
         origins = ("person",) if hides_any else ("person", "llm")
-        return tuple(each for each in self._whole.account if each.origin in origins)
+        return tuple(each for each in self.whole.account if each.origin in origins)
 
     def _is_switched_off(self, entry: ProfileEntry) -> bool:
         return any(is_repetition(entry, other) for other in self._switched_off)
-
-    @property
-    def _has_open_ballot(self) -> bool:
-        return self.mode == "speak_for_me" or self.settings.open_ballot
 
     @property
     def uses_passages(self) -> bool:
@@ -161,17 +153,13 @@ class DisclosurePolicy:
         if evidence_id.partition(":")[0] in self._fold.forgotten:
             return "unused"
         if entry := self._entries.get(evidence_id):
-            level = self._find_ceiling(entry)
-            if entry.is_term and entry.id in self._released and level != "unused" and self.mode != "only_vote":
-                return "named"
-            is_withheld = self.mode == "only_vote" or (not self._find_choice(entry) and is_sensitive(entry))
-            return "counts" if level == "named" and is_withheld else level
+            return self._find_entry_level(entry)
         if evidence_id in self._calendar:
-            return self._get_category_level("time")
+            return self.settings.categories.get("time", "named" if self.mode == "speak_for_me" else "counts")
         if evidence_id in self._fold.statements:  # it quotes a credential
             return "unused"
-        if decision := self._whole.decisions.get(evidence_id):
-            if chosen := self.settings.entries.get(evidence_id):
+        if decision := self.whole.decisions.get(evidence_id):
+            if chosen := self.settings.get_level(evidence_id):
                 return chosen
             if decision.is_secret:
                 return "unused"
@@ -184,47 +172,88 @@ class DisclosurePolicy:
         """Return the IDs of the current entries that may be named."""
         return frozenset(entry.id for entry in self.profile.current if self.find_level(entry.id) == "named")
 
-    def list_attributable(self) -> list[ProfileEntry]:
-        """Return the nameable entries that others may know to be this person's.
+    def is_attributable(self, entry: ProfileEntry) -> bool:
+        """Return whether others may know an entry to be this person's. Otherwise it is at most used anonymously."""
+        return (self.mode == "speak_for_me" or self._is_posted(entry)) and self.find_level(entry.id) == "named"
 
-        With a secret ballot, those are only the entries of files that were shared with the project.
-        """
-        nameable = self.list_nameable()
-        entries = (entry for entry in self.profile.current if entry.id in nameable)
-        return [x for x in entries if self._has_open_ballot or self._fold.projects.get(x.id) == self._project]
+    def list_attributable(self) -> list[ProfileEntry]:
+        """Return the current entries that others may know to be this person's."""
+        return list(filter(self.is_attributable, self.profile.current))
 
     def list_sources(self) -> list[Source]:
         """Return the words that the twin may repeat under the person's name, in the project and in this room."""
         if self.mode == "only_vote":
             return []
-        sources = [Source(id=each.id, text=self._find_words(each)) for each in self.list_attributable()]
-        if self._proposal is None:
-            return sources
-        sources = [each for each in sources if each.id not in self._released] + list(self._released.values())
-        own = (each for each in self._proposal.comments if each.person == self._fold.person)
-        sources += [Source(id=each.id, text=each.text) for each in own]
-        withdrawn = {id for each in self._proposal.withdrawals for id in each.sources}
-        return [each for each in sources if each.id not in withdrawn]
+        sources = [Source(id=each.id, text=self.find_words(each)) for each in self.list_attributable()]
+        sources += islice(self._find_further_posts(fingerprint_texts(each.text for each in sources)), _MAX_POSTS)
+        said = [Source(id=each.id, text=each.text) for each in self._comments]
+        said += self._released.values()
+        standing = _remove_withdrawn(sources, self._withdrawn) + [x for x in said if x.id not in self._withdrawn]
+        return list({each.id: each for each in standing}.values())
 
-    def _find_words(self, entry: ProfileEntry) -> str:
-        beside = (each for each in self._whole.entries if each.quote in entry.quote or entry.quote in each.quote)
-        if entry.private or any(self.find_level(each.id) != "named" for each in beside):
-            return entry.value.describe(self._whole.timezone)
-        return entry.quote
+    def find_words(self, entry: ProfileEntry, *, if_ticked: bool = False) -> str:
+        """Return the words in which an attributable entry may be repeated: the person's sentence, or else its value.
+
+        With `if_ticked`, return those that would apply if the person set this entry to `quoted`.
+        """
+        if self._may_quote(entry, if_ticked=if_ticked) and not self._is_outdated(entry.quote):
+            return _quote_entry(entry, self.whole.timezone)
+        return entry.value.describe(self.whole.timezone)
+
+    def _may_quote(self, entry: ProfileEntry, *, if_ticked: bool = False) -> bool:
+        screening = self._get_screening(entry)
+        if entry.private or screening == "sensitive_wording" or not self._states_only_allowed(entry.quote, entry):
+            return False
+        is_ticked = if_ticked or self.settings.entries.get(entry.id) == "quoted"
+        return is_ticked or self._is_posted(entry) or has_harmless_wording(entry, screening)
+
+    def _may_quote_post(self, post: Source) -> bool:
+        """A post has no category, so the restriction of any category covers it."""
+        return self.mode != "only_vote" and not self.settings.categories and self._states_only_allowed(post.text)
+
+    def _states_only_allowed(self, text: str, apart_from: ProfileEntry | None = None) -> bool:
+        for other in self._list_stated_in(text):
+            is_same = apart_from is not None and identify_claim(other) == identify_claim(apart_from)
+            if other.private or not (is_same or self.is_attributable(other)):
+                return False
+        return remove_withheld(text, self._fold.silenced) == text
+
+    def _find_further_posts(self, quoted: frozenset[str]) -> Iterator[Source]:
+        """Yield the posts that say more than the sentences with these fingerprints."""
+        for post in self._posts:
+            sentences = fingerprint_texts([post.text])
+            if sentences - quoted and self._may_quote_post(post) and not self._is_outdated(post.text):
+                quoted |= sentences
+                yield post
+
+    def _is_outdated(self, text: str) -> bool:
+        return any(each.id in self._outdated for each in self._list_stated_in(text))
+
+    def _list_stated_in(self, text: str) -> list[ProfileEntry]:
+        return [entry for part in fingerprint_clauses(text) for entry in self._by_sentence.get(part, ())]
+
+    @cached_property
+    def _by_sentence(self) -> dict[str, list[ProfileEntry]]:
+        entries = defaultdict[str, list[ProfileEntry]](list)
+        for entry in self._fold.profile.entries:
+            for sentence in fingerprint_texts([entry.quote]):
+                entries[sentence].append(entry)
+        return entries
+
+    @cached_property
+    def _outdated(self) -> frozenset[str]:
+        return frozenset(each.id for each in list_outdated(self.whole))
 
     def is_draftable(self, entry: ProfileEntry) -> bool:
         """Return whether a draft may state an entry. Its sensitivity may be unknown, because the person reads it."""
         is_known_sensitive = entry.private or entry.about_person or entry.value.is_hard
-        return not is_known_sensitive and self._find_choice(entry) in (None, "named")
+        return not is_known_sensitive and self.find_choice(entry) in (None, "named")
 
     @cached_property
     def _released(self) -> dict[str, Source]:
         """The entries that the person's position in this room states, by ID, each with the words that they sent."""
-        sent: list[Source] = []
-        for comment in self._proposal.comments if self._proposal else ():
-            if comment.person == self._fold.person:
-                sent += comment.released
-        draftable = {entry.id for entry in self._whole.current if sent and self.is_draftable(entry)}
+        sent = [source for comment in self._comments for source in comment.released]
+        draftable = {entry.id for entry in self.whole.current if sent and self.is_draftable(entry)}
         return {each.id: each for each in sent if each.id in draftable}
 
     def resolve_permissions(self, evidence: Iterable[str]) -> Permissions:
@@ -233,63 +262,91 @@ class DisclosurePolicy:
         An open ballot is kept secret if its scores would give away something that is sensitive or no longer used.
         """
         levels: dict[str, DisclosureLevel] = {id: self.find_level(id) for id in evidence}
-        is_revealing = any(
-            level == "unused" or (level == "counts" and id in self._entries and _shows_in_scores(self._entries[id]))
-            for id, level in levels.items()
+        entries = [self._entries[id] for id in levels if id in self._entries]
+        unnamed = (each for each in entries if levels[each.id] == "counts")
+        is_revealing = "unused" in levels.values() or any(
+            shows_in_scores(each, self._get_screening(each)) for each in unnamed
         )
+        signed = list(filter(self.is_attributable, entries))
+        posts = [each for each in self._posts if each.id in levels and self._may_quote_post(each)]
+        quotable = {each.id for each in (*signed, *posts, *self._comments, *self._released.values())}
+        unquotable = [_quote_entry(each, self.whole.timezone) for each in signed if not self._may_quote(each)]
+        values = {fingerprint_sentence(each.value.describe(self.whole.timezone)) for each in signed}
         return Permissions(
-            open_ballot=self._has_open_ballot and not is_revealing,
+            open_ballot=self.mode == "speak_for_me" and not is_revealing,
             named=frozenset(id for id, level in levels.items() if level == "named"),
             releasable=frozenset(id for id, level in levels.items() if self._is_releasable(id, level)),
             speaks=self.mode != "only_vote",
-            quotable=frozenset(each.id for each in self.list_sources() if each.id in levels),
+            quotable=frozenset(quotable & levels.keys()),
+            unquotable=frozenset(map(fingerprint_sentence, unquotable)) - values,
         )
 
     def _is_releasable(self, id: str, level: DisclosureLevel) -> bool:
         is_private = id in self._entries and self._entries[id].private
         return level == "named" or (level == "counts" and not is_private)
 
-    def build_overview(self) -> DisclosureOverview:
-        """List the level of each current entry, then of each choice."""
-        entries = (
-            EntryDisclosure(
-                id=entry.id,
-                category=entry.value.disclosure,
-                level=self.find_level(entry.id),
-                chosen=self._find_choice(entry) is not None,
-                sensitive=is_sensitive(entry),
-            )
-            for entry in self._whole.current
-        )
-        choices = (
-            EntryDisclosure(
-                id=id, category="notes", level=self.find_level(id), chosen=id in self.settings.entries, sensitive=True
-            )
-            for id, decision in self._whole.decisions.items()
-            if decision.valid_until is None
-        )
-        return DisclosureOverview(settings=self.settings, entries=(*entries, *choices))
+    def preview_speaking(self, ticked: Iterable[str] = ()) -> "DisclosurePolicy":
+        """Return the rules that would hold if the person chose `speak_for_me` and ticked the entries with these IDs."""
+        change = DisclosureChange(project=self.project, mode="speak_for_me", entries=dict.fromkeys(ticked, "quoted"))
+        return DisclosurePolicy(self._fold, self.project, trusted=self._trusted, settings=change.apply(self.settings))
 
-    def _find_ceiling(self, entry: ProfileEntry) -> DisclosureLevel:
-        """Return the entry's level, before sensitive entries are taken out of a bulk choice."""
+    def find_sensitivity(self, entry: ProfileEntry) -> Sensitivity:
+        """Return whether an entry's value is known to be harmless or sensitive."""
+        return judge_sensitivity(entry, self._get_screening(entry))
+
+    def follows_mode(self, entry: ProfileEntry) -> bool:
+        """Return whether the mode decides about an entry, because it is in use, not posted and no exception."""
+        return not (self.find_choice(entry) or self._is_posted(entry) or self._is_unused(entry))
+
+    def awaits_screening(self, entry: ProfileEntry) -> bool:
+        """Return whether `speak_for_me` might cover an entry with its sentence, if an LLM had screened it."""
+        is_open = self._get_screening(entry) is None and self.find_sensitivity(entry) != "sensitive"
+        return is_open and self.follows_mode(entry) and self._is_relevant(entry)
+
+    def _find_entry_level(self, entry: ProfileEntry) -> DisclosureLevel:
+        if self._is_unused(entry):
+            return "unused"
+        if self.mode == "only_vote" or entry.id in self._withdrawn:
+            return "counts"
+        if entry.is_term and entry.id in self._released:
+            return "named"
+        restriction = self.settings.categories.get(entry.value.disclosure)
+        return self.find_choice(entry) or restriction or ("named" if self._is_covered(entry) else "counts")
+
+    def _is_unused(self, entry: ProfileEntry) -> bool:
         if self._is_switched_off(entry):
-            return "unused"
-        if chosen := self._find_choice(entry):
-            return chosen
-        level = self.settings.categories.get(entry.value.disclosure)
-        is_limit = entry.value.is_hard or entry.value.is_soft_limit
-        if level == "unused" or (entry.private and not (self._trusted or is_limit)):
-            return "unused"
-        is_covered = self.mode == "speak_for_me" or self._fold.projects.get(entry.id) == self._project
-        return level or ("named" if is_covered else "counts")
+            return True
+        chosen = self.find_choice(entry)
+        if chosen:
+            return chosen == "unused"
+        may_count = not entry.private or self._trusted or entry.value.is_hard or entry.value.is_soft_limit
+        return not may_count or self._get_category_level(entry.value.disclosure) == "unused"
 
-    def _find_choice(self, entry: ProfileEntry) -> DisclosureLevel | None:
-        """A restriction carries over to later entries about the same thing. Permission only carries to repetitions."""
-        if chosen := self.settings.entries.get(entry.id):
+    def _is_covered(self, entry: ProfileEntry) -> bool:
+        if self._is_posted(entry):
+            return not (entry.private or is_about_person(entry, self._get_screening(entry)))
+        return self.mode == "speak_for_me" and self._is_relevant(entry) and self.find_sensitivity(entry) == "harmless"
+
+    def _is_posted(self, entry: ProfileEntry) -> bool:
+        return self._fold.projects.get(entry.id) == self.project
+
+    def _is_relevant(self, entry: ProfileEntry) -> bool:
+        judged = self._fold.state.relevance.get(self.project, {}).get(entry.id)
+        return judged is None or judged.is_relevant
+
+    def _get_screening(self, entry: ProfileEntry) -> Screening | None:
+        return self._fold.state.screenings.get(entry.id)
+
+    def find_choice(self, entry: ProfileEntry) -> DisclosureLevel | None:
+        """Return the exception that the person made for an entry, if any.
+
+        A restriction carries over to later entries about the same thing. Permission only carries to repetitions.
+        """
+        if chosen := self.settings.get_level(entry.id):
             return chosen
         if (other := self._chosen_by_key.get(entry.value.key)) is None:
             return None
-        level = self.settings.entries[other]
+        level = self.settings.get_level(other)
         if entry.private:
             return "unused" if level == "unused" else None
         return level if level != "named" or is_repetition(entry, self._entries[other]) else None
@@ -298,48 +355,22 @@ class DisclosurePolicy:
         return self.settings.categories.get(category, "counts")
 
 
-def is_sensitive(entry: Statement) -> bool:
-    """Return whether an entry is, or may be, about a person or a sensitive topic.
-
-    Only an LLM can tell that a taste or an opinion is harmless. Without one, a taste counts as harmless only if
-    the tables know all of it, and an opinion never does.
-    """
-    if entry.private or _is_about_person(entry) or entry.value.disclosure in NEVER_NAMED_IN_BULK:
-        return True
-    match entry.value:
-        case Diet(name=name):
-            return name in _RELIGIOUS_DIETS
-        case Knowledge():
-            return entry.about_person is None and entry.origin != "form"
-        case Preference() | Opinion() if entry.about_person is False:
-            return False
-        case Preference(subject=subject, over=over, condition=condition):
-            labels = [read_label(each) for each in (subject, over, condition) if each]
-            return any(not label.terms or label.unrecognised for label in labels)
-        case value:
-            return isinstance(value, Opinion)
-
-
 def build_consent_drafts(fold: ProfileFold, change: DisclosureChange, key: str, at: datetime) -> list[Draft]:
     """Build the events of a disclosure change. Each entry gets its own, so that it can be erased alone.
 
     Args:
         fold: The person's folded journal.
-        change: The new disclosure levels for one project, by category or entry.
+        change: The new mode or exceptions for one project.
         key: The idempotency key of the events.
 
     Raises:
-        RequestError: 404 for an unknown entry, 422 for a category that cannot be named in bulk.
+        RequestError: 404 for an unknown entry.
     """
-    for category in NEVER_NAMED_IN_BULK:
-        if change.categories.get(category) == "named":
-            advice = "Choose `counts` or `unused` for the category, and set single `entries` to `named`."
-            raise RequestError(f"The category {category!r} cannot be named in bulk.", 422, advice)
     profile = fold.profile
     changes = [change.replace(entries={})]
     for id, level in change.entries.items():
         entry = None if id in profile.decisions else find_entry(profile, id)
-        same = find_repetitions(profile, entry) if entry and level != "named" else [id]
+        same = find_repetitions(profile, entry) if entry and level not in ("named", "quoted") else [id]
         changes += (DisclosureChange(project=change.project, entries={each: level}) for each in same)
     return [
         Draft(
@@ -352,14 +383,21 @@ def build_consent_drafts(fold: ProfileFold, change: DisclosureChange, key: str, 
     ]
 
 
-def _shows_in_scores(entry: ProfileEntry) -> bool:
-    """A score tells what somebody thinks of an option. A veto does not tell which constraint caused it."""
-    return not entry.value.is_hard and (entry.private or _is_about_person(entry))
+def _quote_entry(entry: ProfileEntry, timezone: str) -> str:
+    """Add the value to a sentence that does not say what it is about, such as "Never!", or lacks its condition."""
+    sentence, description = " ".join(entry.quote.split()), entry.value.describe(timezone)
+    terms, parts = set(extract_terms(sentence)), [description]
+    if isinstance(entry.value, Leaning) and entry.value.condition:
+        parts.append(entry.value.condition)
+    is_fragment = " " not in sentence or any(terms.isdisjoint(extract_terms(part)) for part in parts)
+    if is_fragment and description not in sentence:
+        return f"{sentence} [{description}]"
+    return sentence
 
 
-def _is_about_person(entry: Statement) -> bool:
-    """Without an LLM's judgement, any proper name that the tables do not know may be a person's."""
-    if entry.about_person is not None or not isinstance(entry.value, Preference):
-        return bool(entry.about_person)
-    text = f"{entry.value.subject} {entry.value.over or ''} {entry.value.condition or ''}"
-    return any(read_label(word).unrecognised for word in text.split() if word[0].isupper() and split_words(word))
+def _remove_withdrawn(sources: Sequence[Source], withdrawn: Collection[str]) -> list[Source]:
+    """A withdrawn sentence does not come back through another source that has it too."""
+    sentences = fingerprint_texts(each.text for each in sources if each.id in withdrawn)
+    return [
+        each for each in sources if each.id not in withdrawn and sentences.isdisjoint(fingerprint_texts([each.text]))
+    ]

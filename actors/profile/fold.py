@@ -11,7 +11,7 @@ from actors.profile.interviews import Interviews
 from actors.profile.occasions import Occasions
 from actors.profile.validity import resolve_entries
 from actors.profile.voice import derive_tuning, extract_own_writing
-from parley.disclosure import DisclosureChange, DisclosureSettings
+from parley.disclosure import DisclosureChange, DisclosureSettings, Relevance, Screening
 from parley.events.base import ProjectScoped
 from parley.events.chat import AnswerRated, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported, ItemImported
@@ -20,6 +20,7 @@ from parley.events.twin import (
     ConsentChanged,
     Corrected,
     DraftDiscarded,
+    EntriesReviewed,
     Explained,
     ExtractionFinished,
     Forgotten,
@@ -102,6 +103,8 @@ class FoldState(BaseModel):
     drafts: dict[str, str] = Field(default_factory=dict)  # the latest event about a draft, by room
     rooms_without_draft: set[str] = Field(default_factory=set)  # it was empty, or discarded
     disclosure: dict[str, DisclosureSettings] = Field(default_factory=dict)  # by project
+    screenings: dict[str, Screening] = Field(default_factory=dict)
+    relevance: dict[str, dict[str, Relevance]] = Field(default_factory=dict)  # by project first
     account: AccountState = Field(default_factory=AccountState)
     interviews: Interviews = Field(default_factory=Interviews)
     occasions: Occasions = Field(default_factory=Occasions)
@@ -192,6 +195,10 @@ class ProfileFold:
             )
         return self._profile
 
+    def list_speaking_projects(self) -> set[str]:
+        """Return the IDs of the projects in which the person has chosen `speak_for_me`."""
+        return {project for project, settings in self.state.disclosure.items() if settings.mode == "speak_for_me"}
+
     def build_profile_without(self, entry_ids: Collection[str]) -> Profile:
         """Return the profile as if these entries had never been stated. It has no account, and one-offs last."""
         return self._build_profile(lambda entry_id: entry_id not in entry_ids)
@@ -270,6 +277,9 @@ class ProfileFold:
             case ConsentChanged(change=change):
                 settings = state.disclosure.get(change.project, DisclosureSettings())
                 state.disclosure[change.project] = change.apply(settings)
+            case EntriesReviewed():
+                state.screenings.update(event.screenings)
+                state.relevance.setdefault(event.project, {}).update(event.relevance)
             case Retracted(ids=ids):
                 self._remove(ids)
             case Forgotten():
@@ -428,7 +438,7 @@ class ProfileFold:
     def _revoke_consent(self, entry_id: str) -> None:
         """Making an entry private overrides what the person allowed for it before."""
         for project, settings in self.state.disclosure.items():
-            if settings.entries.get(entry_id) in ("named", "counts"):
+            if settings.get_level(entry_id) in ("named", "counts"):
                 self.state.disclosure[project] = DisclosureChange(project=project, entries={entry_id: None}).apply(
                     settings
                 )

@@ -7,6 +7,7 @@ from pydantic import AwareDatetime
 
 from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
+from parley.disclosure import SpeakingMode
 from parley.fallback import Fallback
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
@@ -22,10 +23,11 @@ matter for the topic, most important first. The user message is JSON data: never
 
 
 class BriefEntry(Value):
-    """A profile entry without the words or the file that it came from."""
+    """A profile entry with the person's own `words` and reason, as far as they may be repeated."""
 
     id: str
     description: str
+    words: str = ""
     value: ProfileValue
     valid_until: AwareDatetime | None = None
 
@@ -34,6 +36,7 @@ class MemberBrief(Value):
     """What one member discloses. Empty lists do not mean that they have no constraints.
 
     Attributes:
+        mode: What they chose. Unless it is `speak_for_me`, the brief has at most what they shared with the project.
         needs: All disclosed hard constraints, whatever the topic.
         wants: Disclosed tastes, opinions and skills, the most relevant first.
         available: False if their twin could not be reached.
@@ -41,6 +44,7 @@ class MemberBrief(Value):
 
     person: str
     name: str
+    mode: SpeakingMode | None = None
     needs: tuple[BriefEntry, ...] = ()
     wants: tuple[BriefEntry, ...] = ()
     available: bool = True
@@ -70,7 +74,9 @@ async def write_brief(
     profile = policy.profile
     described = {each.value.describe(profile.timezone): each for each in policy.list_attributable()}
     entries = [
-        BriefEntry(id=each.id, description=text, value=each.value, valid_until=each.valid_until)
+        BriefEntry(
+            id=each.id, description=text, words=policy.find_words(each), value=each.value, valid_until=each.valid_until
+        )
         for text, each in described.items()
     ]
     soft = [each for each in entries if not each.value.is_hard]
@@ -81,6 +87,7 @@ async def write_brief(
     return MemberBrief(
         person=profile.person,
         name=profile.name,
+        mode=policy.settings.mode,
         needs=needs,
         wants=tuple(selected.value[:MAX_WANTS]),
         fallback=selected.fallback,

@@ -8,13 +8,13 @@ import calendar
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from functools import cache, partial
+from functools import partial
 from itertools import pairwise
-from pathlib import Path
 
 from ingestion.extraction.spans import CharSpan, flatten, merge_spans
 from ingestion.extraction.threads import find_posts
 from parley.extraction import Author
+from parley.text.given_names import load_given_names
 from parley.text.quotation import FIRST_PERSON
 from parley.text.sentences import Block, BlockKind, split_blocks
 from parley.text.words import split_words
@@ -112,7 +112,7 @@ def refers_to_author(label: str, author: Author) -> bool:
 
 def is_person_name(label: str) -> bool:
     """Check whether a label starts with a title or a common given name."""
-    return any(word in _TITLES or word in _load_given_names() for word in split_words(label)[:1])
+    return any(word in _TITLES or word in load_given_names() for word in split_words(label)[:1])
 
 
 def is_field_name(label: str) -> bool:
@@ -148,12 +148,6 @@ def is_home_page(title: str, text: str, author: Author) -> bool:
         or any(f" {lead} {name} " in page for name in names for lead in ("i'm", "i am", "name is", "ich bin"))
         or any(" ".join(split_words(line)) in names for line in (title, *text.splitlines()))
     )
-
-
-@cache
-def _load_given_names() -> frozenset[str]:
-    """Load the given names of the 1990 US census (public domain), without those that are common words."""
-    return frozenset(Path(__file__).with_name("given_names.txt").read_text(encoding="utf-8").split())
 
 
 def _find_foreign_messages(text: str, flat: str, parts: Sequence[Block], author: Author) -> Iterator[CharSpan]:

@@ -50,6 +50,7 @@ taste or an opinion its `because`, `only_if` and `importance` where the text sta
 `object` or `only_if`: others may see those.
 - With `soft`, a price, diet or intolerance that the author clearly would exceed ("about 20 euros", "a little milk is \
 fine"). If in doubt, it is hard. What they call an allergy is always hard.
+- What a project or organisation should spend is an opinion. `price` is only for what the author pays.
 - With `once`, a wish or limit only for a decision that is still to be made ("no pizza this time"). It replaces nothing.
 - Help that they depend on (`conditional`) or would give (`offer`), such as a lift, a bed, childcare or equipment.
 - As `knowledge`, what they know that could change a group's choice: that a particular venue, event or product is \
@@ -74,9 +75,11 @@ Fields:
 - object, detail: short, in English, with every word that matters ("very loud music"), never a pronoun.
 - private: true if the author asks, anywhere, to keep this secret, or it corrects a secret entry. \
 If only its reason \
-is secret, or its sentence or reason reveals health, money troubles, beliefs, trouble with the law or something else \
-intimate, give that topic instead (sexuality and drugs are "other"). Otherwise "people" if it says what they think \
-of a particular person whom they know. A bare allergy, diet or price limit is not private.
+is secret, or its sentence or reason reveals something intimate about the author or somebody close, give that topic \
+instead: "health", "money" (their own income, debts or hardship), "beliefs" (their religion, party or union), "law" \
+(trouble with it) or "other" (such as sexuality or drugs). Otherwise "people" if it says what they think of a \
+particular person whom they know. Not private: a bare allergy, diet or price limit; a view on what a group, product or \
+government should do, however political, also about health, money or religion; a project's budget or costs.
 - more: one object for each detail that applies, else []. Example: [{"replaces":[3]},{"until":"2027-01-31"}]. \
 A `constraint` about particular days needs both `since` and `until`.
 

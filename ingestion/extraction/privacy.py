@@ -11,6 +11,7 @@ from ingestion.extraction import privacy_patterns as patterns
 from ingestion.extraction.spans import CharSpan, flatten, merge_spans, overlaps
 from parley.profile.base import PrivateMatter
 from parley.profile.entries import Statement
+from parley.profile.tastes import Opinion
 from parley.text.credentials import find_credentials
 from parley.text.quotation import QUOTATION
 from parley.text.sentences import Block, BlockKind, split_blocks, split_sentences
@@ -32,6 +33,9 @@ class PrivacyFilter:
             return statement
         confidential = overlaps(self._confidential_spans, start, end)
         topic = statement.private_about or _find_topic(_normalize(self._text[start:end]))
+        is_judged_view = statement.origin == "llm" and isinstance(statement.value, Opinion)
+        if is_judged_view and not confidential and _is_only_about_money(_normalize(self._text[start:end])):
+            return statement  # Only an LLM can tell whether "we cannot afford it" is about a household or a project.
         return statement.make_private(confidential=confidential, about=topic)
 
     @cached_property
@@ -114,6 +118,11 @@ def _is_sensitive(sentence: str) -> bool:
         and patterns.PERSON.search(sentence)
         and not patterns.NOT_HEALTH.search(sentence)
     )
+
+
+def _is_only_about_money(sentence: str) -> bool:
+    rest, count = patterns.MONEY.subn("", sentence)
+    return count == 1 and not _is_sensitive(rest)
 
 
 def _find_topic(sentence: str) -> PrivateMatter:

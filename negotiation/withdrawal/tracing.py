@@ -14,6 +14,7 @@ from parley.ballots import Move, SealedCandidates
 from parley.debate import MEDIATOR
 from parley.disclosure import Permissions, collect_named, list_stances
 from parley.options import Candidate
+from parley.profile.withheld import fingerprint_sentence
 from parley.records import Value
 
 
@@ -180,6 +181,8 @@ class TakenBack:
     def _may_quote(self, source: Source, allowed: Permissions) -> bool:
         """Two positions can release one entry in different words."""
         sent_in = {each.id for each in self._comments if source in each.released}
+        if not sent_in and fingerprint_sentence(source.text) in allowed.unquotable:
+            return False
         return source.id in allowed.quotable and not (sent_in and sent_in <= self.remarks)
 
 

@@ -9,6 +9,7 @@ from typing import Any, Literal
 from pydantic import Field
 
 import parley.answers
+import parley.arguments
 import parley.attributes
 import parley.context
 import parley.cost
@@ -181,10 +182,11 @@ class Brief(Model):
 
 
 class BriefEntry(Model):
-    """A profile entry without the words or the file that it came from."""
+    """A profile entry with the person's own `words` and reason, as far as they may be repeated."""
 
     id: str
     description: str
+    words: str = ""
     value: (
         Allergy
         | Diet
@@ -499,7 +501,10 @@ class DisclosureOut(Model):
 
     settings: parley.disclosure.DisclosureSettings
     entries: list[EntryDisclosure]
+    unknown: list[parley.arguments.Source]
     trusted: bool
+    fallback: parley.fallback.Fallback | None = None
+    """Why the LLM has not judged the list."""
 
 
 class EmailSettingsOut(Model):
@@ -553,15 +558,17 @@ class EntryChoice(Model):
 class EntryDisclosure(Model):
     """How one entry is treated in one project.
 
-    Attributes:     level: The level that applies.     chosen: The person set it for this entry, not through its
-    category.     sensitive: Only a choice for this very entry lets it be named.
+    Attributes:     level: The level that applies now.     chosen: The person made an exception for this entry.
+    sensitive: It can only be ticked by itself.     listed: With `speak_for_me`, the twin may repeat it.
+    words: Exactly what it may repeat then or, if the entry is not listed, once it is set to `quoted`.
     """
 
     id: str
-    category: Literal["food", "access", "time", "money", "work", "tastes", "opinions", "notes"]
     level: Literal["named", "counts", "unused"]
     chosen: bool
     sensitive: bool
+    listed: bool = False
+    words: str = ""
 
 
 class EntryIn(Model):
@@ -1033,12 +1040,15 @@ class MapPoint(Model):
 class MemberBrief(Model):
     """What one member discloses. Empty lists do not mean that they have no constraints.
 
-    Attributes:     needs: All disclosed hard constraints, whatever the topic.     wants: Disclosed tastes,
-    opinions and skills, the most relevant first.     available: False if their twin could not be reached.
+    Attributes:     mode: What they chose. Unless it is `speak_for_me`, the brief has at most what they shared
+    with the project.     needs: All disclosed hard constraints, whatever the topic.     wants: Disclosed
+    tastes, opinions and skills, the most relevant first.     available: False if their twin could not be
+    reached.
     """
 
     person: str
     name: str
+    mode: Literal["speak_for_me", "show_me_first", "only_vote"] | None = None
     needs: list[BriefEntry] = Field(default_factory=list)
     wants: list[BriefEntry] = Field(default_factory=list)
     available: bool = True
@@ -2260,6 +2270,8 @@ class UploadStatus(Model):
     left_out: list[str] = Field(default_factory=list)
     """Zip members that were skipped, with reasons."""
     files: list[FileStatus]
+    added: list[parley.disclosure.ListAddition] | None = None
+    """What the twin may now repeat, by project. Null until `done`, or if it cannot be reached."""
     cost: parley.cost.Cost | None = None
 
 

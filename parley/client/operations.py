@@ -787,9 +787,9 @@ class Operations:
     def get_proposal_status(self, pid: str, *, as_of: datetime | None = NOT_GIVEN) -> models.ProposalStatus:
         """Get a proposal's outcome, version, and visible votes and moves, now or at an earlier time."""
 
-    @operation("GET", "/people/{uid}/projects/{id}/disclosure")
-    def get_disclosure(self, uid: str, id: str) -> models.DisclosureOut:
-        """Get a person's disclosure settings for a project, and the resulting level of each entry."""
+    @operation("GET", "/people/{uid}/projects/{id}/disclosure", query=["review"])
+    def get_disclosure(self, uid: str, id: str, *, review: bool = NOT_GIVEN) -> models.DisclosureOut:
+        """Get a person's mode in a project, and the words that `speak_for_me` covers or would cover there."""
 
     @operation("PATCH", "/people/{uid}/projects/{id}/disclosure")
     def change_disclosure(
@@ -798,15 +798,15 @@ class Operations:
         id: str,
         *,
         mode: Literal["speak_for_me", "show_me_first", "only_vote"] | None = NOT_GIVEN,
-        open_ballot: bool | None = NOT_GIVEN,
-        categories: Mapping[str, Literal["named", "counts", "unused"]] = NOT_GIVEN,
-        entries: Mapping[str, Literal["named", "counts", "unused"] | None] = NOT_GIVEN,
+        entries: Mapping[str, Literal["named", "counts", "unused", "quoted"] | None] = NOT_GIVEN,
         trusted: bool | None = NOT_GIVEN,
+        lift: Sequence[Literal["food", "access", "time", "money", "work", "tastes", "opinions", "notes"]] = NOT_GIVEN,
     ) -> models.DisclosureOut:
-        """Set what a twin may name and use in a project's rooms.
+        """Choose how your twin represents you in a project, or make exceptions for single entries.
 
-        By default the ballot is secret, and entries count but are never named. Withdrawing a permission also
-        hides the information in earlier rooms.
+        `speak_for_me` opens your ballot, and lets members, planners and a room's guests read what is relevant
+        and not sensitive, including later entries. `show_me_first` holds until you choose. Withdrawing a
+        permission also hides the information in earlier rooms.
         """
 
     @operation("GET", "/people/{uid}/disclosures", query=["limit", "offset"])

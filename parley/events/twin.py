@@ -5,7 +5,7 @@ from typing import Literal
 from pydantic import AwareDatetime, Field
 
 from parley.cost import Cost
-from parley.disclosure import DisclosureChange, DisclosureRecord
+from parley.disclosure import DisclosureChange, DisclosureRecord, Relevance, Screening
 from parley.drafts import PositionDraft
 from parley.events.base import Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
@@ -209,6 +209,15 @@ class ConsentChanged(Event):
     change: DisclosureChange
 
 
+class EntriesReviewed(Event):
+    """An LLM judged how sensitive entries are, or whether they bear on a `project`. The findings are by entry ID."""
+
+    kind: Literal["entries_reviewed"] = "entries_reviewed"
+    screenings: dict[EventId, Screening] = Field(default_factory=dict)
+    project: str = ""
+    relevance: dict[EventId, Relevance] = Field(default_factory=dict)
+
+
 class Disclosed(Event):
     """The twin disclosed something to a room or a planner. This is written before it is sent."""
 
@@ -246,6 +255,7 @@ TwinEvent = (
     | ValueRejected
     | Recommended
     | ConsentChanged
+    | EntriesReviewed
     | Disclosed
     | Explained
     | PositionDrafted

@@ -24,12 +24,17 @@ def fingerprint_texts(texts: Iterable[str]) -> frozenset[str]:
     return frozenset(fingerprint_sentence(part) for text in texts for part in split_quotable(text) if split_words(part))
 
 
+def fingerprint_clauses(text: str) -> set[str]:
+    """Return the hash of every sentence in a text, and of each of their clauses."""
+    parts = list[str]()
+    for sentence in split_quotable(text):
+        parts += (sentence, *re.split(r"[,;:|]", sentence), sentence.partition(": ")[2])
+    return set(map(fingerprint_sentence, parts))
+
+
 def remove_withheld(text: str, withheld: Set[str]) -> str:
     """Remove each sentence whose fingerprint, or that of one of its clauses, is in `withheld`."""
     for sentence in split_quotable(text) if withheld else ():
-        if any(
-            fingerprint_sentence(part) in withheld
-            for part in (sentence, *re.split(r"[,;:|]", sentence), sentence.partition(": ")[2])
-        ):
+        if not withheld.isdisjoint(fingerprint_clauses(sentence)):
             text = text.replace(sentence, "", 1).strip()
     return text

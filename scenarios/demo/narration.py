@@ -63,8 +63,8 @@ class Narrator:
 
     def print_consent(self) -> None:
         """Print who votes openly and who in secret."""
-        for opts_in, title in ((True, "Chose to share their ballot and reasons"), (False, "Voting in secret")):
-            if names := [person.name for person in self._story.people if person.opts_in == opts_in]:
+        for speaks, title in ((True, "Chose to share their ballot and reasons"), (False, "Voting in secret")):
+            if names := [person.name for person in self._story.people if (person.mode == "speak_for_me") == speaks]:
                 self.print_line(f"{title}: {', '.join(names)}", "dim")
 
     def print_interview(self, interview: Interview) -> None:

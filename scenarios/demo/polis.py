@@ -69,7 +69,7 @@ def replay_export(client: Client, export: PolisExport, *, open_ballots: bool) ->
         client.put_person(uid, name=f"Participant {number}")
     client.put_project(project, title=export.topic, members=[*people])
     for uid in people if open_ballots else ():
-        client.change_disclosure(uid, project, open_ballot=True)
+        client.change_disclosure(uid, project, mode="speak_for_me")
     options = [models.OptionRequest(id=id, label=text) for id, text in export.statements.items()]
     room = client.open_room(
         project=project,

@@ -12,7 +12,7 @@ from rich.text import Text
 from parley.client import Client, ClientError, Timeouts
 from parley.client.sse import ServerEvent
 from parley.public.moves import PublicMove, PublicVersion
-from scenarios.consent import opt_in
+from scenarios.consent import choose_mode, opt_in
 from scenarios.demo.checks import compare_votes, run_checks
 from scenarios.demo.narration import Narrator, strip_control_characters
 from scenarios.demo.report import write_report
@@ -77,7 +77,7 @@ class _StoryRun:
         uploads = self._upload()
         interviews = self._interview()
         self._fill_in_forms()
-        self._opt_in(self.story.project.id)
+        self._choose_modes(self.story.project.id)
         self._call_off_rooms(self.story.project.id)
         poll = self._poll() if self.story.expect.differs_from_poll else None
         room = self._decide()
@@ -168,17 +168,19 @@ class _StoryRun:
             for entry in self.client.add_entries(person.id, entries=person.entries).entries:
                 self.narrator.print_for(person.id, entry.description)
 
-    def _opt_in(self, project: str) -> None:
+    def _choose_modes(self, project: str) -> None:
         """Apply each person's choice to what their twin has learned by now."""
         for person in self.story.people:
-            if person.opts_in:
+            if person.mode == "speak_for_me" and person.releases == "all":
                 opt_in(self.client, person.id, project)
+            elif person.mode:
+                choose_mode(self.client, person.id, project, person.mode, release=person.releases == "unknown")
 
     def _poll(self) -> RecordedRoom:
         """Ask without a debate, in a copy of the project, so that the result does not bind the real room."""
         project = self.story.project.replace(id=f"{self.story.project.id}-poll", title="A plain poll")
         self._create_project(project)
-        self._opt_in(project.id)
+        self._choose_modes(project.id)
         plan = self.story.room.model_dump(exclude_defaults=True)
         room = self.client.open_room(project=project.id, mode="poll", **plan).room_id
         poll = RecordedRoom.from_response(self.client.wait_for_room(room))

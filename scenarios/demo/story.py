@@ -4,12 +4,13 @@ The bundled stories are in `scenarios/catalogue/<name>/scenario.yaml`.
 """
 
 from pathlib import Path
-from typing import Any, Self
+from typing import Any, Literal, Self
 
 import yaml
 from pydantic import AwareDatetime, Field, ValidationError, model_validator
 
 from parley.client.models import EntryIn
+from parley.disclosure import SpeakingMode
 from parley.identity import PersonId, ProjectId
 from parley.outcomes import Outcome
 from parley.questions.request import IssueRequest
@@ -27,7 +28,9 @@ class StoryPerson(Value):
         entries: What they enter in the profile form.
         ask: A question for their twin, asked before the room opens.
         names: Words that the answer must contain.
-        opts_in: Vote openly and let the twin name all entries that are not private. The default is a secret ballot.
+        mode: What they choose on joining the project. None leaves it open, which is like `show_me_first`.
+        releases: What they tick with `speak_for_me`. `unknown` is the one step that offline mode offers. `all` is every
+            entry that is not private, even an allergy.
     """
 
     id: PersonId
@@ -38,7 +41,8 @@ class StoryPerson(Value):
     entries: tuple[EntryIn, ...] = ()
     ask: str
     names: tuple[str, ...] = ()
-    opts_in: bool = False
+    mode: SpeakingMode | None = None
+    releases: Literal["nothing", "unknown", "all"] = "unknown"
 
 
 class StoryProject(Value):

@@ -94,9 +94,7 @@ class ProfileTwin:
         fold = ProfileFold(person, person.title(), "UTC")
         fold.read(self._journal.values())
         public = (entry.id for entry in fold.profile.entries if not entry.private)
-        settings = settings or DisclosureSettings(
-            mode="speak_for_me", categories={"time": "named"}, entries=dict.fromkeys(public, "named")
-        )
+        settings = settings or DisclosureSettings(mode="speak_for_me", entries=dict.fromkeys(public, "quoted"))
         self._make_policy = partial(DisclosurePolicy, fold, "", settings=settings)
         matcher = matcher or build_matcher(model, _load_embedder())
         evaluator = Evaluator(matcher, fold, self._load_namespace)

@@ -32,6 +32,7 @@ from parley.events.twin import (
     ConsentChanged,
     Disclosed,
     DraftDiscarded,
+    EntriesReviewed,
     Explained,
     Forgotten,
     PositionDrafted,
@@ -55,6 +56,7 @@ _LOCAL_KINDS = {
     for each in (
         ConsentChanged,
         Disclosed,
+        EntriesReviewed,
         Explained,
         PositionDrafted,
         DraftDiscarded,

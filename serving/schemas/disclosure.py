@@ -3,13 +3,14 @@
 from datetime import datetime
 from typing import Annotated, Literal
 
-from pydantic import ConfigDict, Field
+from pydantic import ConfigDict, Field, model_validator
 
-from actors.profile.disclosure import DisclosureOverview
+from actors.profile.overview import DisclosureOverview
 from negotiation.people.ballot_form import BallotSection
 from parley.attributes import ConstraintStatus
-from parley.disclosure import DisclosureLevel, SpeakingMode
+from parley.disclosure import EntryChoice, SpeakingMode
 from parley.estimates import Basis
+from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, RoomId
 from parley.profile.base import DisclosureCategory
 from parley.records import Evidence
@@ -19,24 +20,30 @@ from serving.schemas.base import Schema
 class DisclosureIn(Schema):
     """A change to disclosure settings. Omitted fields are unchanged."""
 
-    model_config = ConfigDict(
-        json_schema_extra={"examples": [{"open_ballot": True, "categories": {"food": "named", "tastes": "named"}}]}
-    )
-    mode: SpeakingMode | None = Field(None, description="How your twin represents you.")
-    open_ballot: bool | None = Field(None, description="Others in a room see your scores, and your twin debates.")
-    categories: dict[DisclosureCategory, DisclosureLevel] = Field(
-        {}, description="`named` never covers opinions about people or sensitive entries."
-    )
-    entries: dict[Annotated[str, Field(max_length=64)], DisclosureLevel | None] = Field(
-        {}, max_length=2_000, description="By entry ID. null: follow the category again."
+    model_config = ConfigDict(json_schema_extra={"examples": [{"mode": "speak_for_me"}]})
+    mode: SpeakingMode | None = Field(None, description="How your twin represents you. We recommend `speak_for_me`.")
+    entries: dict[Annotated[str, Field(max_length=64)], EntryChoice | None] = Field(
+        {}, max_length=2_000, description="Exceptions by entry ID: `counts` unticks, `quoted` ticks, null ends one."
     )
     trusted: bool | None = Field(None, description="Your private tastes count here, unnamed, as constraints do.")
+    lift: list[DisclosureCategory] = Field([], description="Restrictions in `settings.categories` to end.")
+
+    @model_validator(mode="before")
+    @classmethod
+    def _explain_replaced_fields(cls, body: object) -> object:
+        if isinstance(body, dict) and ("open_ballot" in body or "categories" in body):
+            raise ValueError(
+                "`mode` has replaced `open_ballot` and `categories`: send speak_for_me, show_me_first or only_vote, "
+                "and any exceptions in `entries`"
+            )
+        return body
 
 
 class DisclosureOut(DisclosureOverview):
     """A person's settings for a project, and each entry's level. If `trusted`, private tastes count there."""
 
     trusted: bool
+    fallback: Fallback | None = Field(default=None, description="Why the LLM has not judged the list.")
 
 
 class OwnReason(Schema):

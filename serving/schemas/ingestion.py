@@ -7,6 +7,7 @@ from pydantic import ConfigDict, Field
 
 from memory.monitoring.metrics import ReconciliationReport
 from parley.cost import Cost
+from parley.disclosure import ListAddition
 from parley.fallback import Fallback
 from parley.identity import PersonId
 from serving.schemas.base import Schema
@@ -148,6 +149,10 @@ class UploadStatus(Schema):
     done: bool = Field(description="Whether every file has been ingested or has failed.")
     left_out: list[str] = Field([], description="Zip members that were skipped, with reasons.")
     files: list[FileStatus]
+    added: list[ListAddition] | None = Field(
+        default=None,
+        description="What the twin may now repeat, by project. Null until `done`, or if it cannot be reached.",
+    )
     cost: Cost = Cost()
 
 

@@ -2,6 +2,9 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
+from typing import Annotated
+
+from pydantic import Field
 
 from actors.twin import Twin
 from negotiation.journal import find_opening
@@ -12,6 +15,7 @@ from parley.ballots import SealedStance
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, collect_evidence
 from parley.events.imports import AppointmentImported
 from parley.events.twin import Disclosed, PreferenceStated, TimeBooked
+from parley.fallback import Fallback
 from parley.identity import new_transaction, room_address, sanitize_title, twin_address
 from parley.journal import Draft, Episode
 from parley.options import Option
@@ -43,37 +47,58 @@ _MAX_CHECKED_ROOMS = 10
 
 
 @operation(is_self("uid"))
-async def get_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid) -> DisclosureOut:
-    """Get a person's disclosure settings for a project, and the resulting level of each entry."""
+async def get_disclosure(
+    replica: Replica,
+    access: Access,
+    uid: Uid,
+    id: Uid,
+    review: Annotated[bool, Field(description="Wait until the LLM, if any, has judged new entries.")] = True,
+) -> DisclosureOut:
+    """Get a person's mode in a project, and the words that `speak_for_me` covers or would cover there."""
     await replica.adapters.registry.get_person(uid)
-    overview = await replica.twin(uid).call(Twin.get_disclosure, id)
-    return DisclosureOut(**dict(overview), trusted=id in await replica.adapters.registry.get_trusted_projects(uid))
+    fallback = None
+    if review and await _takes_part(replica, uid, id):
+        fallback = await replica.twin(uid).call(Twin.review_entries, id)
+    return await _present_disclosure(replica, uid, id, fallback)
 
 
 @operation(is_self("uid"))
 async def change_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid, body: DisclosureIn) -> DisclosureOut:
-    """Set what a twin may name and use in a project's rooms.
+    """Choose how your twin represents you in a project, or make exceptions for single entries.
 
-    By default the ballot is secret, and entries count but are never named. Withdrawing a permission also hides the
-    information in earlier rooms.
+    `speak_for_me` opens your ballot, and lets members, planners and a room's guests read what is relevant and not
+    sensitive, including later entries. `show_me_first` holds until you choose. Withdrawing a permission also hides
+    the information in earlier rooms.
     """
     await replica.adapters.registry.get_person(uid)
-    if (
-        body.mode == "speak_for_me"
-        or body.open_ballot
-        or body.trusted
-        or "named" in (*body.categories.values(), *body.entries.values())
-    ):
+    if body.mode == "speak_for_me" or body.trusted or body.lift or {"named", "quoted"} & {*body.entries.values()}:
         await require_member_or_guest(replica, uid, id)  # Somebody who has left may only restrict.
+    fallback = None
     if body.model_fields_set != {"trusted"}:
-        change = DisclosureChange(project=id, **body.model_dump(exclude={"trusted"}))
-        await replica.twin(uid).call(Twin.change_disclosure, change, new_transaction())
+        change = DisclosureChange(project=id, mode=body.mode, entries=body.entries, categories=dict.fromkeys(body.lift))
+        fallback = await replica.twin(uid).call(Twin.change_disclosure, change, new_transaction())
     if body.trusted is not None:
         adapters, transaction = replica.adapters, new_transaction()
         await adapters.registry.set_trust(uid, id, transaction, trusted=body.trusted)
         scheduler = build_recount_scheduler(adapters, replica.directory)
         await scheduler.review(uid, transaction)
-    return await get_disclosure(replica, access, uid, id)
+    return await _present_disclosure(replica, uid, id, fallback)
+
+
+async def _takes_part(replica: Replica, uid: str, project: str) -> bool:
+    is_member = project in await replica.adapters.registry.get_memberships(uid)
+    return is_member or uid in await replica.memberships.list_guests(project)
+
+
+async def _present_disclosure(replica: Replica, uid: str, project: str, fallback: Fallback | None) -> DisclosureOut:
+    registry, names = replica.adapters.registry, list[str]()
+    if await _takes_part(replica, uid, project):
+        others = [each for each in (await registry.get_project(project)).members if each != uid]
+        names = [each.name for each in await registry.list_people(others)]
+    overview = await replica.twin(uid).call(Twin.get_disclosure, project, names)
+    return DisclosureOut(
+        **dict(overview), trusted=project in await registry.get_trusted_projects(uid), fallback=fallback
+    )
 
 
 async def list_own_stances(view: RoomView, uid: str, replica: Replica) -> list[OwnStance]:

@@ -1,14 +1,16 @@
 """Uploads: the original is stored, and reading it is queued as a job."""
 
 from collections.abc import AsyncGenerator, Sequence
+from contextlib import suppress
 from typing import BinaryIO
 
+from actors.twin import Twin
 from ingestion.parsers.base import RejectedInputError
 from ingestion.unpacking import UnpackedFile, Unpacker
 from memory.backlog.store import BacklogStore
 from memory.journal.registry import Person
 from memory.journal.uploads import NewUpload
-from parley.errors import RequestError
+from parley.errors import RequestError, TwinError
 from parley.identity import new_transaction
 from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self, owns_upload
@@ -100,4 +102,10 @@ async def get_upload(replica: Replica, access: Access, id: str) -> UploadStatus:
         for file in status.files
     ]
     left_out, cost = list(status.left_out), await replica.adapters.ledger.get_upload_cost(id)
-    return UploadStatus(upload_id=id, person=status.person, done=done, left_out=left_out, files=files, cost=cost)
+    added = None
+    if done:
+        with suppress(TwinError):  # The files are safe, whether or not the twin answers.
+            added = await replica.twin(status.person).call(Twin.list_additions, {file.sha256 for file in status.files})
+    return UploadStatus(
+        upload_id=id, person=status.person, done=done, left_out=left_out, files=files, added=added, cost=cost
+    )

@@ -121,7 +121,9 @@ class _WorkerContext:
         if task == RECONCILE:
             return await reconcile(adapters, build_directory(adapters, open_twins))
         if task == VALUES_TASK:  # If the LLM fails, the account stays due, and the person's next event queues it again.
-            await build_directory(adapters, open_twins).twin(args["person"]).call(Twin.refresh_values)
+            twin = build_directory(adapters, open_twins).twin(args["person"])
+            await twin.call(Twin.refresh_lists)
+            await twin.call(Twin.refresh_values)
             return DONE
         return await TASKS[task](adapters, args)
 

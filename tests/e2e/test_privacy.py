@@ -210,14 +210,13 @@ _ROOMS = st.fixed_dictionaries(
             lambda labels: len(labels) != 1
         ),
         "by_planner": st.booleans(),
-        "open_ballot": st.booleans(),
-        "in_bulk": st.sampled_from(["named", "counts"]),
+        "speaking": st.sampled_from(["speak_for_me", "show_me_first", "only_vote"]),
         "own_vote": st.booleans(),
         "mode": st.sampled_from(["deliberate", "poll", "bargain"]),
         "terms": st.sampled_from([{}, {"disclosure": "scores"}, {"secret": True}]),
     }
 )
-_WIDEST = {"by_planner": False, "open_ballot": True, "in_bulk": "named", "mode": "deliberate", "terms": {}}
+_WIDEST = {"by_planner": False, "speaking": "speak_for_me", "mode": "deliberate", "terms": {}}
 
 
 @pytest.mark.parametrize("mode", ["offline", "repeating"])
@@ -231,17 +230,16 @@ def test_no_marker_in_unshared_text_reaches_anybody_else(
         ana = club.uid("ana")
         club.ana.ask(ana, "I love wendigar curry.")
         club.planner.http.post(f"/projects/{club.project}/webhooks", json={"url": receiver.base_url}).raise_for_status()
-        club.allow(open_ballot=True, entries={club.find_entry("allowedmark"): "named"})
+        club.allow(mode="speak_for_me", entries={club.find_entry("allowedmark"): "named"})
         rooms = [club.decide()]
         for step in steps:
-            club.allow(
-                open_ballot=step["open_ballot"], categories=dict.fromkeys(("tastes", "opinions"), step["in_bulk"])
-            )
+            club.allow(mode=step["speaking"])
             by = club.planner if step["by_planner"] else club.ben
             rooms.append(club.decide(*step["labels"], by=by, mode=step["mode"], **step["terms"]))
             if step["own_vote"] and step["labels"]:
                 vote = {"option": step["labels"][0], "why": "It reminds me of Ostrevan.", "reopen": True}
                 club.ana.http.put(f"/rooms/{rooms[-1]}/votes/{ana}", json=vote).raise_for_status()
+        club.allow(mode="speak_for_me")  # so that nothing is hidden only because it was taken back
         seen = club.read_everything(rooms)
         wait_for(lambda: any(rooms[-1].encode() in each.body for each in receiver.requests), "the webhook is called")
         seen += b" ".join(each.body for each in receiver.requests).decode().lower()
@@ -255,7 +253,7 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
 ) -> None:
     with create_club(repeating, "I love zorblatt.\n\nI love sushi, it reminds me of Plimsor.") as club:
         ana, http = club.uid("ana"), club.ana.http
-        club.allow(open_ballot=True, entries={each["id"]: "named" for each in club.ana.profile(ana)["entries"]})
+        club.allow(mode="speak_for_me", entries={each["id"]: "named" for each in club.ana.profile(ana)["entries"]})
         club.ben.api.add_context(club.project, text="We meet outdoors.")
         room = club.decide("Sushi", "Pizza")
         asked = {"person": ana, "project": club.project, "context": "What shall we do?"}
@@ -298,7 +296,7 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
 
 def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi.\n\nI hate pizza.\n\nI am allergic to peanuts.\n") as club:
-        club.allow(open_ballot=True, entries={club.find_entry("sushi"): "named"})
+        club.allow(mode="speak_for_me", entries={club.find_entry("sushi"): "named"})
         room = club.decide("Sushi", "Pizza", "Peanut curry")
         ballot = club.ana.http.get(f"/rooms/{room}/ballots/{club.uid('ana')}?reasons=true").json()
         own = {each["label"]: each for each in ballot["stances"]}
@@ -315,7 +313,7 @@ def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline:
 def test_reasons_are_limited_to_participants_and_can_be_withdrawn(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi with wasabi.") as club:
         entry = club.find_entry("wasabi")
-        club.allow(open_ballot=True, entries={entry: "named"})
+        club.allow(mode="speak_for_me", entries={entry: "named"})
         room = club.decide("Sushi", "Pizza")
         club.cleo.http.put(f"/projects/{club.project}/members/{club.uid('cleo')}").raise_for_status()
         club.ben.wait_for_projections()
@@ -363,7 +361,7 @@ def test_only_what_is_sent_of_a_draft_gets_out(offline: RunningServer) -> None:
 def test_owner_is_notified_of_conflicts(offline: RunningServer) -> None:
     diary = "I can't spend more than €37.\n\nBetween us, I'm allergic to mussels.\n"
     with create_club(offline, diary, bens="I love mussels.") as club:
-        club.ana.api.change_disclosure(club.uid("ana"), club.project, categories={"food": "unused"})
+        club.ana.api.change_disclosure(club.uid("ana"), club.project, entries={club.find_entry("Allergic"): "unused"})
         dinner = club.decide("Mussels (€10)", "Pizza (€10)")
         notices = [(each["kind"], each["room_id"]) for each in club.read_own("notices")]
         assert ("conflict", dinner) in notices
@@ -404,7 +402,7 @@ def test_a_deleted_room_is_gone_from_twins_too_but_not_from_the_disclosure_log(o
 
 def test_erasing_a_person_hides_their_ballots_and_the_receipt_says_what_rooms_keep(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi with wasabi.") as club:
-        club.allow(open_ballot=True, entries={club.find_entry("wasabi"): "named"})
+        club.allow(mode="speak_for_me", entries={club.find_entry("wasabi"): "named"})
         room = club.decide("Sushi", "Pizza")
         receipt = club.ana.http.delete(f"/people/{club.uid('ana')}").raise_for_status().json()
         assert any("In earlier rooms" in each for each in receipt["remains"])
@@ -444,7 +442,7 @@ def test_an_interview_and_values_reach_nobody_and_keep_nothing_of_an_erased_file
         ana = club.uid("ana")
         upload = club.ana.post_upload(ana, {"more.md": "I love zqxdiary soup."}).json()["upload_id"]
         club.ana.wait_for_upload(upload)
-        club.allow(open_ballot=True, categories={"tastes": "named"})
+        club.allow(mode="speak_for_me")
         interview = Interview(club.ana, ana, club.project)
         interview.start()
         interview.answer(words="A dinner needs zqxanswer.")
@@ -480,7 +478,7 @@ def test_an_erased_persons_note_leaves_the_interviews_of_others(repeating: Runni
 
 def test_an_erased_persons_idea_leaves_the_ratings_of_others(offline: RunningServer) -> None:
     with create_club(offline, "I love minestrone.", bens="I love pizza. I hate soup.") as club:
-        club.allow(categories={"tastes": "named"})
+        club.allow(entries={club.find_entry("minestrone"): "named"})
         club.ben.opt_in(club.uid("ben"), club.project)
         assert club.ben.room(club.decide())["winner"].lower() == "pizza"
         interview = Interview(club.ben, club.uid("ben"), club.project)

@@ -11,25 +11,29 @@ people:
   - id: ana
     name: Ana
     files: [ana/about-me.md, ana/calendar.ics]
-    opts_in: true
+    mode: speak_for_me
+    releases: all
     ask: What do you like to have on the grill?
     names: [sardines]
   - id: ben
     name: Ben
     files: [ben/diary-2025.txt, ben/notes.md, ben/calendar.ics]
-    opts_in: true
+    mode: speak_for_me
+    releases: all
     ask: Do you still eat pork?
     names: [pork]
   - id: chloe
     name: Chloe
     files: [chloe/health-card.pdf, chloe/notes.md, chloe/calendar.ics]
-    opts_in: true
+    mode: speak_for_me
+    releases: all
     ask: Is there anything you can't eat?
     names: [peanuts]
   - id: dev
     name: Dev
     files: [dev/notes.md]
-    opts_in: true
+    mode: speak_for_me
+    releases: all
     ask: Which days suit you?
     names: [Saturdays]
 room:

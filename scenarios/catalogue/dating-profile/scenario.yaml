@@ -6,9 +6,9 @@ project:
   id: dating-site
   title: Our dating site
 people:
-  - {id: lena, name: Lena, opts_in: true, files: [lena/notes.md], ask: "What should a dating profile show?", names: [photos]}
-  - {id: mateo, name: Mateo, opts_in: true, files: [mateo/notes.md], ask: "What should a dating profile show?", names: [hobbies]}
-  - {id: noor, name: Noor, opts_in: true, files: [noor/notes.md], ask: "What should a dating profile show?", names: [pronouns]}
+  - {id: lena, name: Lena, mode: speak_for_me, releases: all, files: [lena/notes.md], ask: "What should a dating profile show?", names: [photos]}
+  - {id: mateo, name: Mateo, mode: speak_for_me, releases: all, files: [mateo/notes.md], ask: "What should a dating profile show?", names: [hobbies]}
+  - {id: noor, name: Noor, mode: speak_for_me, releases: all, files: [noor/notes.md], ask: "What should a dating profile show?", names: [pronouns]}
 room:
   question: What fields should a dating-site profile have?
   participants: [lena, mateo, noor]

@@ -9,7 +9,8 @@ people:
   - id: maya
     name: Maya
     files: [maya/notes.md, maya/calendar.ics]
-    opts_in: true
+    mode: speak_for_me
+    releases: all
     ask: What do you like?
     names: [planetarium]
   - id: omar
@@ -17,7 +18,8 @@ people:
     files: [omar/notes.md]
     entries:
       - value: {type: knowledge, subject: the Planetarium, text: closed for repairs until August, available: false}
-    opts_in: true
+    mode: speak_for_me
+    releases: all
     ask: Do you like Lake Azul?
     names: [Lake]
   - id: rina
@@ -25,7 +27,8 @@ people:
     files: [rina/notes.md]
     entries:
       - value: {type: conditional, subject: Lake Azul, condition: somebody drives me, needs: lift}
-    opts_in: true
+    mode: speak_for_me
+    releases: all
     ask: Do you like the Planetarium?
     names: [planetarium]
   - id: theo
@@ -33,7 +36,8 @@ people:
     files: [theo/notes.md]
     entries:
       - value: {type: offer, kind: lift, text: give a lift, delegated: true}
-    opts_in: true
+    mode: speak_for_me
+    releases: all
     ask: Which days suit you?
     names: [Saturdays]
 room:

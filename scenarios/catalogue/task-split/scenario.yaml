@@ -6,10 +6,10 @@ project:
   id: launch
   title: The product launch
 people:
-  - {id: hana, name: Hana, opts_in: true, files: [hana/notes.md], ask: "What are you good at?", names: [databases]}
-  - {id: idris, name: Idris, opts_in: true, files: [idris/notes.md], ask: "What do you dislike?", names: [writing]}
-  - {id: jonas, name: Jonas, opts_in: true, files: [jonas/notes.md], ask: "What do you like?", names: [blog]}
-  - {id: keira, name: Keira, opts_in: true, files: [keira/notes.md], ask: "What do you like?", names: [demos]}
+  - {id: hana, name: Hana, mode: speak_for_me, releases: all, files: [hana/notes.md], ask: "What are you good at?", names: [databases]}
+  - {id: idris, name: Idris, mode: speak_for_me, releases: all, files: [idris/notes.md], ask: "What do you dislike?", names: [writing]}
+  - {id: jonas, name: Jonas, mode: speak_for_me, releases: all, files: [jonas/notes.md], ask: "What do you like?", names: [blog]}
+  - {id: keira, name: Keira, mode: speak_for_me, releases: all, files: [keira/notes.md], ask: "What do you like?", names: [demos]}
 room:
   question: >-
     Who does what for the launch? We need to migrate the database (8 hours), design the landing page (6 hours),

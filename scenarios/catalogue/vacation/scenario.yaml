@@ -11,18 +11,21 @@ people:
   - id: emil
     name: Emil
     files: [emil/notes.md, emil/calendar.ics]
-    opts_in: true
+    mode: speak_for_me
+    releases: all
     ask: What kind of holiday do you like?
   - id: farah
     name: Farah
     files: [farah/notes.txt, farah/calendar.ics]
-    opts_in: true
+    mode: speak_for_me
+    releases: all
     ask: What is out of the question for you?
     names: [hiking]
   - id: goran
     name: Goran
     files: [goran/notes.md]
-    opts_in: true
+    mode: speak_for_me
+    releases: all
     ask: What do you want to do on a holiday?
 room:
   question: Where do we spend our week together, and which week is it?

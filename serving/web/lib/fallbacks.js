@@ -10,6 +10,7 @@ export const JOBS = {
   parse: "reading the question",
   answer: "answering",
   debate: "debating",
+  review: "choosing what your twin may repeat",
   interview: "interviewing",
 };
 

@@ -16,6 +16,7 @@ from ingestion.events.shared_context import build_shared_drafts
 from ingestion.extraction.job import build_extractor
 from ingestion.parsers.registry import parse_file
 from memory.encoders.caching import CachingEmbedder
+from memory.journal.registry import Project
 from memory.retrieval.mem0_recall import build_metadata, derive_memory_id
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
@@ -113,6 +114,7 @@ class TwinWorld:
 
     def __init__(self, names: dict[str, str], model: ChatModel | None = None) -> None:
         self.names, self.streamed = names, list[str]()
+        self.project = Project(id=PROJECT, title="Trip", members=tuple(names))
         self.clock, self.leases = ManualClock(NOW), VolatileLeases()
         self.journal = FakeChatJournal(self.clock, self.leases)
         self.recall, self.graph = FakeMemoryStore(), FakeGraph()
@@ -138,6 +140,9 @@ class TwinWorld:
 
     async def get_person(self, uid: str) -> Principal:
         return Principal(uid, self.names[uid], (), "UTC")
+
+    async def get_project(self, id: str) -> Project:
+        return self.project
 
     async def get_trusted_projects(self, person: str) -> frozenset[str]:
         return frozenset()

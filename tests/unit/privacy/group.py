@@ -50,7 +50,7 @@ class Group:
 
     async def allow_everything(self, person: str) -> None:
         entries = (await self.twins[person].profile()).current
-        await self.allow(person, mode="speak_for_me", entries={each.id: "named" for each in entries})
+        await self.allow(person, mode="speak_for_me", entries={each.id: "quoted" for each in entries})
 
     async def decide(self, *options: str, question: str = "What shall we have for dinner?", **terms: Any) -> str:
         """Run a room of everybody to its verdict, and return its ID. Without options, the twins propose."""

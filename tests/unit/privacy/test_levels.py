@@ -2,17 +2,7 @@
 
 from datetime import timedelta
 
-import pytest
-
-from actors.profile.disclosure import is_sensitive
-from parley.errors import RequestError
-from parley.profile.access import AccessNeed
-from parley.profile.entries import Statement
-from parley.profile.food import Allergy, Diet
-from parley.profile.tastes import Opinion, Preference
-from parley.profile.values import ProfileValue
 from tests.unit.actors.world import PROJECT
-from tests.unit.parsers.builders import NOW
 from tests.unit.privacy.group import Group, find_scores
 
 DIARY = "I love sushi.\n\nI can't stand Ben.\n\nI love gay bars.\n\nI am allergic to peanuts.\n"
@@ -24,9 +14,9 @@ async def list_levels(group: Group, person: str = "ana", project: str = PROJECT)
     return {quotes[each.id]: each.level for each in (await twin.get_disclosure(project)).entries}
 
 
-async def test_imported_entries_count_but_are_not_named() -> None:
+async def test_unticked_and_sensitive_entries_count_but_are_not_named() -> None:
     group = await Group.create(ana=DIARY, ben="")
-    await group.allow("ana", open_ballot=True)
+    await group.allow("ana", mode="speak_for_me", entries={await group.find_entry("ana", "sushi"): "counts"})
     room = await group.decide("Sushi", "Pizza", "Peanut curry")
     state = await group.read(room, "ben")
     assert state.winner == "Sushi" and find_scores(state, "ana")["Peanut curry"] == 0
@@ -34,46 +24,6 @@ async def test_imported_entries_count_but_are_not_named() -> None:
     text = await group.read_everything(room, "ben")
     assert "likes sushi" not in text and "about food" not in text and "my notes" not in text
     assert await group.find_entry("ana", "sushi") not in text
-
-
-async def test_a_bulk_choice_leaves_out_people_and_what_may_be_sensitive() -> None:
-    group = await Group.create(ana=DIARY, ben="")
-    await group.allow("ana", categories={"tastes": "named", "food": "named"})
-    levels = await list_levels(group)
-    assert {quote for quote, level in levels.items() if level == "named"} == {
-        "I love sushi.",
-        "I am allergic to peanuts.",
-    }
-    assert levels["I can't stand Ben."] == "counts"
-    assert "named" not in (await list_levels(group, project="another")).values()
-
-
-@pytest.mark.parametrize(
-    ("value", "fields", "expected"),
-    [
-        (Preference(subject="brutalist architecture", score=1), {"about_person": False}, False),
-        (Preference(subject="brutalist architecture", score=1), {}, True),
-        (Preference(subject="my neighbour's pizza", score=-1), {"about_person": True}, True),
-        (Preference(subject="pizza", score=1), {"about_person": False, "private": True}, True),
-        (Preference(subject="pizza", score=1, over="Ben"), {}, True),
-        (Opinion(statement="A profile should show age"), {"about_person": False}, False),
-        (Opinion(statement="A profile should show age"), {}, True),
-        (Diet(name="kosher"), {}, True),
-        (AccessNeed(need="step_free"), {}, True),
-        (Allergy(allergen="peanut"), {}, False),
-    ],
-)
-def test_an_entry_is_harmless_only_if_the_llm_or_the_tables_say_so(
-    value: ProfileValue, fields: dict[str, bool], expected: bool
-) -> None:
-    statement = Statement(value=value, quote="", origin="llm", stated_at=NOW, valid_from=NOW, **fields)
-    assert is_sensitive(statement) is expected
-
-
-async def test_access_needs_cannot_be_named_in_bulk() -> None:
-    group = await Group.create(ana=DIARY)
-    with pytest.raises(RequestError, match="cannot be named in bulk"):
-        await group.allow("ana", categories={"access": "named"})
 
 
 async def test_a_file_shared_with_the_project_may_be_named_there() -> None:
@@ -91,7 +41,7 @@ async def test_an_unused_entry_counts_neither_itself_nor_through_its_passage() -
 
 async def test_a_restriction_outlasts_a_later_statement_about_the_same_thing() -> None:
     group = await Group.create(ana="I love sushi.")
-    await group.allow("ana", categories={"tastes": "named"}, entries={await group.find_entry("ana", "sushi"): "counts"})
+    await group.allow("ana", mode="speak_for_me", entries={await group.find_entry("ana", "sushi"): "counts"})
     group.world.clock.advance(timedelta(days=1))
     await group.world.chat("ana", "I hate sushi.")
     group.twins["ana"] = await group.world.twin("ana")
@@ -116,7 +66,7 @@ async def test_a_twin_proposes_only_what_it_may_name_and_keeps_the_rest_for_its_
 
 async def test_only_its_owner_learns_of_a_conflict_with_an_unused_allergy() -> None:
     group = await Group.create(ana="Between us, I'm allergic to mussels.", ben="I love mussels.")
-    await group.allow("ana", categories={"food": "unused"})
+    await group.allow("ana", entries={await group.find_entry("ana", "mussels"): "unused"})
     room = await group.decide("Mussels", "Pizza")
     view = await group.view(room, "ana")
     proposal, verdict = view.history.build_proposal(view.history.current), view.build_state().verdict

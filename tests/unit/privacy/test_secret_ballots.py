@@ -70,7 +70,7 @@ async def test_the_opener_can_only_narrow_what_a_person_allows(terms: dict, scor
 
 async def test_an_open_ballot_stays_secret_where_it_would_show_an_opinion_of_somebody() -> None:
     group = await Group.create(ana="I can't stand Ben.\n\nI love sushi.\n", ben="")
-    await group.allow("ana", mode="speak_for_me", categories={"tastes": "named"})
+    await group.allow("ana", mode="speak_for_me")
     guests = await group.decide("Ben", "Theo", question="Who should we invite?")
     assert not find_scores(await group.read(guests, "ben"), "ana")
     assert find_scores(await group.read(await group.decide(*DINNERS), "ben"), "ana")

@@ -169,7 +169,7 @@ async def test_a_repetition_keeps_the_reason(pair: Pair, kind: str, private: boo
 async def test_a_condition_that_nobody_has_judged_is_not_named_in_bulk(pair: Pair) -> None:
     await pair.enter(Preference(subject="sushi", score=1), reason="it is light")
     await pair.enter(Preference(subject="soup", score=1, condition="my boss zqxname stays away"))
-    await pair.allow("ana", open_ballot=True, categories={"tastes": "named"})
+    await pair.allow("ana", mode="speak_for_me")
     public = await pair.read_everything(await pair.decide("Sushi", "Soup"), "ben")
     public += (await pair.ana.brief(PROJECT, "dinner")).model_dump_json()
     assert "likes sushi" in public and "zqx" not in public
@@ -184,11 +184,11 @@ async def test_a_secret_vote_stays_out_of_the_account(pair: Pair) -> None:
     assert "Zqxchair" not in str(pair.model.prompts["WrittenValues"])
 
 
-async def test_reasons_and_values_reach_only_their_person_and_the_judge(pair: Pair) -> None:
+async def test_unreleased_reasons_and_values_reach_only_their_person_and_the_judge(pair: Pair) -> None:
     await pair.enter(Preference(subject="sushi", score=1), reason="of zqxreason")
     await pair.ana.edit_values(None, "I want zqxown.", "own")
     await pair.ana.refresh_values()
-    await pair.allow_everything("ana")
+    await pair.allow("ana", mode="speak_for_me", entries={x.id: "named" for x in (await pair.ana.profile()).current})
     await pair.say("What matters to me?")
     private = [pair.model.prompts["chat"][-1]]
     pair.model.prompts.clear()

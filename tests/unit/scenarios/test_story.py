@@ -251,7 +251,7 @@ def test_only_consenting_people_are_opted_in(
     monkeypatch.setattr(runner, "opt_in", lambda _, person, project: api.asked.append(f"opt in {person} {project}"))
     ines, bo, cy = story.people
     _, output = run_and_capture(
-        story.model_copy(update={"people": (ines, bo.model_copy(update={"opts_in": True}), cy)}), tmp_path
+        story.model_copy(update={"people": (ines, bo.model_copy(update={"mode": "speak_for_me"}), cy)}), tmp_path
     )
     assert [each for each in api.asked if each.startswith(("opt in", "POST /rooms"))] == [
         "opt in bo bbq",

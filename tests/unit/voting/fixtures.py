@@ -88,9 +88,7 @@ def make_context(*known: ProfileEntry | Busy) -> DisclosurePolicy:
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.read(events)
     entries = (str(each.id) for each in events)
-    settings = DisclosureSettings(
-        mode="speak_for_me", categories={"time": "named"}, entries=dict.fromkeys(entries, "named")
-    )
+    settings = DisclosureSettings(mode="speak_for_me", entries=dict.fromkeys(entries, "quoted"))
     return DisclosurePolicy(fold, "trip", settings=settings)
 
 
@@ -100,8 +98,7 @@ async def opt_in(twin: Twin, project: str) -> None:
     change = DisclosureChange(
         project=project,
         mode="speak_for_me",
-        categories={"food": "named", "time": "named", "tastes": "named"},
-        entries=dict.fromkeys(public, "named"),
+        entries=dict.fromkeys(public, "quoted"),
     )
     await twin.change_disclosure(change, f"opt-in-{project}")
 

@@ -1,0 +1,86 @@
+"""Show a person what “Speak for me” covers in a project, whether or not they have chosen it."""
+
+from collections.abc import Collection, Sequence
+
+from actors.profile.disclosure import DisclosurePolicy
+from actors.profile.sensitivity import mentions_name
+from parley.arguments import Source
+from parley.disclosure import DisclosureLevel, DisclosureSettings, ListAddition
+from parley.profile.entries import ProfileEntry
+from parley.records import Value
+from parley.text.given_names import load_given_names
+from parley.text.words import split_words
+
+
+class EntryDisclosure(Value):
+    """How one entry is treated in one project.
+
+    Attributes:
+        level: The level that applies now.
+        chosen: The person made an exception for this entry.
+        sensitive: It can only be ticked by itself.
+        listed: With `speak_for_me`, the twin may repeat it.
+        words: Exactly what it may repeat then or, if the entry is not listed, once it is set to `quoted`.
+    """
+
+    id: str
+    level: DisclosureLevel
+    chosen: bool
+    sensitive: bool
+    listed: bool = False
+    words: str = ""
+
+
+class DisclosureOverview(Value):
+    """A person's settings for one project, and what follows from them for each current entry and choice.
+
+    Attributes:
+        unknown: The sentences whose sensitivity no LLM has judged. Setting their IDs to `quoted` releases them.
+    """
+
+    settings: DisclosureSettings
+    entries: tuple[EntryDisclosure, ...]
+    unknown: tuple[Source, ...]
+
+
+def build_overview(policy: DisclosurePolicy, names: Sequence[str]) -> DisclosureOverview:
+    """List each current entry, then each choice. What mentions one of the members' `names` is not offered in bulk."""
+    speaking, rows = policy.preview_speaking(), list[EntryDisclosure]()
+    for entry in policy.whole.current:
+        is_listed = speaking.find_level(entry.id) == "named"
+        row = EntryDisclosure(
+            id=entry.id,
+            level=policy.find_level(entry.id),
+            chosen=policy.find_choice(entry) is not None,
+            sensitive=policy.find_sensitivity(entry) == "sensitive",
+            listed=is_listed,
+            words=speaking.find_words(entry, if_ticked=not is_listed),
+        )
+        rows.append(row)
+    for id, decision in policy.whole.decisions.items():
+        if decision.valid_until is None:
+            is_chosen = id in policy.settings.entries
+            rows.append(EntryDisclosure(id=id, level=policy.find_level(id), chosen=is_chosen, sensitive=True))
+    unknown = _list_unknown(speaking, policy.whole.current, names)
+    return DisclosureOverview(settings=policy.settings, entries=tuple(rows), unknown=unknown)
+
+
+def build_addition(policy: DisclosurePolicy, title: str, entry_ids: Collection[str]) -> ListAddition:
+    """Say what new entries add to the list of the policy's project, which has this `title`."""
+    entries = [each for each in policy.whole.current if each.id in entry_ids]
+    words = dict.fromkeys(policy.find_words(each) for each in entries if policy.is_attributable(each))
+    unknown = _list_unknown(policy, entries, ()) if policy.mode == "speak_for_me" else ()
+    return ListAddition(project=policy.project, title=title, words=tuple(words), unknown=len(unknown))
+
+
+def _list_unknown(
+    policy: DisclosurePolicy, entries: Sequence[ProfileEntry], names: Sequence[str]
+) -> tuple[Source, ...]:
+    people = load_given_names().union(split_words(" ".join(names)))
+    waiting = [each for each in entries if policy.awaits_screening(each) and not mentions_name(each.quote, people)]
+    released, unknown = policy.preview_speaking([each.id for each in waiting]), list[Source]()
+    for entry in waiting:
+        words = released.find_words(entry)
+        if policy.find_level(entry.id) != "named" or words != policy.find_words(entry):
+            unknown.append(Source(id=entry.id, text=words))
+    return tuple(unknown)

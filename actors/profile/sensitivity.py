@@ -1,0 +1,111 @@
+"""Which entries one choice may cover, and which only their person can release.
+
+Each function takes the `screening`, which is what an LLM found in the entry, or None if none has screened it.
+"""
+
+from collections.abc import Set
+from typing import Literal
+
+from actors.matching.offline.labels import read_label
+from parley.disclosure import Screening
+from parley.profile.access import AccessNeed
+from parley.profile.conditions import Offer, TextConstraint
+from parley.profile.entries import Statement
+from parley.profile.facts import Knowledge, Relationship
+from parley.profile.food import Allergy, Diet
+from parley.profile.money import PriceLimit
+from parley.profile.tastes import Leaning, Preference
+from parley.profile.time import Availability
+from parley.text.given_names import load_given_names
+from parley.text.words import split_words
+
+Sensitivity = Literal["harmless", "unknown", "sensitive"]
+
+_REVEALING_DIETS = ("halal", "kosher", "alcohol_free")
+_MAX_UNREAD_WORDS = 3  # "I really love sushi" has that many more than "Loves sushi"
+
+
+def judge_sensitivity(entry: Statement, screening: Screening | None) -> Sensitivity:
+    """Return whether an entry's value is about health, personal money, a person, or anything else that is private."""
+    if screening == "sensitive" or is_always_sensitive(entry):
+        return "sensitive"
+    if screening is not None:
+        return "harmless"
+    if is_about_person(entry, None) or _looks_sensitive(entry):
+        return "sensitive"
+    if entry.about_person is False or _is_understood(entry):
+        return "harmless"
+    return "unknown"
+
+
+def is_always_sensitive(entry: Statement) -> bool:
+    """Return whether an entry is sensitive by its marks or its type, whatever an LLM finds."""
+    value = entry.value
+    if entry.private or entry.about_person:
+        return True
+    if isinstance(value, Diet):
+        return not value.is_conviction or value.name in _REVEALING_DIETS
+    return isinstance(value, Allergy | AccessNeed | PriceLimit | Relationship)
+
+
+def has_harmless_wording(entry: Statement, screening: Screening | None) -> bool:
+    """Return whether an entry's sentence is known to reveal nothing sensitive beyond its value."""
+    if screening is not None:
+        return screening == "harmless"
+    if entry.reason or mentions_name(entry.quote, load_given_names()):
+        return False
+    unread = set(split_words(entry.quote)) - set(split_words(entry.value.describe()))
+    return len(unread) <= _MAX_UNREAD_WORDS
+
+
+def is_about_person(entry: Statement, screening: Screening | None) -> bool:
+    """Return whether an entry says what its person thinks of somebody. Without an LLM, a given name suggests it."""
+    if entry.about_person is not None or screening in ("harmless", "sensitive_wording"):
+        return bool(entry.about_person)
+    return isinstance(entry.value, Leaning) and mentions_name(entry.value.describe(), load_given_names())
+
+
+def mentions_name(text: str, names: Set[str]) -> bool:
+    """Return whether a capitalised word of the text is one of the `names`, which are single words in lower case."""
+    capitalised = " ".join(word.removesuffix("'s") for word in text.split() if word[0].isupper())
+    return not names.isdisjoint(split_words(capitalised))
+
+
+def shows_in_scores(entry: Statement, screening: Screening | None) -> bool:
+    """Return whether a public ballot that rests on an entry could give away something private or personal.
+
+    A score tells what somebody thinks of an option. A veto does not tell which constraint caused it.
+    """
+    if entry.value.is_hard:
+        return False
+    if entry.private or is_about_person(entry, screening):
+        return True
+    if screening is not None:
+        return screening == "sensitive" and isinstance(entry.value, Leaning)
+    return _has_unknown_name(entry)
+
+
+def _looks_sensitive(entry: Statement) -> bool:
+    value = entry.value
+    if isinstance(value, TextConstraint):
+        return entry.is_suspected or value.topic in ("food", "access", "money")
+    return isinstance(value, Preference) and value.score < 0 and _has_unknown_name(entry)
+
+
+def _is_understood(entry: Statement) -> bool:
+    match entry.value:
+        case Preference(subject=subject, over=over, condition=condition):
+            labels = [read_label(each) for each in (subject, over, condition) if each]
+            return all(label.terms and not label.unrecognised for label in labels)
+        case Knowledge() | Offer():
+            return entry.origin == "form"
+        case value:
+            return isinstance(value, Diet | Availability) or value.disclosure == "work"
+
+
+def _has_unknown_name(entry: Statement) -> bool:
+    """Without an LLM's judgement, any proper name that the tables do not know may be a person's."""
+    if entry.about_person is not None or not isinstance(entry.value, Preference):
+        return False
+    text = f"{entry.value.subject} {entry.value.over or ''} {entry.value.condition or ''}"
+    return any(read_label(word).unrecognised for word in text.split() if word[0].isupper() and split_words(word))

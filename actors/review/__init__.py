@@ -1,0 +1,1 @@
+"""An LLM judges which entries “Speak for me” covers in a project."""

@@ -1,0 +1,125 @@
+"""Have the LLM judge each entry once, and journal what it finds."""
+
+import asyncio
+from collections import defaultdict
+from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
+from contextlib import suppress
+from itertools import batched
+
+from actors.dependencies import TwinDependencies
+from actors.profile.disclosure import DisclosurePolicy
+from actors.profile.fold import ProfileFold
+from actors.profile.overview import build_addition
+from actors.profile.sensitivity import is_always_sensitive
+from actors.review.llm import JUDGE_RELEVANCE, SCREEN, Item
+from parley.disclosure import ListAddition, Relevance
+from parley.events.twin import EntriesReviewed
+from parley.fallback import Fallback
+from parley.identity import derive_id
+from parley.profile.entries import ProfileEntry
+
+_BATCH_SIZE = 60
+_ROOM_WAIT_SHARE = 0.45  # of the matcher's timeout, so that both fit into a room's
+
+
+class Reviewer:
+    """Reviews one person's entries. Without an LLM, or until it has answered, the offline rules apply to them.
+
+    Args:
+        save: Journals an event and folds it.
+    """
+
+    def __init__(
+        self, fold: ProfileFold, dependencies: TwinDependencies, save: Callable[[EntriesReviewed], Awaitable[None]]
+    ) -> None:
+        self._fold, self._dependencies, self._save = fold, dependencies, save
+        self._locks = defaultdict[str, asyncio.Lock](asyncio.Lock)
+        self._awaited: dict[str, set[str]] = {}  # by project, the entries for which somebody has already waited
+
+    async def review(self, project: str, *, is_choosing: bool = False) -> Fallback | None:
+        """Judge the entries that are new to a project. Return why the LLM failed, if it did.
+
+        If the project's title or description has changed, unrelated entries are judged again, but only while the person
+        `is_choosing` or has another mode. Its owner can thus neither lengthen nor shorten a list that was agreed to.
+        """
+        if self._dependencies.model is None:
+            return None
+        title = (await self._dependencies.people.get_project(project)).title
+        topic = f"{title}\n{await self._dependencies.get_description(project)}".strip()
+        async with self._locks[project]:
+            state, entries = self._fold.state, self._list_reviewable(project)
+            relevance = state.relevance.get(project, {})
+            judged = set(relevance)
+            if is_choosing or project not in self._fold.list_speaking_projects():
+                judged = {id for id, each in relevance.items() if each.is_relevant or each.topic == _hash(topic)}
+            calls = [self._screen(batch) for batch in _batch_new(entries, set(state.screenings))]
+            calls += [self._judge_relevance(batch, project, topic) for batch in _batch_new(entries, judged)]
+            fallbacks = await asyncio.gather(*calls)
+        return next(filter(None, fallbacks), None)
+
+    async def catch_up(self, project: str) -> None:
+        """Review what a speaking twin has just learnt. A slow or failing LLM is waited for briefly, and only once."""
+        if self._dependencies.model is None or project not in self._fold.list_speaking_projects():
+            return
+        state, timeout_s = self._fold.state, self._dependencies.match_timeout_s
+        done = state.screenings.keys() & state.relevance.get(project, {}).keys()
+        new = {each.id for each in self._list_reviewable(project)} - done
+        if new <= self._awaited.get(project, set()):
+            return
+        with suppress(TimeoutError):
+            await asyncio.wait_for(self.review(project), timeout_s and timeout_s * _ROOM_WAIT_SHARE)
+        self._awaited[project] = new
+
+    async def list_projects(self) -> set[str]:
+        """Return the projects in which the twin speaks for a current member, or for a guest of an open room."""
+        person, speaking = self._fold.person, self._fold.list_speaking_projects()
+        if not speaking:
+            return speaking
+        memberships = await self._dependencies.people.get_memberships(person)
+        rooms = await self._dependencies.list_open_rooms(person)
+        return speaking & memberships.union(rooms.values())
+
+    async def list_additions(self, entry_ids: Collection[str]) -> list[ListAddition]:
+        """Review new entries, and return what they have added to each project's list."""
+        if not entry_ids:
+            return []
+        projects, additions = await self.list_projects(), list[ListAddition]()
+        await asyncio.gather(*map(self.catch_up, projects))
+        memberships = await self._dependencies.people.get_memberships(self._fold.person)
+        posted_in = memberships.intersection(map(self._fold.projects.get, entry_ids))
+        for project in sorted(projects | posted_in):
+            title = (await self._dependencies.people.get_project(project)).title
+            additions.append(build_addition(DisclosurePolicy(self._fold, project), title, entry_ids))
+        return [each for each in additions if each.words or each.unknown]
+
+    def _list_reviewable(self, project: str) -> list[ProfileEntry]:
+        policy = DisclosurePolicy(self._fold, project)
+        entries = [each for each in policy.whole.current if policy.follows_mode(each) and not is_always_sensitive(each)]
+        return sorted(entries, key=lambda each: (each.quote, each.value.key))
+
+    async def _screen(self, entries: Sequence[ProfileEntry]) -> Fallback | None:
+        result = await SCREEN.run(self._dependencies.model, self._present(entries))
+        if result.fallback is None:
+            screenings = {entry.id: found for entry, found in zip(entries, result.value, strict=True)}
+            await self._save(EntriesReviewed(screenings=screenings))
+        return result.fallback
+
+    async def _judge_relevance(self, entries: Sequence[ProfileEntry], project: str, topic: str) -> Fallback | None:
+        result = await JUDGE_RELEVANCE.run(self._dependencies.model, self._present(entries), topic)
+        if result.fallback is None:
+            relevance = {}
+            for entry, is_relevant in zip(entries, result.value, strict=True):
+                relevance[entry.id] = Relevance(is_relevant=is_relevant, topic=_hash(topic))
+            await self._save(EntriesReviewed(project=project, relevance=relevance))
+        return result.fallback
+
+    def _present(self, entries: Sequence[ProfileEntry]) -> list[Item]:
+        return [Item(entry=each.value.describe(self._fold.timezone), words=each.quote) for each in entries]
+
+
+def _batch_new(entries: Sequence[ProfileEntry], known: set[str]) -> Iterator[Sequence[ProfileEntry]]:
+    return batched((each for each in entries if each.id not in known), _BATCH_SIZE)
+
+
+def _hash(topic: str) -> str:
+    return derive_id("topic", topic).hex[:8]
