@@ -13,6 +13,7 @@ from parley.errors import VoteError
 from parley.options import Candidate, Option
 from parley.proposals import DisclosureTier, Proposal
 from parley.questions import Issue
+from parley.text.words import WORD
 
 MAX_LINE_LENGTH = 120
 _QUOTED = re.compile(r"[\"“”„«»]([^\"“”„«»]*)[\"“”„«»]")
@@ -91,6 +92,18 @@ def validate_candidates(
         raise VoteError(f"{person} answered in the name of {position.person}")
     asked = {issue.name for issue in proposal.open_issues if issue.concerns(person)}
     return {name: added for name, added in sorted(position.candidates.items()) if name in asked and added}
+
+
+def names_participant(candidate: Candidate, proposal: Proposal) -> bool:
+    """Return whether a candidate has the name of a participant whom the question is not about.
+
+    An LLM's "Ana will pay" would pass for her promise.
+    """
+    listed = (each.label for issue in proposal.issues for each in issue.candidates)
+    known = set(WORD.findall(" ".join([proposal.question, *listed])))
+    names = (WORD.findall(proposal.get_name(person)) for person in proposal.participants)
+    first_names = {words[0] for words in names if words} - known
+    return not first_names.isdisjoint(WORD.findall(candidate.description))
 
 
 def validate_ballot(ballot: SealedBallot, person: str, options: Sequence[Option]) -> SealedBallot:

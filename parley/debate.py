@@ -22,7 +22,11 @@ MAX_NEW_CANDIDATES = 3
 DISLIKED_BELOW = 2.25
 """The score under which a person is against an option. A smaller distance from neutral may be only caution."""
 
+LUKEWARM_BELOW = 3.25
+"""Halfway between no opinion and "I like it"."""
+
 type Stage = Literal["opening", "reply", "critique", "closing"]
+"""Why a twin is called: to state its position, to answer, to say what the leader must change, or for a last word."""
 
 type RejectionReason = Literal[
     "move_invalid", "move_repeated", "move_without_evidence", "move_not_disclosable", "move_without_mandate",
@@ -72,14 +76,14 @@ class Turn(DebateView):
     Attributes:
         ballot: Its own sealed ballot on `options`.
         stances: Its own stances on the candidates.
+        stage: Why it is called.
         restate: Its moves from before a recount. If given, it only repeats those that it still stands by.
-        stage: What the turn is for.
     """
 
     ballot: SealedBallot
     stances: tuple[IssueStance, ...] = ()
-    restate: tuple[Move, ...] = ()
     stage: Stage = "opening"
+    restate: tuple[Move, ...] = ()
 
     def index_stances(self) -> dict[tuple[str, str], SealedStance]:
         """Return `stances` by issue name and candidate ID."""

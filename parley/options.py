@@ -21,6 +21,8 @@ EVEN_ODDS = 0.5
 REFUSED_BELOW = 1.0
 """A lower score means "no". From here to `NO_OPINION`, it is a dislike that the person can live with."""
 
+MAX_PROPOSAL_LENGTH = 1200
+
 SubjectKind = Literal["option", "time", "task"]
 """What a twin is asked to judge, which decides the parts of a profile that apply."""
 
@@ -43,7 +45,7 @@ class Candidate(Value):
 
     id: str = Field(min_length=1, max_length=128)
     label: str = Field(min_length=1, max_length=300)
-    text: str = Field(default="", max_length=1200, exclude_if=lambda text: not text)
+    text: str = Field(default="", max_length=MAX_PROPOSAL_LENGTH, exclude_if=lambda text: not text)
     start: AwareDatetime | None = None
     end: AwareDatetime | None = None
     facts: tuple[str, ...] = ()
@@ -143,6 +145,11 @@ class Option(Value):
     def label(self) -> str:
         """The choices' labels, such as "Friday · pizza, salad"."""
         return " · ".join([choice.label for choice in self.choices])
+
+    @property
+    def text(self) -> str:
+        """The wording of its written proposals, one on each line. Empty if the labels say everything."""
+        return "\n".join(each.text for choice in self.choices for each in choice.candidates if each.text)
 
     @property
     def is_choice(self) -> bool:

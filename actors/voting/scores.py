@@ -100,7 +100,7 @@ class Scorer:
             if issue.commits(self.profile.person, candidate):
                 obstacles = self._find_obstacles(issue, candidate, assessment)
                 unknowns = _list_unknowns(issue, candidate, own, obstacles)
-            if issue.judges_candidates:
+            if issue.judges_candidates or candidate.text:
                 doubts = bool(obstacles.unknown_constraints) + candidate.fallback + (candidate.id in inconvenient)
             is_violated = any(check.status == "violated" for check in assessment.checks)
             estimate = own if is_violated else adjusted

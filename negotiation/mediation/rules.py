@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 
 from negotiation.options.amendments import add_candidates
 from negotiation.people.approvals import Approvals
-from negotiation.validation import is_evidence_id, sanitize_line
+from negotiation.validation import is_evidence_id, names_participant, sanitize_line
 from parley.arguments import Argument, Side
 from parley.attributes import OptionAttributes
 from parley.ballots import Move, SealedBallot, SealedPosition
@@ -210,37 +210,39 @@ class MoveRules:
     def _resolve(self, candidate: Candidate, issue: Issue) -> Candidate:
         """Return the room's own copy of a candidate, or a new one without assurances that nobody has checked."""
         for listed in issue.candidates:
-            if listed.id == candidate.id or listed.label.casefold() == candidate.label.casefold():
+            is_namesake = listed.label.casefold() == candidate.label.casefold()
+            if listed.id == candidate.id or (is_namesake and candidate.text in ("", listed.text)):
                 return listed
-        if (
-            not isinstance(issue, ListIssue)
-            or issue.name not in self.extendable
-            or len(issue.candidates) >= MAX_CANDIDATES
-        ):
+        if issue.name not in self.extendable or len(issue.candidates) >= MAX_CANDIDATES:
             raise MoveRejected("move_options_closed")
         stated = OptionAttributes(**candidate.attributes.model_dump(exclude={"free_from", "diets", "access"}))
-        bare = candidate.replace(facts=(), ceiling=None, attributes=stated)
+        bare = candidate.replace(label=_number_title(candidate.label, issue), facts=(), ceiling=None, attributes=stated)
         new = (
             bare
             if issue.subject_kind == "time" and stated.recurrence
             else issue.normalise(bare, self.proposal.timezone)
         )
-        if new is None or sanitize_line(new.label) is None or not self._is_allowed(new, issue):
+        if new is None or not self._is_well_worded(new) or not self._is_allowed(new, issue):
             raise MoveRejected("move_invalid")
         if not keeps_context(self.proposal, [Choice(issue=issue.name, candidates=(new,))]):
             raise MoveRejected("move_against_context")
         return new
 
-    def _is_allowed(self, new: Candidate, issue: ListIssue) -> bool:
-        if any(
-            names_candidate(new.label, x) and names_candidate(x.label, new)
-            for one in self.proposal.issues
-            for x in one.candidates
-        ):
-            return False
+    def _is_well_worded(self, new: Candidate) -> bool:
+        """A written proposal speaks for no participant. A mere label does not repeat another in a different order."""
+        if new.text:
+            return not names_participant(new, self.proposal)
+        for issue in self.proposal.issues:
+            if any(names_candidate(new.label, x) and names_candidate(x.label, new) for x in issue.candidates):
+                return False
+        return sanitize_line(new.label) is not None
+
+    def _is_allowed(self, new: Candidate, issue: Issue) -> bool:
         facts = (each.fact for each in self.proposal.claims if each.fact)
         if any(names_candidate(each.subject, new) and rules_out(each, [new], self.proposal) for each in facts):
             return False
+        if not isinstance(issue, ListIssue):
+            return True
         if issue.is_priced and not new.attributes.prices:  # it would slip past everybody's price limits
             return False
         return issue.budget is None or (new.price is not None and 0 <= new.price <= issue.budget)
@@ -256,3 +258,13 @@ def _repeats(move: Move, earlier: Move) -> bool:
     if move.kind != "argue" or move.speaker != earlier.speaker or not (move.argument and earlier.argument):
         return False
     return move.argument.words == earlier.argument.words
+
+
+def _number_title(title: str, issue: Issue) -> str:
+    """Tell a revision from the candidates of the same title."""
+    taken = {each.label.casefold() for each in issue.candidates}
+    numbered, number = title, 1
+    while numbered.casefold() in taken:
+        number += 1
+        numbered = f"{title} ({number})"
+    return numbered

@@ -6,11 +6,9 @@ from statistics import fmean
 from negotiation.voting.registry import select_winner
 from negotiation.voting.rules import TieBreaker, build_matrix
 from parley.ballots import SealedBallot
-from parley.debate import DISLIKED_BELOW
+from parley.debate import DISLIKED_BELOW, LUKEWARM_BELOW
 from parley.options import NO_OPINION, Option
 from parley.rooms.config import RoomConfig
-
-_LUKEWARM_BELOW = 3.25  # halfway between no opinion and "I like it"
 
 _MAX_REGRET = 0.5
 """Points below their favourite at which a person still agrees."""
@@ -51,7 +49,7 @@ class Standing:
         self.needs_debate = self.is_deadlocked
         if result and not self.is_deadlocked:
             is_contested = any(_is_discontented(own, result.winner) for own in self._scores.values())
-            is_lukewarm = fmean(self._list_scores(result.winner) or [NO_OPINION]) < _LUKEWARM_BELOW
+            is_lukewarm = fmean(self._list_scores(result.winner) or [NO_OPINION]) < LUKEWARM_BELOW
             self.needs_debate = is_contested or (is_lukewarm and bool(config.proposal.open_issues))
 
     def list_content(self, option: str) -> set[str]:
@@ -60,7 +58,7 @@ class Standing:
 
     def _is_rejected(self, option: str) -> bool:
         scores = self._list_scores(option)
-        is_lukewarm = 2 * len(scores) > len(self.ballots) and fmean(scores) < _LUKEWARM_BELOW
+        is_lukewarm = 2 * len(scores) > len(self.ballots) and fmean(scores) < LUKEWARM_BELOW
         return is_lukewarm or any(score < DISLIKED_BELOW for score in scores)
 
     def _list_scores(self, option: str) -> list[float]:

@@ -1,30 +1,31 @@
 """Apply the moves that changed a proposal to its issues and to its pool of options."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from math import prod
 
-from negotiation.options.eligibility import list_acceptable
-from negotiation.options.opinions import Opinions
 from parley.ballots import Move
 from parley.context_checks import keeps_context
-from parley.debate import DISLIKED_BELOW
 from parley.disclosure import anonymise_move
 from parley.moves import rules_out
-from parley.options import NO_OPINION, Candidate, Option
-from parley.proposals import MAX_SMALL_ROOM, Proposal
+from parley.options import Candidate, Option
+from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.base import ListIssue
+from parley.questions.yes_no import YesNoIssue
 
 
-def list_amendable(asked: Proposal) -> list[ListIssue]:
-    """Return the issues that may ever take new candidates: open ones, and lists that the organiser has not closed."""
+def list_amendable(asked: Proposal) -> list[Issue]:
+    """Return the issues that may ever take new candidates: open ones, and others that the organiser has not closed.
+
+    A yes/no question about a date takes none, because a compromise would escape everybody's calendar.
+    """
     is_closed = asked.rules.options_closed or asked.bargaining
-    amendable: list[ListIssue] = []
-    for issue in asked.lists:
-        if issue.goal == "give_up":
-            continue
-        sets_budget = any(each.ceiling is not None for each in issue.candidates)
-        if issue.is_open(asked.rules) or (issue.is_swappable and not is_closed and not sets_budget):
+    amendable: list[Issue] = []
+    for issue in asked.issues:
+        if isinstance(issue, ListIssue) and issue.goal == "take":
+            sets_budget = any(each.ceiling is not None for each in issue.candidates)
+            if issue.is_open(asked.rules) or (issue.is_swappable and not is_closed and not sets_budget):
+                amendable.append(issue)
+        elif isinstance(issue, YesNoIssue) and issue.goal == "take" and not (is_closed or issue.subject.is_dated):
             amendable.append(issue)
     return amendable
 
@@ -60,49 +61,3 @@ def is_available(option: Option, proposal: Proposal) -> bool:
     return keeps_context(proposal, option.choices) and not any(
         each.target in option.parts and rules_out(each.fact, parts, proposal) for each in proposal.claims
     )
-
-
-def keep_compromises(opinions: Opinions) -> Proposal:
-    """Return the proposal without the additions to the organiser's lists that are no compromise.
-
-    An addition reaches the ballot if nobody is against it, most people with an opinion like it, and its Nash product
-    beats that of every listed candidate. Otherwise a majority could use a deadlock to bring in its own favourite.
-    In a large room somebody is against everything, so it must have fewer opponents than every listed candidate.
-    If every listed candidate is vetoed, it is enough that most people like it.
-    If it suits everybody, it replaces the candidates that do not, which a majority would often prefer in the runoff.
-    With several issues they stay, because a trade may need them.
-    """
-    proposal = opinions.proposal
-    if not proposal.added:
-        return proposal
-    return proposal.with_issues(_keep_compromises(each, opinions) for each in proposal.issues)
-
-
-def _keep_compromises(issue: Issue, opinions: Opinions) -> Issue:
-    ids = [each.id for each in issue.candidates]
-    listed = {id for id in ids if (issue.name, id) not in opinions.proposal.added}
-    people = [
-        x
-        for x in opinions.list_attendees(issue)
-        if any(opinions.get_score(x, issue.name, id) != NO_OPINION for id in ids)
-    ]
-    feasible = (each.id for each in list_acceptable(issue, opinions) if not opinions.list_vetoers(issue, each.id))
-    scores = {id: [opinions.get_score(person, issue.name, id) for person in people] for id in feasible}
-    rivals = [each for id, each in scores.items() if id in listed]
-    kept = listed | {
-        id
-        for id, each in scores.items()
-        if id not in listed
-        and 2 * sum(score > NO_OPINION for score in each) > len(each)
-        and all(_improves_on(each, rival) for rival in rivals)
-    }
-    if len(opinions.proposal.issues) == 1 and any(min(scores[id]) >= NO_OPINION for id in kept - listed):
-        kept -= {id for id, each in scores.items() if min(each) < NO_OPINION}
-    return issue.with_candidates(x for x in issue.candidates if x.id in kept) if kept else issue
-
-
-def _improves_on(scores: Sequence[float], rival: Sequence[float]) -> bool:
-    if len(scores) <= MAX_SMALL_ROOM:
-        return min(scores) >= DISLIKED_BELOW and prod(scores) > prod(rival)
-    own, other = ((sum(score < DISLIKED_BELOW for score in each), -sum(each)) for each in (scores, rival))
-    return own < other  # the total score breaks a tie

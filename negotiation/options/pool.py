@@ -7,9 +7,10 @@ from itertools import combinations
 from math import prod
 from random import Random
 
-from negotiation.options.amendments import is_available, keep_compromises
+from negotiation.options.amendments import is_available
 from negotiation.options.assignment import keeps_limits, solve_assignment
 from negotiation.options.composition import MAX_COMPOSED, combine_choices, compose_options, shortlist_choices
+from negotiation.options.compromises import keep_compromises
 from negotiation.options.opinions import Opinions, exceeds_ceiling, overlaps, share_attendee
 from negotiation.options.schedule import build_cost_table, solve_schedule
 from negotiation.options.solvers import build_solver

@@ -161,7 +161,7 @@ def _ask_unknowns(inputs: TallyInput, winner: Option) -> Iterator[Question]:
 
 
 def _build_unknown_question(person: str, issue: Issue, candidate: Candidate, stance: SealedStance) -> Question:
-    subject = candidate.label if issue.judges_candidates else issue.name
+    subject = candidate.label if issue.judges_candidates or candidate.text else issue.name
     hint = (
         "" if issue.subject_kind == "time" or not stance.unknowns else f" Your twin does not know {stance.unknowns[0]}."
     )

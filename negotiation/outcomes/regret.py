@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from negotiation.options.compromises import divide_alike
 from negotiation.tally.inputs import TallyInput
 from negotiation.voting.rules import APPROVAL_THRESHOLD
 from negotiation.voting.uncertainty import FloatArray, form_beliefs
@@ -93,7 +94,8 @@ class _Contest:
         count = min(_MAX_DRAWS, max(_MIN_DRAWS, _MAX_DRAWN_SCORES // beliefs.scores.size))
         duels = self._list_duels(candidates, beliefs.scores.mean(axis=0))
         guessed = set(np.flatnonzero(beliefs.spreads.any(axis=0)).tolist())
-        open_duels = [duel for duel in duels if guessed.intersection(duel)]
+        variants = self._find_variants(candidates, voters)
+        open_duels = [duel for duel in duels if guessed.intersection(duel) and not variants.issuperset(duel)]
         regrets = self._measure_regrets(beliefs.draw_scores(count, rng), open_duels)
         values = regrets * beliefs.spreads**2
         for row, column in np.argwhere(values).tolist():
@@ -102,6 +104,18 @@ class _Contest:
     def _get_stance(self, person: str, candidate: Candidate) -> SealedStance:
         stance = self.inputs.opinions.find_stance(person, self.issue.name, candidate.id)
         return stance or SealedStance(option=candidate.id, score=NO_OPINION, confidence=EVEN_ODDS, basis="unknown")
+
+    def _find_variants(self, candidates: Sequence[Candidate], voters: Sequence[str]) -> set[int]:
+        """Return the columns of the written proposals that the same people favour as the chosen one, itself included.
+
+        Their errors go together, and the few answers of a card could not tell them apart.
+        """
+        stances: dict[int, list[SealedStance]] = {}
+        for column, candidate in enumerate(candidates):
+            if candidate.text and not self.issue.picks_several:
+                stances[column] = [self._get_stance(person, candidate) for person in voters]
+        chosen = next((each for column, each in stances.items() if candidates[column].id in self.chosen), None)
+        return {column for column, each in stances.items() if chosen and divide_alike(chosen, each)}
 
     def _could_win(self, candidate: Candidate, voters: Sequence[str]) -> bool:
         """What the first to answer refuse can still win, until they are most of all voters."""
@@ -115,6 +129,8 @@ class _Contest:
         if issue.picks_several:
             return True
         offered = {option.id for option in self.inputs.options if part in option.parts}
+        if not offered and opinions.proposal.added and any(each.text for each in issue.candidates):
+            return not all(self._get_stance(x, candidate).is_opinion for x in voters)  # `keep_compromises` left it out
         if not offered:  # a solver weighed workloads or costs, which no rating changes
             return issue.is_swappable and self.inputs.config.rule != "least_cost"
         return not offered.isdisjoint(self.inputs.viable)
@@ -125,6 +141,8 @@ class _Contest:
         ranked: list[int] = np.argsort(-means, kind="stable").tolist()
         inside = [column for column in ranked if candidates[column].id in self.chosen]
         is_open_set = isinstance(issue, SubsetIssue) and not issue.is_limited
+        if inside and len(ranked) > 1 and any(map(issue.declines, issue.candidates)):  # a motion with compromises
+            return [(inside[0], rival) for rival in (*ranked, _NOTHING) if rival not in inside]
         if is_open_set or any(map(issue.declines, issue.candidates)) or (len(ranked) == 1 and not self.chosen):
             left_out = [(_NOTHING, column) for column in ranked if column not in inside]
             return [(column, _NOTHING) for column in inside] + left_out

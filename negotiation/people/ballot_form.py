@@ -36,7 +36,7 @@ class BallotRow(Value):
 
 
 class BallotSection(Value):
-    """The rows of one issue. A task and a yes/no question have a single row."""
+    """The rows of one issue. A task and a yes/no question have a single row, plus one for each compromise."""
 
     issue: str
     kind: IssueKind | Literal["plan"]
@@ -154,7 +154,7 @@ def list_standing_marks(person: str, submissions: Submissions, stances: Stances)
 def mark_row(issue: Issue, candidate: str, score: float) -> Iterator[Mark]:
     """Yield the marks for a score (0-5) of the candidate with this ID. That of a "yes" implies that of its "no"."""
     yield Mark(issue=issue.name, candidate=candidate, says="scored", score=score)
-    if any(each.id == candidate and not each.is_choice for each in issue.candidates):
+    if any(each.id == candidate and (each.text or not each.is_choice) for each in issue.candidates):
         return
     for refusal in filter(issue.declines, issue.candidates):
         yield Mark(issue=issue.name, candidate=refusal.id, says="scored", score=MAX_SCORE - score)

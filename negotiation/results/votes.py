@@ -134,7 +134,7 @@ class PublicVotes:
         for id in (candidate.id, candidate.label.lower()):  # a person's idea may stand under a twin's ID
             if (issue.name, id) in cast:
                 return cast[issue.name, id]
-        for refusal in () if issue.judges_candidates else filter(issue.declines, issue.candidates):
+        for refusal in () if issue.judges_candidates or candidate.text else filter(issue.declines, issue.candidates):
             if (issue.name, refusal.id) in cast:
                 return MAX_SCORE - cast[issue.name, refusal.id]
         return None

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 
 import numpy as np
 
+from negotiation.options.compromises import divide_alike
 from negotiation.tally.bargain import build_table
 from negotiation.tally.inputs import TallyInput
 from negotiation.tally.turn_taking import take_turns_on_tie
@@ -69,8 +70,21 @@ def _apply_rule(
         return RuleResult(deal, (deal,), 0.0, table.drawn if deal == table.compromise else ())
     result = select_winner(matrix, config.rule, tie_breaker)
     assert result is not None
-    result = _fail_tied_motions(inputs, result, tie_breaker)
+    result = _prefer_revision(inputs, _fail_tied_motions(inputs, result, tie_breaker))
     return take_turns_on_tie(result, matrix, config.rule, inputs.concessions, tie_breaker)
+
+
+def _prefer_revision(inputs: TallyInput, result: RuleResult) -> RuleResult:
+    """A draw among written proposals that the same people favour is no dispute: the latest wording wins."""
+    drawn = [option for option in inputs.options if option.id in result.drawn]
+    if not drawn or not all(option.text for option in drawn):
+        return result
+    ballots = [ballot for ballot in inputs.ballots if any(each.is_opinion for each in ballot.stances)]
+    stances = [list(filter(None, (ballot.find_stance(option.id) for ballot in ballots))) for option in drawn]
+    if not all(divide_alike(stances[0], each) for each in stances):
+        return result
+    latest = max(drawn, key=lambda option: [x.candidates.index(each) for x, each in inputs.proposal.list_parts(option)])
+    return replace(result, winner=latest.id, drawn=())
 
 
 def _fail_tied_motions(inputs: TallyInput, result: RuleResult, tie_breaker: TieBreaker) -> RuleResult:

@@ -10,17 +10,16 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from parley.arguments import MAX_ARGUMENT_LENGTH, Argument, Comment
-from parley.attributes import Category, OptionAttributes, Phrase, Price
+from parley.attributes import Price
 from parley.ballots import Move, SealedStance
-from parley.candidates import build_candidate
 from parley.debate import MEDIATOR, DebateView, MoveRejected, RejectionReason, Speech
 from parley.errors import LlmError
+from parley.llm.ideas import Idea
 from parley.llm.tool_calling import call_tools, parse_call
 from parley.options import Candidate, Choice
 from parley.ports import ChatMessage, ChatModel, Tool
 from parley.questions import Issue
 from parley.questions.base import ListIssue, SubjectIssue
-from parley.records import Value
 from parley.text.quotation import split_quotable
 
 _DATA_ONLY = """\
@@ -32,17 +31,10 @@ _MAX_COMMENT_CHARS = 24_000
 _MAX_TEXT_CHARS = 2000
 
 
-class NewCandidate(Value):
+class NewCandidate(Idea):
     """An answer that is not listed yet, for an issue that takes new ones."""
 
     issue: int
-    label: str = Field(
-        pattern=r"\S", max_length=80, description="Its plain name in the language of the question, at most eight words"
-    )
-    categories: tuple[Category, ...] = ()
-    contains: tuple[Phrase, ...] = Field(
-        default=(), max_length=10, description="Allergens, meats or demands that it certainly has, in English"
-    )
     price: int | None = Field(
         default=None, ge=0, description="Only if the issue has `prices_in`: its usual cost, rounded up"
     )
@@ -168,9 +160,9 @@ class DebatePrompt:
         )
         if isinstance(issue, SubjectIssue):
             fields["about"] = self._describe(issue.subject)
-        takes_new = False
+        takes_new = issue.name in self._view.extendable
         if isinstance(issue, ListIssue):
-            takes_new = issue.name in self._view.extendable and issue.budget is None  # an estimate proves no budget
+            takes_new = takes_new and issue.budget is None  # an estimate proves no budget
             if issue.is_priced:
                 fields["prices_in"] = issue.candidates[0].attributes.prices[0].model_dump(include={"currency", "per"})
         return fields | {
@@ -235,12 +227,12 @@ def trim_prose(text: str) -> str:
 
 def _convert_idea(new: NewCandidate, issue: Issue) -> Candidate:
     """An estimated price shows in the label. It is `disputed`, so above somebody's limit it causes a question."""
-    label, prices = new.label, ()
-    if isinstance(issue, ListIssue) and issue.is_priced and new.price is not None:
-        unit = issue.candidates[0].attributes.prices[0]
-        prices = (Price(amount=Decimal(new.price), currency=unit.currency, per=unit.per, disputed=True),)
-        label = f"{label} (estimated {new.price} {unit.currency or ''}".rstrip() + ")"
-    return build_candidate(label, OptionAttributes(categories=new.categories, contains=new.contains, prices=prices))
+    if not (isinstance(issue, ListIssue) and issue.is_priced and new.price is not None):
+        return new.to_candidate()
+    unit = issue.candidates[0].attributes.prices[0]
+    price = Price(amount=Decimal(new.price), currency=unit.currency, per=unit.per, disputed=True)
+    label = f"{new.label} (estimated {new.price} {unit.currency or ''}".rstrip() + ")"
+    return new.replace(label=label).to_candidate().with_attributes(prices=(price,))
 
 
 def get_numbered[T](items: Sequence[T], number: int, reason: RejectionReason) -> T:

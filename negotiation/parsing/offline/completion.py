@@ -47,6 +47,9 @@ def _complete_candidates(issue: ListIssue, kind: IssueKind, new: set[str], propo
 
 
 def _complete_candidate(candidate: Candidate, parsed: Candidate, issue: ListIssue) -> Candidate:
+    """A date or an amount in the title of a written proposal is not its time or price."""
     at_occasion = make_candidate(parsed.label, (), issue.occasion, OptionAttributes())
-    completed = merge_candidate(merge_candidate(candidate, parsed), at_occasion)
-    return completed.replace(facts=candidate.facts, ceiling=candidate.ceiling)
+    stated = candidate if candidate.text else merge_candidate(candidate, parsed)
+    return merge_candidate(stated, at_occasion).replace(
+        text=candidate.text, facts=candidate.facts, ceiling=candidate.ceiling
+    )
