@@ -5,7 +5,6 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from itertools import groupby
 from typing import override
 
 from negotiation.calls import RoundDeadline, call_twin, record_absence
@@ -13,8 +12,9 @@ from negotiation.debate import DebateRunner
 from negotiation.journal import RoomJournal
 from negotiation.mediation.interface import MediationRequest, Mediator
 from negotiation.mediation.rules import MoveRules
-from negotiation.mediation.speakers import PastTurn, select_bargainer, select_speaker
+from negotiation.mediation.speakers import Agenda, Call, select_bargainer
 from negotiation.mediation.standing import Standing
+from negotiation.mediation.thread import Thread
 from negotiation.options.amendments import add_candidates, list_amendable
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import resolve_package
@@ -24,7 +24,7 @@ from negotiation.state import RoundRecord
 from negotiation.tally.bargain import BargainingTable, is_legal_move, prepare_bargain
 from parley.ballots import Move, ProposalVersion, SealedBallot, SealedPosition
 from parley.cost import Cost, collect_costs
-from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected, Speech, Turn
+from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected, Speech, Stage, Turn
 from parley.disclosure import anonymise_move
 from parley.errors import VoteError
 from parley.events.room import DebateEnded, MoveMade, ProposalAmended, TurnTaken
@@ -36,7 +36,8 @@ from parley.rooms.config import RoomConfig
 
 log = logging.getLogger(__name__)
 
-MAX_VERSIONS = 4
+_MAX_DEBATED_VERSIONS = 3
+_MAX_TWIN_ADDITIONS = 5  # With the mediator's three, an LLM rates what is new on a ballot in one call.
 
 
 @dataclass
@@ -54,32 +55,31 @@ class Deliberation:
     standing: Standing
 
     async def run(self, runner: DebateRunner) -> bool:
-        """Debate if there is dissent or news, and return whether a new version now needs another ballot."""
-        version = self._record.version
-        if not (self.config.speeches and self._ballots) or version >= MAX_VERSIONS:
+        """Debate if anybody is due to speak, and return whether a new version now needs another ballot."""
+        if not (self.config.speeches and self._ballots):
             return False
         await self._restate()
-        has_news = any(each.has_news for each in self.positions.values())
-        if self._list_turns() or ((has_news or self.standing.needs_debate) and not self._list_changes()):
+        is_current = bool(self._thread.current_turns) or not self._list_changes()
+        if is_current and self._thread.debated_versions < _MAX_DEBATED_VERSIONS:
             await self._debate(runner)
         if not (changes := self._list_changes()):
             return False
         leader = format_option(self.standing.leader, self.proposal.issues) if self.standing.leader else None
-        amended = ProposalVersion(number=version + 1, changes=tuple(changes), previous_leader=leader)
+        amended = ProposalVersion(number=self._record.version + 1, changes=tuple(changes), previous_leader=leader)
         await self.journal.write(ProposalAmended(version=amended))
         return True
 
     @cached_property
     def speakers(self) -> Sequence[str]:
-        """The twins in a seeded order. The mediator opens with a draft if the question is open, and else is last."""
+        """The twins in a seeded order, and then the mediator."""
         order = sorted(self._ballots)
         self.config.make_rng("order").shuffle(order)
-        return [MEDIATOR, *order] if self.config.proposal.open_issues else [*order, MEDIATOR]
+        return [*order, MEDIATOR]
 
     @property
     def tokens_left(self) -> int:
         """What remains of the round's token budget."""
-        return self.config.debate_tokens - sum(each.cost.tokens for each in self._record.turns)
+        return self.config.debate_tokens - sum(each.cost.tokens for each in self._thread.new_turns)
 
     @property
     def seconds_left(self) -> float:
@@ -87,11 +87,10 @@ class Deliberation:
         return self.deadline.left_s - min(3 * self.config.answer_s, self.config.deadline_s / 2)
 
     def is_agreed(self) -> bool:
-        """Return whether all have spoken, no need is open, and all offered, accepted or secretly favour one option."""
-        turns, ballots = self._list_turns(), self._ballots
-        moves = [move for turn in turns for move in turn.moves]
-        if ballots.keys() - {turn.speaker for turn in turns} or any(move.kind == "ask" for move in moves):
+        """Return whether nobody is due to speak, and all have offered, accepted or secretly favour one option."""
+        if self.select_speaker():
             return False
+        moves, ballots = self._record.moves, self._ballots
         backed = {(move.option if move.kind == "accept" else move.package, move.speaker) for move in moves}
         return any(
             all(
@@ -103,15 +102,12 @@ class Deliberation:
         )
 
     def select_speaker(self) -> str | None:
-        """Return who speaks next. Without dissent, twins only share their news and the mediator is not needed."""
-        present = [each for each in self.speakers if ("debate", each) not in self._record.absences]
-        turns = self._list_turns()
-        if self._awaits_opinions:
-            present = [each for each in present if each != MEDIATOR]
-        if not self.standing.needs_debate:
-            is_asked = any(move.kind == "ask" for turn in turns for move in turn.moves)
-            present = [x for x in present if x in self.positions and (is_asked or self.positions[x].has_news)]
-        return select_speaker(present, turns, self.config.speeches, {each.id for each in self.standing.options})
+        """Return who speaks next. If time or tokens run short, the mediator goes first, so that there is a draft."""
+        due = [call.speaker for call in self._build_agenda().list_calls()]
+        is_late = self.seconds_left < self.config.answer_s < self.config.deadline_s / 4
+        if MEDIATOR in due and (is_late or self.tokens_left < self.config.debate_tokens / 10):
+            return MEDIATOR
+        return next(iter(due), None)
 
     @property
     def transcript(self) -> list[Move]:
@@ -122,8 +118,10 @@ class Deliberation:
         """Call a speaker who has `heard` these moves, and journal its turn and valid moves in one transaction."""
         own = {move.id: move for move in self._record.moves if move.speaker == speaker}
         heard = [own.get(move.id, move) for move in heard]
-        view, earlier = self._build_view(heard, is_restating=bool(restate)), self._record.moves
-        speech = await self._call(speaker, view, restate)
+        view, earlier = self._build_view(speaker, heard, is_restating=bool(restate)), self._record.moves
+        due = [] if restate else self._build_agenda().list_calls()
+        call = next((each for each in due if each.speaker == speaker), Call(speaker))
+        speech = await self._call(speaker, call.stage, view, restate)
         moves, rejected = list[Move](), Counter(speech.rejected)
         for move in speech.moves[: max(MAX_MOVES_PER_TURN, len(restate))]:
             try:
@@ -135,6 +133,7 @@ class Deliberation:
             version=view.version,
             moves=tuple(range(len(earlier) + 1, len(earlier) + len(moves) + 1)),
             restated=bool(restate),
+            cues=call.cues,
             cost=speech.cost,
             fallback=speech.fallback,
             rejected=dict(rejected),
@@ -145,6 +144,10 @@ class Deliberation:
     @property
     def _record(self) -> RoundRecord:
         return self.journal.history.current
+
+    @cached_property
+    def _thread(self) -> Thread:
+        return Thread(self.journal.history)
 
     @cached_property
     def _awaits_opinions(self) -> bool:
@@ -170,59 +173,82 @@ class Deliberation:
         return Approvals(self.journal.history.get_submissions(self._record).values())
 
     async def _debate(self, runner: DebateRunner) -> None:
-        if not self._record.is_debated or self._must_hear_newcomer():
+        is_due = not self._record.is_debated if self._thread.current_turns else self.select_speaker()
+        if is_due:
             await self.journal.write(DebateEnded(ended_by=await runner(self)))
 
-    def _must_hear_newcomer(self) -> bool:
-        """A debate that a small room has kept goes on for a twin that brings news, or may end a deadlock."""
-        if self.config.is_large or not self._record.is_incremental:
-            return False
-        unheard = self._ballots.keys() - {turn.speaker for turn in self._record.turns}
-        positions = [position for person, position in self.positions.items() if person in unheard]
-        return any(each.has_news or self.standing.is_deadlocked for each in positions)
-
     async def _restate(self) -> None:
-        """Let speakers repeat the proposals and terms of the last round, so that no LLM is needed to keep them."""
-        history = self.journal.history
-        last = next((each for each in reversed(history.rounds[:-1]) if each.moves), None)
-        if (
-            last is None
-            or self._record.version > 1
-            or self._record.is_incremental
-            or history.get_config(last).proposal.issues != self.config.proposal.issues
-        ):
-            return
-        changes = {move.key for version in last.versions for move in version.changes}
-        present = {MEDIATOR, *(self.standing.ballots.keys() & self.participants.keys())}
-        kept = (move for move in last.moves if (move.term or move.key in changes) and move.speaker in present)
-        turns = [(speaker, list(moves)) for speaker, moves in groupby(kept, key=lambda move: move.speaker)]
-        for speaker, moves in turns[len(self._record.turns) :]:
-            await self.take_turn(speaker, self.transcript, moves)
+        """Let speakers repeat the last round's moves without an LLM, up to where they need another ballot."""
+        for moves in self._thread.list_unrestated():
+            if moves[0].version > self._record.version and self._list_changes():
+                return
+            await self.take_turn(moves[0].speaker, self.transcript, moves)
 
-    def _list_turns(self) -> list[PastTurn]:
-        record = self._record
-        current = (each for each in record.turns if each.version == record.version and not each.restated)
-        return [PastTurn(each.speaker, [record.moves[at - 1] for at in each.moves]) for each in current]
+    def _build_agenda(self) -> Agenda:
+        twins = [each for each in self.speakers if each != MEDIATOR and ("debate", each) not in self._record.absences]
+        return Agenda(
+            thread=self._thread,
+            config=self.config,
+            proposal=self.proposal,
+            submissions=self.journal.history.get_submissions(self._record),
+            positions=self.positions,
+            standing=self.standing,
+            twins=twins,
+            has_mediator=not self._awaits_opinions,
+            may_write=bool(self._list_extendable(MEDIATOR)),
+            is_amended=bool(self._list_changes()),
+        )
 
-    def _build_view(self, heard: Sequence[Move], *, is_restating: bool) -> DebateView:
-        moves, is_open = self._record.moves, is_restating or self.standing.is_deadlocked
-        asked = self.config.proposal
+    def _list_extendable(self, speaker: str) -> tuple[str, ...]:
+        """Twins add to the organiser's list in a deadlock. A mediator with an LLM also writes for a split room."""
+        asked, standing, names = self.config.proposal, self.standing, list[str]()
+        is_writer = speaker == MEDIATOR and bool(self.config.model)
+        has_text = standing.leader is not None and bool(standing.leader.text)
+        for issue in list_amendable(asked):
+            is_stuck = standing.is_deadlocked and issue.judges_candidates
+            is_disputed = (standing.is_split or has_text) and not issue.offers_times
+            if issue in asked.open_issues or is_stuck or (is_writer and is_disputed):
+                names.append(issue.name)
+        return tuple(names)
+
+    def _is_full(self, speaker: str, moves: Sequence[Move]) -> bool:
+        """Whether twins with an LLM have added as many candidates as they may for the next ballot."""
+        parts = {
+            part for move in moves if move.version == self._record.version for part in make_option(move.choices).parts
+        }
+        added = sum(self.proposal.find_candidate(*part) is None for part in parts)
+        return bool(self.config.model) and speaker != MEDIATOR and added >= _MAX_TWIN_ADDITIONS
+
+    def _build_view(self, speaker: str, heard: Sequence[Move], *, is_restating: bool) -> DebateView:
+        proposal, extendable = self.proposal, self._list_extendable(speaker)
+        if is_restating:
+            proposal = add_candidates(proposal, self._record.moves)
+            extendable = tuple(each.name for each in list_amendable(self.config.proposal))
+        elif self._build_agenda().is_closing or self._is_full(speaker, self._record.moves):
+            extendable = ()
         return DebateView(
-            proposal=add_candidates(self.proposal, moves) if is_restating else self.proposal,
+            proposal=proposal,
             options=self.standing.options,
             leader=self.standing.leader,
             moves=tuple(order_moves(heard)),
-            extendable=tuple(each.name for each in list_amendable(asked) if is_open or each in asked.open_issues),
+            extendable=extendable,
             version=self._record.version,
             is_amended=bool(self._list_changes()),
         )
 
-    async def _call(self, speaker: str, view: DebateView, restate: Sequence[Move]) -> Speech:
+    async def _call(self, speaker: str, stage: Stage, view: DebateView, restate: Sequence[Move]) -> Speech:
         if speaker == MEDIATOR:
             return Speech(moves=tuple(restate)) if restate else await self._call_mediator(view)
-        if speaker in self.participants and ("debate", speaker) not in self._record.absences:
+        is_present = speaker in self.participants and speaker in self.standing.ballots
+        if is_present and ("debate", speaker) not in self._record.absences:
             stances = self.positions[speaker].stances if speaker in self.positions else ()
-            turn = Turn(**dict(view), ballot=self.standing.ballots[speaker], stances=stances, restate=tuple(restate))
+            turn = Turn(
+                **dict(view),
+                ballot=self.standing.ballots[speaker],
+                stances=stances,
+                stage=stage,
+                restate=tuple(restate),
+            )
             try:
                 return await call_twin(speaker, self.participants[speaker].speak(turn), self.deadline)
             except VoteError as cause:
@@ -237,6 +263,7 @@ class Deliberation:
         request = MediationRequest(
             **dict(view),
             positions={person: self.positions[person] for person in speakers},
+            ruled_out=self.standing.list_vetoed(),
             timeout_s=0.8 * self.deadline.timeout_s,
         )
         with collect_costs(costs := list[Cost]()):
@@ -257,7 +284,7 @@ class Deliberation:
         rules = MoveRules(
             view.proposal,
             view.options,
-            view.extendable,
+            () if not restate and self._is_full(speaker, earlier) else view.extendable,
             ballot,
             may_decide,
             self._approvals,
@@ -311,10 +338,10 @@ class Bargaining(Deliberation):
     @override
     def select_speaker(self) -> str | None:
         table = self._table
-        return select_bargainer(table.order, self._list_turns(), len(table.options) + 1) if table else None
+        return select_bargainer(table.order, self._thread.current_turns, len(table.options) + 1) if table else None
 
     @override
-    def _build_view(self, heard: Sequence[Move], *, is_restating: bool) -> DebateView:
+    def _build_view(self, speaker: str, heard: Sequence[Move], *, is_restating: bool) -> DebateView:
         options = tuple(each for each in self.standing.options if self._table and each.id in self._table.options)
         return DebateView(proposal=self.proposal, options=options, moves=tuple(heard))
 

@@ -21,6 +21,7 @@ from negotiation.groups.grouping import form_clusters
 from negotiation.groups.representatives import Nominee, select_representatives
 from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.mediation.interface import Mediator
+from negotiation.mediation.slate import find_earlier_slate, measure_shortfall
 from negotiation.mediation.standing import Standing
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import build_pool
@@ -32,6 +33,7 @@ from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.mandate import build_mandates, infer_ballot
 from negotiation.people.recall import recall_position, uphold_vetoes
 from negotiation.round_context import RoundContext
+from negotiation.tally.certificate import tally_ballots
 from negotiation.tally.inputs import TallyInput
 from negotiation.validation import admit_position, admit_stance, list_labels, validate_ballot, validate_candidates
 from negotiation.vetoes import list_overruled_options, overrule_positions
@@ -113,6 +115,7 @@ class VotingRound:
     async def _hold_ballot(self) -> TallyInput:
         """Collect positions and sealed ballots on the current version of the proposal."""
         await self._collect_candidates()
+        await self._collect_slate()
         await self._parse_added_candidates()
         await self._context.judge_new_options()
         proposal = self._journal.history.build_proposal(self._record)
@@ -182,6 +185,7 @@ class VotingRound:
         needed = max(2, self._config.quorum, (self._config.expected or 0) // 2 + 1)
         if not self._config.has_debate or inputs.present < needed or self._record.tally:
             return False
+        ballots, result = {each.person: each for each in inputs.ballots}, tally_ballots(inputs).result
         return await (Bargaining if inputs.proposal.bargaining else Deliberation)(
             journal=self._journal,
             config=self._config,
@@ -192,7 +196,7 @@ class VotingRound:
             proposal=inputs.proposal,
             positions=inputs.positions,
             standing=Standing(
-                self._config, inputs.options, {each.person: each for each in inputs.ballots}, inputs.eligibility.ids
+                self._config, inputs.options, ballots, inputs.eligibility.ids, result.winner if result else None
             ),
         ).run(self._debate)
 
@@ -227,6 +231,18 @@ class VotingRound:
             if self._deadline.left_s > 0.75 * self._config.deadline_s:
                 await self._collect("candidates", self._record.candidates, ask, [person])
         await self._collect("candidates", self._record.candidates, ask)
+
+    async def _collect_slate(self) -> None:
+        """Let the mediator supply options where people have too few ideas. A recount keeps them."""
+        history, record, asked = self._journal.history, self._record, fill_shortlists(self._config.proposal)
+        if not asked.open_issues or record.slate or record.positions or record.versions or record.is_incremental:
+            return
+        slate = find_earlier_slate(history)
+        if slate is None:
+            wanted = measure_shortfall(asked, history.merge_unparsed_candidates(record))
+            slate = await self._mediator.write_slate(asked, wanted, self._deadline.timeout_s)
+        if slate.candidates or slate.fallback:
+            await self._journal.write(slate)
 
     async def _parse_added_candidates(self) -> None:
         """Journal the times and prices that added candidates state, so that reading the room needs no parser."""
@@ -341,7 +357,8 @@ class VotingRound:
         for record in self._record.earlier:
             positions += record.positions.values()
         answers = [*positions, *self._record.turns, self._journal.history.get_context()]
-        reported = [each.fallback for each in (*_sort_by_person(self._record.candidates), *answers) if each.fallback]
+        ideas = filter(None, (*_sort_by_person(self._record.candidates), self._record.slate))
+        reported = [each.fallback for each in (*ideas, *answers) if each.fallback]
         fallbacks = dict.fromkeys([*self._config.fallbacks, *reported])
         rejected = sum((Counter(each.rejected) for each in answers), Counter(self._config.rejected))
         listed = self._journal.history.merge_candidates(self._record)

@@ -48,6 +48,7 @@ from parley.events.room import (
     RoomOpened,
     RoundFailed,
     RoundStarted,
+    SlateDrafted,
     Submitted,
     TurnTaken,
     TwinAbsent,
@@ -114,6 +115,7 @@ class RoundRecord:
     context: ProjectContext | None = None
 
     candidates: dict[str, SealedCandidates] = field(default_factory=dict)
+    slate: SlateDrafted | None = None
     parsed: tuple[Issue, ...] = ()
     positions: dict[str, SealedPosition] = field(default_factory=dict)
     pool: Pool | None = None
@@ -398,7 +400,7 @@ class RoomHistory:
     def merge_unparsed_candidates(self, record: RoundRecord) -> Proposal:
         """Like `merge_candidates`, but with the added candidates exactly as they were proposed."""
         asked = self.get_config(record).proposal
-        by_twins = [each.candidates for each in record.candidates.values()]
+        by_twins = [each.candidates for each in (*record.candidates.values(), record.slate) if each]
         submissions = self.get_submissions(record).values()
         by_people = [each.proposed for each in submissions if isinstance(each, Vote | CandidateAnswer)]
         by_people += [each.proposed for each in asked.comments]
@@ -511,6 +513,8 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             history.concessions = rooms
         case CandidatesProposed(proposed=proposed):
             record.candidates[proposed.person] = proposed
+        case SlateDrafted():
+            record.slate = event
         case CandidatesParsed(issues=issues):
             record.parsed = issues
         case PositionTaken(position=position):
@@ -532,6 +536,7 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             history.said_at.setdefault(record.moves[-1].id, episode.version)
         case TurnTaken():
             record.turns += (event,)
+            record.is_debated = False
         case DebateEnded():
             record.is_debated = True
         case ProposalAmended(version=version):
@@ -593,6 +598,7 @@ def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) ->
         earlier=last.earlier,
         context=last.context,
         candidates=dict(last.candidates),
+        slate=last.slate,
         parsed=last.parsed,
         positions={who: each for who, each in last.positions.items() if who not in asked_again},
         sealed_ballots={who: each for who, each in last.sealed_ballots.items() if who not in asked_again},

@@ -1,56 +1,92 @@
-"""Draft compromises with an LLM, by the single negotiating text procedure (Fisher and Ury, Getting to Yes, 1981).
+"""Write proposals with an LLM, and revise the leading one against its critics.
 
-The LLM sees only what every participant may see: the debate and the open ballots. It writes no text but labels.
+This is the single negotiating text (Fisher and Ury, Getting to Yes, 1981). The LLM sees only what every participant
+may see: the debate, the open ballots, what leads and what is ruled out. A secret poll shows it no count at all.
 """
 
+from functools import partial
+
+from pydantic import Field
+
 from negotiation.mediation.interface import MediationRequest
+from parley.arguments import Argument
 from parley.ballots import Move
 from parley.debate import MEDIATOR, Speech
-from parley.llm.debate import DebatePrompt, DraftTool
+from parley.llm.debate import DebatePrompt, DraftTool, trim_prose
+from parley.llm.ideas import WORDING_RULES
 from parley.ports import ChatModel
 
-SYSTEM_PROMPT = """\
-You mediate a group decision and have no vote. Draft what everybody would like better than the `leading` candidates, \
-above all the person who is worst off. Every draft goes to a sealed ballot.
-- `ballots` has scores from 0 to 5 (2.5: neutral) with reasons, by candidate. A missing score is unknown or secret: it \
-is neither consent nor an objection.
-- Look for the interests behind the positions, and use world knowledge to serve them together: for one who wants \
-museums and one who wants to ski, a named city near the slopes.
-- Be concrete: a destination is a named place, and a gift is one thing that can be bought or made. Keep the terms of \
-the question and the project's notes. Never invent a local venue or a fact. A label names no participant.
-- A draft has one candidate for each issue. For a `subset` issue it has the whole set, without synonyms or what \
-somebody rejects.
-- If your earlier draft drew objections or low scores, revise it: keep what was liked and change what was not.
-- Make at most two drafts. Stay silent if something listed or just proposed already suits everybody."""
+MAX_DRAFTS = 3
+
+SYSTEM_PROMPT = f"""\
+You mediate a group decision and have no vote. Write the decision that they would reach after a good meeting: one that \
+most like at least as much as the `leading` candidates, and that the person who is worst off likes better. Each draft \
+is one call. Everybody rates it in a sealed ballot by their own reasons, and the winner is adopted word for word.
+- Read the `debate` for each person's reasons, conditions and ideas, and serve these together. Keep what nobody \
+disputes. Meet an objection with something specific: a narrower scope, an exception, a safeguard, an order of steps, \
+or another way to the same end. Use their own ideas, terms and figures before yours, and add no measure that answers \
+nobody's concern.
+- Answer the question, and every part of it. Where wishes cannot be reconciled, take a side. Put off only what depends \
+on a disputed or unknown fact, and then say what is checked and what holds until then. Keep to the `project_notes`.
+- `ballots` has scores from 0 to 5 (2.5: neutral) with reasons. A missing score is unknown or secret: it is neither \
+consent nor an objection. What is `ruled_out` is impossible for somebody, so avoid its like. If nobody has spoken, \
+search: try a better variant of what leads, and something unlike all that is listed.
+- If the `task` is "draft", make {MAX_DRAFTS} drafts that differ in substance. If it is "revise", make one or two: \
+rewrite the leading proposal in full, keep what its supporters need, and change what the latest remarks ask for. Stay \
+silent if you could only reword it, or if the choice is a matter of taste and something listed suits everybody.
+- A draft has exactly one candidate for each issue, `listed` or `new`. For a `subset` issue it has the whole set, \
+without synonyms or what somebody rejects. A new answer to a `yes_no` issue is a course of action whose label makes \
+clear what is and is not done. A `text` is one paragraph of at most 110 words.
+{WORDING_RULES}"""
 
 
 class DraftCompromise(DraftTool):
     """Put one complete answer to the group."""
 
+    builds_on: tuple[int, ...] = Field(
+        default=(), description="The numbers of the remarks in `debate` that it takes up"
+    )
+    why: str = Field(
+        default="",
+        description="One sentence: which stated concerns it meets, or what it changes. No names, scores or numbers of "
+        "items, and no claim that anybody agrees",
+    )
+
 
 class LlmMediator:
-    """A `Mediator` that asks an LLM."""
+    """Drafts with an LLM."""
 
     def __init__(self, model: ChatModel) -> None:
         self._model = model
 
     async def draft(self, request: MediationRequest) -> Speech:
-        """Return first drafts as `propose` moves and later ones as `amend` moves, from one request.
+        """Return first drafts as `propose` moves and revisions of the leader as `amend` moves, from one request.
 
         Raises:
             LlmError: The model failed.
         """
+        if request.proposal.is_secret:
+            request = request.replace(leader=None, ruled_out=())
         prompt = DebatePrompt(request)
+        has_drafted = any(move.speaker == MEDIATOR and move.choices for move in request.moves)
+        revised = request.leader.id if request.leader and has_drafted else None
         ballots = [
             {"name": request.proposal.get_name(person), "scores": prompt.present_stances(position.index_stances())}
             for person, position in request.positions.items()
             if not position.secret
         ]
-        earlier = [move for move in request.moves if move.speaker == MEDIATOR and move.choices]
-        revised = earlier[-1].package if earlier else None
+        ruled_out = sorted(sorted(prompt.numbers[part] for part in each.parts) for each in request.ruled_out)
+        data = {"ballots": ballots, "ruled_out": ruled_out, "task": "revise" if revised else "draft"}
+        convert = partial(_convert_draft, prompt, revised)
+        speech = await prompt.request_moves(self._model, SYSTEM_PROMPT, data, [DraftCompromise], convert)
+        return speech.replace(moves=speech.moves[:MAX_DRAFTS])
 
-        def convert(draft: DraftTool) -> Move:
-            kind = "amend" if earlier else "propose"
-            return Move(speaker=MEDIATOR, kind=kind, option=revised, choices=prompt.build_choices(draft))
 
-        return await prompt.request_moves(self._model, SYSTEM_PROMPT, {"ballots": ballots}, [DraftCompromise], convert)
+def _convert_draft(prompt: DebatePrompt, revised: str | None, draft: DraftCompromise) -> Move:
+    return Move(
+        speaker=MEDIATOR,
+        kind="amend" if revised else "propose",
+        option=revised,
+        choices=prompt.build_choices(draft),
+        argument=Argument(text=trim_prose(draft.why), replies_to=prompt.resolve_replies(draft.builds_on)),
+    )

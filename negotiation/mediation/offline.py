@@ -1,6 +1,6 @@
 """Draft compromises from the sealed positions, as in the single negotiating text (Raiffa 1982)."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from math import prod
 
 from negotiation.mediation.interface import MediationRequest
@@ -9,7 +9,9 @@ from negotiation.options.opinions import Opinions
 from negotiation.options.pool import resolve_package
 from parley.ballots import Move
 from parley.debate import DISLIKED_BELOW, MEDIATOR, Speech
+from parley.events.room import SlateDrafted
 from parley.options import NO_OPINION, Choice, Option, make_option
+from parley.proposals import Proposal
 
 
 class OfflineMediator:
@@ -18,7 +20,8 @@ class OfflineMediator:
     async def draft(self, request: MediationRequest) -> Speech:
         """Return a draft that has not been put forward yet, or no move."""
         issues = request.proposal.shared_issues
-        if request.leader is None or request.is_amended or not (request.extendable or len(issues) > 1):
+        has_list = any(each.name in request.extendable for each in request.proposal.lists)
+        if request.leader is None or request.is_amended or not (has_list or len(issues) > 1):
             return Speech()
         opinions = Opinions(request.proposal, request.positions)
         options = {each.id: each for each in _list_drafts(request, request.leader, opinions)}
@@ -35,6 +38,10 @@ class OfflineMediator:
             return Speech()
         move = Move(speaker=MEDIATOR, kind="amend" if last else "propose", option=last, choices=options[best].choices)
         return Speech(moves=(move,))
+
+    async def write_slate(self, proposal: Proposal, wanted: Mapping[str, int], timeout_s: float) -> SlateDrafted:
+        """Invent nothing."""
+        return SlateDrafted(candidates={})
 
 
 def _list_drafts(request: MediationRequest, leader: Option, opinions: Opinions) -> Iterator[Option]:

@@ -1,50 +1,260 @@
-"""The mediator's choice of the next speaker. It depends only on the turns so far, so it survives a restart."""
+"""Who speaks next, after the Habermas Machine (Tessler et al. 2024).
 
-from collections.abc import Sequence
+    ballot -> positions, replies -> drafts -> ballot -> critiques -> revision -> ballot -> last words
+
+A speaker is called for *cues*: a position to state, a new ballot, a remark to answer. Each turn is journaled with its
+cues, and no cue calls a speaker twice. So a restart or a recount repeats nothing, and a comment costs only its answers.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
 from typing import NamedTuple
 
-from parley.ballots import Move
-from parley.debate import MEDIATOR
+from negotiation.mediation.standing import Standing
+from negotiation.mediation.thread import Thread
+from negotiation.people.submissions import Submissions
+from parley.ballots import Move, SealedPosition
+from parley.debate import MEDIATOR, Stage
+from parley.events.room import TurnTaken
+from parley.identity import derive_id
+from parley.proposals import Proposal
+from parley.rooms.config import RoomConfig
+from parley.rooms.submissions import ConfirmationAnswer, ProfileChanged, Reopened
+
+# The limits on a room with an LLM. Offline, turns cost nothing.
+_DRAFTING_TURNS = 2  # the drafts and their revision
+_MAX_DRAFTING_TURNS = 10  # with one more whenever people add something
+_MAX_REPLIES = 2  # second turns in a round, and answers to a comment
+_MAX_CRITICS = 6  # on one version
+
+_DRAFTING = "drafting"
 
 
-class PastTurn(NamedTuple):
-    """Who was called, and the moves that the room accepted from them."""
+class Call(NamedTuple):
+    """A turn that is due."""
 
     speaker: str
-    moves: Sequence[Move]
+    stage: Stage = "opening"
+    cues: tuple[str, ...] = ()
 
 
-def select_speaker(order: Sequence[str], turns: Sequence[PastTurn], max_turns: int, ballot: set[str]) -> str | None:
-    """Call everybody once, and then only those for whom something has come up since their last turn.
+@dataclass(frozen=True)
+class Agenda:
+    """The turns that are due at one moment of a debate.
 
-    Args:
-        order: The speakers, including the mediator.
-        turns: The turns on the current version of the proposal.
-        max_turns: The limit for each speaker.
-        ballot: The IDs of the options that have been scored. Any other draft is answered by the next ballot.
-
-    Returns:
-        The next speaker, or None if nobody can have a new move.
+    Attributes:
+        twins: Those who can speak, in their order.
+        has_mediator: There is something to mediate.
+        may_write: The mediator may add candidates.
+        is_amended: A move has made another ballot necessary.
     """
-    spoken = {speaker: [at for at, turn in enumerate(turns) if turn.speaker == speaker] for speaker in order}
-    moves = [move for turn in turns for move in turn.moves]
-    met = {move.commitment.need for move in moves if move.commitment}
-    drafts = {move.package for move in moves if move.speaker == MEDIATOR}
 
-    def calls_for(move: Move, speaker: str) -> bool:
-        if speaker == MEDIATOR:
-            return move.kind == "object" and (move.option is None or move.option in drafts)
-        return move.need.key not in met if move.need else move.kind == "ask" or move.package in ballot
+    thread: Thread
+    config: RoomConfig
+    proposal: Proposal
+    submissions: Submissions
+    positions: Mapping[str, SealedPosition]
+    standing: Standing
+    twins: Sequence[str]
+    has_mediator: bool
+    may_write: bool
+    is_amended: bool
 
-    def is_due(speaker: str) -> bool:
-        own = spoken[speaker]
-        return not own or any(calls_for(move, speaker) for turn in turns[own[-1] + 1 :] for move in turn.moves)
+    def list_calls(self) -> list[Call]:
+        """Return who has not spoken on this version, then replies, then the mediator, then who may meet a need."""
+        first, replies, helpers = list[Call](), list[Call](), list[Call]()
+        for call in filter(None, map(self._call_twin, self.twins)):
+            if not self._count_turns(call.speaker):
+                first.append(call)
+            elif self._may_reply:
+                replies.append(call)
+            elif self._list_needs(call.speaker) and not self.is_amended:  # or else it is called on the next version
+                helpers.append(call)
+        return [*first, *replies, *filter(None, [self._mediator_call]), *helpers]
 
-    due = (speaker for speaker in order if len(spoken[speaker]) < max_turns and is_due(speaker))
-    return min(due, key=lambda speaker: len(spoken[speaker]), default=None)
+    @cached_property
+    def is_closing(self) -> bool:
+        """Whether the wording is final, so that nobody adds a candidate."""
+        if not self.config.model:
+            return False
+        drafted = _count_cue(_DRAFTING, self._turns)
+        if self.thread.debated_versions >= _DRAFTING_TURNS or drafted >= _MAX_DRAFTING_TURNS:
+            return True
+        may_revise = self._list_new_input() and not _count_cue(_DRAFTING, self.thread.new_turns)
+        return drafted >= _DRAFTING_TURNS and not may_revise
+
+    # Twins
+
+    def _call_twin(self, person: str) -> Call | None:
+        if self._count_turns(person) >= self.config.speeches:
+            return None
+        position, news = self._list_position(person), self._list_news(person)
+        remarks = [*self._list_moves_to_answer(person), *self._list_comments(person), *self._list_needs(person)]
+        is_critic = self._is_critic(person)
+        if not (position or news or remarks or is_critic):
+            return None
+        stage: Stage = "reply"
+        if position or all(turn.speaker != person for turn in self._turns):
+            stage = "opening"
+        elif is_critic:
+            stage = "closing" if self.is_closing else "critique"
+        ballot = (self._ballot_cue, self._leader_cue) if self.standing.needs_debate else ()
+        return Call(person, stage, (*position, *news, *remarks, *ballot))
+
+    def _list_position(self, person: str) -> list[str]:
+        """A twin states its position again when its person sends a new one, or their profile changes."""
+        if person not in self.positions or not self.positions[person].has_argument or self._is_large_recount:
+            return []
+        sent = [each.id for each in self.proposal.comments if each.is_position and each.person == person]
+        return self._keep_unheard(person, [_make_cue("position", person, sent, self._count_profile_changes(person))])
+
+    def _list_news(self, person: str) -> list[str]:
+        if person not in self.positions or not self.positions[person].has_news or self._is_large_recount:
+            return []
+        return self._keep_unheard(person, [_make_cue("news", self._contents, self._count_updates(person))])
+
+    def _list_needs(self, person: str) -> list[str]:
+        moves = () if self._is_large_recount else self.thread.record.moves
+        met = {move.commitment.need for move in moves if move.commitment}
+        unmet = [move.need.key for move in moves if move.need and move.speaker != person and move.need.key not in met]
+        return self._keep_unheard(person, (_make_cue(key, self._count_updates(person)) for key in unmet))
+
+    def _list_moves_to_answer(self, person: str) -> list[str]:
+        """Return the replies to the person, the questions to all, and the drafts that need no new ballot."""
+        own, scored, ids = self._collect_remarks(person), {each.id for each in self.standing.options}, list[str]()
+        for move in self._current_moves:
+            addressed = move.argument.replies_to if move.argument and move.speaker != MEDIATOR else ()
+            asks_all = move.kind == "ask" and not (addressed or move.need)
+            if move.speaker != person and (asks_all or move.package in scored or not own.isdisjoint(addressed)):
+                ids.append(move.id)
+        return self._keep_unheard(person, ids)
+
+    def _list_comments(self, person: str) -> list[str]:
+        """A comment calls the twin that it answers, and otherwise the first few that have something to say."""
+        if person not in self.positions or not self.positions[person].has_argument:
+            return []
+        own, ids = self._collect_remarks(person), list[str]()
+        signed = set[str]().union(*map(self._collect_remarks, self.twins))
+        for comment in self.proposal.comments:
+            is_for_all = comment.replies_to not in signed and _count_cue(comment.id, self._turns) < _MAX_REPLIES
+            if comment.person != person and (comment.replies_to in own or is_for_all):
+                ids.append(comment.id)
+        return self._keep_unheard(person, ids)
+
+    def _is_critic(self, person: str) -> bool:
+        """Whether the ballot calls this twin. If its own is secret, that must not depend on its scores."""
+        standing = self.standing
+        cue = self._leader_cue if self.is_closing else self._ballot_cue
+        if not (standing.needs_debate and self._keep_unheard(person, [cue])):
+            return False
+        is_under_way = bool(self.thread.new_turns or not self.thread.earlier_turns or self._mediator_call)
+        if all(turn.speaker != person for turn in self._turns):
+            return is_under_way or (standing.is_deadlocked and not self.config.is_large)
+        if not (is_under_way and self.config.model):
+            return is_under_way
+        if sum(bool(turn.moves) for turn in self.thread.current_turns) >= _MAX_CRITICS:
+            return False
+        if standing.leader is None or standing.ballots[person].secret:
+            return True
+        leader = standing.leader.id
+        accepting = {
+            each.speaker for each in self.thread.record.moves if each.kind == "accept" and each.option == leader
+        }
+        return person not in accepting | standing.list_content(leader)
+
+    @cached_property
+    def _may_reply(self) -> bool:
+        turns = [(each.speaker, each.version) for each in self.thread.new_turns if each.speaker != MEDIATOR]
+        return not self.config.model or len(turns) - len(set(turns)) < _MAX_REPLIES
+
+    # The mediator
+
+    @cached_property
+    def _mediator_call(self) -> Call | None:
+        if not self.has_mediator or self.is_closing or self._count_turns(MEDIATOR) >= self.config.speeches:
+            return None
+        if self.is_amended and self._count_turns(MEDIATOR):
+            return None
+        drafts = {move.package for move in self._current_moves if move.speaker == MEDIATOR}
+        cues = [move.id for move in self._current_moves if move.kind == "object" and move.option in drafts]
+        if self.standing.needs_debate and not self._is_large_recount:
+            cues.append(_make_cue(self._contents, self.may_write))
+        cues = [*self._keep_unheard(MEDIATOR, cues), *self._list_new_input()]
+        if not cues:
+            return None
+        return Call(MEDIATOR, cues=(*cues, _DRAFTING) if self.may_write else tuple(cues))
+
+    def _list_new_input(self) -> list[str]:
+        """Return the comments and positions that it has not read. A written leader can improve even if all like it."""
+        leader = self.standing.leader
+        if not (self.config.model and self.may_write and (self.standing.needs_debate or (leader and leader.text))):
+            return []
+        cues = [_make_cue(each.id) for each in self.proposal.comments]
+        for person in self.twins:
+            if any(move.argument and move.speaker == person for move in self.thread.record.moves):
+                cues.append(_make_cue(person, self._count_profile_changes(person)))
+        return self._keep_unheard(MEDIATOR, cues)
+
+    # Cues
+
+    @cached_property
+    def _contents(self) -> str:
+        """What the ballot is about. No vote changes this."""
+        candidates = sorted(each.id for issue in self.proposal.issues for each in issue.candidates)
+        return _make_cue(candidates, sorted(str(move.key) for move in self.thread.record.changes))
+
+    @property
+    def _ballot_cue(self) -> str:
+        return _make_cue(self._contents, self.standing.is_deadlocked)
+
+    @property
+    def _leader_cue(self) -> str:
+        return _make_cue(self.standing.leader and self.standing.leader.id)
+
+    @property
+    def _is_large_recount(self) -> bool:
+        """A large room's representatives change as votes arrive, which is no reason to debate again."""
+        return self.config.is_large and self.thread.record.is_incremental and bool(self.thread.earlier_turns)
+
+    @cached_property
+    def _turns(self) -> list[TurnTaken]:
+        return [*self.thread.earlier_turns, *self.thread.new_turns]
+
+    @cached_property
+    def _current_moves(self) -> list[Move]:
+        return [self.thread.record.moves[number - 1] for turn in self.thread.current_turns for number in turn.moves]
+
+    def _collect_remarks(self, person: str) -> set[str]:
+        """Return the IDs of what has been said under the person's name."""
+        moves = {move.id for move in self.thread.record.moves if move.speaker == person and not move.secret}
+        return moves | {each.id for each in self.proposal.comments if each.person == person}
+
+    def _count_turns(self, speaker: str) -> int:
+        return sum(turn.speaker == speaker for turn in self.thread.current_turns)
+
+    def _count_profile_changes(self, person: str) -> int:
+        return sum(isinstance(each, ProfileChanged) for each in self.submissions.get_own(person).values())
+
+    def _count_updates(self, person: str) -> int:
+        """Count the events after which a twin may have another fact or offer. A closed room hears of no change."""
+        others = (*self.submissions.select(Reopened), *self.submissions.select(ConfirmationAnswer))
+        return self._count_profile_changes(person) + len(others)
+
+    def _keep_unheard(self, speaker: str, cues: Iterable[str]) -> list[str]:
+        heard = {cue for turn in self._turns if turn.speaker == speaker for cue in turn.cues}
+        return [cue for cue in cues if cue not in heard]
 
 
-def select_bargainer(order: Sequence[str], turns: Sequence[PastTurn], max_turns: int) -> str | None:
+def _make_cue(*parts: object) -> str:
+    return derive_id("cue", *map(str, parts)).hex[:12]
+
+
+def _count_cue(cue: str, turns: Iterable[TurnTaken]) -> int:
+    return sum(cue in turn.cues for turn in turns)
+
+
+def select_bargainer(order: Sequence[str], turns: Sequence[TurnTaken], max_turns: int) -> str | None:
     """Alternate between two people until both are silent or `max_turns` have been taken in all."""
     has_stalled = len(turns) >= 2 and not any(turn.moves for turn in turns[-2:])
     return None if has_stalled or len(turns) >= max_turns else order[len(turns) % 2]

@@ -3,8 +3,7 @@
 from collections.abc import Mapping, Sequence
 from statistics import fmean
 
-from negotiation.voting.registry import select_winner
-from negotiation.voting.rules import TieBreaker, build_matrix
+from negotiation.voting.rules import build_matrix
 from parley.ballots import SealedBallot
 from parley.debate import DISLIKED_BELOW, LUKEWARM_BELOW
 from parley.options import NO_OPINION, Option
@@ -23,9 +22,10 @@ class Standing:
         options: The options on the ballot.
         eligible: The IDs of those that may win; by default, all.
         ballots: The ballots by person ID.
-        leader: The option that the room's rule elects, if any.
+        leader: The option with the ID `winner`, which a tally would elect now.
         is_deadlocked: People have rejected the options: each is ruled out, has somebody against it, or is known to
             leave most people cold.
+        is_split: It is deadlocked, somebody is against the leader, or half would rather have another option.
         needs_debate: The room is deadlocked, somebody would rather have another option than the leader, or an open
             question has no answer yet that people like.
     """
@@ -36,21 +36,28 @@ class Standing:
         options: Sequence[Option],
         ballots: Mapping[str, SealedBallot],
         eligible: Sequence[str] | None = None,
+        winner: str | None = None,
     ) -> None:
         self.options, self.ballots = tuple(options), ballots
         ids = [option.id for option in options]
         self.eligible = ids if eligible is None else eligible
         matrix = build_matrix(self.eligible, list(ballots.values()))
-        result = select_winner(matrix, config.rule, TieBreaker(ids, config.make_rng("lot")))
-        self.leader = options[ids.index(result.winner)] if result else None
+        self.leader = next((option for option in options if option.id == winner), None)
         self._scores = {person: _collect_clear_scores(ballot, matrix.options) for person, ballot in ballots.items()}
 
         self.is_deadlocked = all(map(self._is_rejected, matrix.options))
-        self.needs_debate = self.is_deadlocked
-        if result and not self.is_deadlocked:
-            is_contested = any(_is_discontented(own, result.winner) for own in self._scores.values())
-            is_lukewarm = fmean(self._list_scores(result.winner) or [NO_OPINION]) < LUKEWARM_BELOW
-            self.needs_debate = is_contested or (is_lukewarm and bool(config.proposal.open_issues))
+        self.is_split = self.needs_debate = self.is_deadlocked
+        if winner and not self.is_deadlocked:
+            scores = self._list_scores(winner)
+            discontented = sum(_is_discontented(own, winner) for own in self._scores.values())
+            is_lukewarm = fmean(scores or [NO_OPINION]) < LUKEWARM_BELOW
+            self.is_split = 2 * discontented >= len(ballots) or any(score < DISLIKED_BELOW for score in scores)
+            self.needs_debate = discontented > 0 or (is_lukewarm and bool(config.proposal.open_issues))
+
+    def list_vetoed(self) -> tuple[Option, ...]:
+        """Return the options that somebody rules out."""
+        vetoed = {each.option for ballot in self.ballots.values() for each in ballot.stances if each.veto}
+        return tuple(option for option in self.options if option.id in vetoed)
 
     def list_content(self, option: str) -> set[str]:
         """Return the people who are known to be content with the option with this ID."""

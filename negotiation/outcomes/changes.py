@@ -57,7 +57,8 @@ def needs_recount(history: RoomHistory, record: RoundRecord, now: SealedPosition
     before, issues = record.positions[now.person], history.get_config(record).proposal.issues
     if (before.hours, before.max_tasks) != (now.hours, now.max_tasks):
         return True
-    if history.get_config(record).has_debate and now.has_news and not before.has_news:
+    has_more_to_say = (now.has_news and not before.has_news) or (now.has_argument and not before.has_argument)
+    if history.get_config(record).has_debate and has_more_to_say:
         return True
     has_parts = len(issues) > 1 or any(issue.picks_several for issue in issues)
     if has_parts and not before.importing and before.limits_digest != now.limits_digest:
@@ -113,6 +114,8 @@ def can_recount_incrementally(history: RoomHistory) -> bool:
         match submission:
             case Vote() | CandidateAnswer():
                 return not submission.proposed
+            case Comment():
+                return not submission.is_position
             case ConfirmationAnswer():
                 return not bound
             case ProfileChanged(person=person):

@@ -11,6 +11,7 @@ from parley.debate import StopReason
 from parley.events.base import Event
 from parley.fallback import Fallback
 from parley.minutes import Minutes
+from parley.options import Candidate
 from parley.questions import Issue
 from parley.rooms.config import RoomConfig
 from parley.rooms.groups import Grouping
@@ -48,6 +49,14 @@ class CandidatesProposed(Event):
 
     kind: Literal["candidates"] = "candidates"
     proposed: SealedCandidates
+
+
+class SlateDrafted(Event):
+    """The mediator's `candidates`, by issue name, for the open issues on which people have too few ideas."""
+
+    kind: Literal["slate"] = "slate"
+    candidates: dict[str, tuple[Candidate, ...]]
+    fallback: Fallback | None = None
 
 
 class CandidatesParsed(Event):
@@ -113,6 +122,7 @@ class TurnTaken(Event):
         version: The version of the proposal that was being debated.
         moves: The numbers of the round's moves that it produced, from 1.
         restated: The speaker only repeated moves from before a recount.
+        cues: Hashes and IDs of what it was called for. None of them calls it again. Never publish them.
         rejected: The number of discarded moves, by reason.
     """
 
@@ -121,6 +131,7 @@ class TurnTaken(Event):
     version: int
     moves: tuple[int, ...]
     restated: bool
+    cues: tuple[str, ...] = ()
     cost: Cost
     fallback: Fallback | None
     rejected: dict[str, int]
@@ -221,6 +232,7 @@ RoomEvent = (
     | ContextRead
     | ConcessionsCounted
     | CandidatesProposed
+    | SlateDrafted
     | CandidatesParsed
     | PositionTaken
     | PoolBuilt

@@ -42,7 +42,7 @@ MAX_PARTICIPANTS = MAX_MEMBERS
 Mode = Literal["poll", "deliberate", "schedule", "assign", "bargain"]
 Autonomy = Literal["advise", "ask_first", "decide"]
 
-DEBATE_TOKENS = 100_000
+DEBATE_TOKENS = 400_000
 VETO_SHARE = 0.1
 CONCURRENT_TWINS = 32
 _MAX_NAMES = 3

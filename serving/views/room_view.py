@@ -31,6 +31,7 @@ from parley.events.room import (
     MoveMade,
     PositionTaken,
     RecordWritten,
+    SlateDrafted,
     TurnTaken,
 )
 from parley.identity import parse_owner
@@ -221,7 +222,7 @@ class RoomView:
         steps = []
         for episode in self.episodes:
             match episode.event:
-                case TurnTaken() | CandidatesParsed():
+                case TurnTaken() | SlateDrafted() | CandidatesParsed():
                     continue
                 case CandidatesProposed(proposed=answer) | PositionTaken(position=answer) | BallotCast(ballot=answer):
                     person = answer.person
