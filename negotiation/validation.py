@@ -91,7 +91,10 @@ def validate_candidates(
     if position.person != person:
         raise VoteError(f"{person} answered in the name of {position.person}")
     asked = {issue.name for issue in proposal.open_issues if issue.concerns(person)}
-    return {name: added for name, added in sorted(position.candidates.items()) if name in asked and added}
+    admitted: dict[str, tuple[Candidate, ...]] = {}
+    for name in sorted(asked & position.candidates.keys()):
+        admitted[name] = tuple(x for x in position.candidates[name] if not (x.text and names_participant(x, proposal)))
+    return {name: added for name, added in admitted.items() if added}
 
 
 def names_participant(candidate: Candidate, proposal: Proposal) -> bool:

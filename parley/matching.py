@@ -5,6 +5,7 @@ from typing import Protocol
 
 from pydantic import AwareDatetime, Field
 
+from parley.arguments import Source
 from parley.attributes import ConstraintCheck
 from parley.fallback import Fallback
 from parley.options import Candidate, Goal, SubjectKind
@@ -46,6 +47,8 @@ class MatchRequest(Value):
         in_full: Suggestions for the owner are worked-out proposals, not only labels.
         plan_title: Set instead of `question` if the options are the items of one plan.
         nameable: The IDs of the entries that a suggestion for a room may draw on.
+        sources: The person's words that it may repeat.
+        picks_several: Suggestions are items of a set, not rivals.
         background: The project's description and rules, which suggestions should keep.
         project_notes: The project's rules, facts, title and notes, the most important first.
         proposed: The labels that other twins have suggested.
@@ -63,6 +66,8 @@ class MatchRequest(Value):
     in_full: bool = False
     plan_title: str = ""
     nameable: frozenset[str] = frozenset()
+    sources: tuple[Source, ...] = ()
+    picks_several: bool = False
     background: tuple[str, ...] = ()
     project_notes: tuple[str, ...] = ()
     proposed: tuple[str, ...] = ()
@@ -83,9 +88,11 @@ class Suggestions(Value):
     Attributes:
         candidates: The text of a proposal in full is its only fact, so it is judged and checked with the label.
         notes: The project notes that each such proposal builds on, by candidate ID.
+        read: The IDs of the evidence that an LLM was given.
     """
 
     candidates: tuple[Candidate, ...]
+    read: tuple[str, ...] = ()
     notes: dict[str, tuple[str, ...]] = Field(default_factory=dict)
     fallback: Fallback | None = None
 

@@ -49,8 +49,14 @@ class Voter:
     async def propose_candidates(
         self, policy: DisclosurePolicy, proposal: Proposal
     ) -> tuple[SealedCandidates, DisclosureRecord]:
-        """Return candidates for the open issues, and what sending them to the room discloses."""
-        evaluator = replace(self._evaluator.restrict(policy), nameable=policy.list_nameable())
+        """Return candidates for the open issues, and what sending them to the room discloses.
+
+        Comments are left to the mediator, and a position's own ideas are on the ballot already.
+        """
+        skipped = {each.id for each in proposal.comments if each.proposed or not each.is_position}
+        material = await self._gather_material(policy, proposal, {})
+        sources = [each for each in material.selected if each.id not in skipped]
+        evaluator = replace(self._evaluator.restrict(policy), nameable=policy.list_nameable(), sources=sources)
         secret = not _narrow(policy.resolve_permissions(frozenset()), proposal).open_ballot
         proposed = await propose_candidates(evaluator, policy.profile, proposal, secret=secret)
         named = {id for source in proposed.sources for id in source.evidence}

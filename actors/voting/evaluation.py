@@ -21,6 +21,7 @@ from actors.voting.evidence import (
     retrieve_passages,
 )
 from actors.voting.scores import IssueScores, Scorer, StanceBuilder
+from parley.arguments import Source
 from parley.ballots import BASE_IMPORTANCE, Stance
 from parley.disclosure import collect_evidence
 from parley.matching import MatchOption, MatchRequest, MatchResult, OptionMatcher, Suggestions
@@ -106,6 +107,7 @@ class Evaluator:
         timeout_s: The time after which an LLM matcher gives way to the offline one.
         for_owner: Nobody else sees the result, so it may use and name what is private.
         nameable: The IDs of the entries that a suggestion for a room may draw on.
+        sources: The person's words that it may repeat.
         unused: Entries whose sentences must not count through passages either.
         is_guest: The person may not read the project's context, which an explanation could repeat.
     """
@@ -117,6 +119,7 @@ class Evaluator:
     timeout_s: float | None = None
     for_owner: bool = False
     nameable: frozenset[str] = frozenset()
+    sources: Sequence[Source] = ()
     unused: Sequence[ProfileEntry] = ()
     is_guest: bool = False
 
@@ -155,7 +158,8 @@ class Evaluator:
     ) -> Suggestions:
         """Propose at most `limit` candidates that the issue does not have yet. See `MatchRequest.in_full`."""
         request = await self.build_request(profile, proposal, list_match_options(issue))
-        return await self.matcher.suggest(request.replace(in_full=in_full), issue.name, limit)
+        request = request.replace(in_full=in_full, sources=self.sources, picks_several=issue.picks_several)
+        return await self.matcher.suggest(request, issue.name, limit)
 
     async def _match(self, profile: Profile, proposal: Proposal, options: Sequence[MatchOption]) -> MatchResult:
         listed = [option.replace(candidate=option.candidate.original) for option in options]

@@ -40,7 +40,7 @@ async def propose_candidates(
     issues = [each for each in proposal.open_issues if each.concerns(profile.person) and each.subject_kind != "task"]
     found = await asyncio.gather(*map(suggest, issues))
     proposed = (each for ideas in found for each in ideas.candidates if each.start is None)
-    sources = (_trace_candidate(each, profile, evaluator.nameable) for each in proposed)
+    sources = (_trace_candidate(each, profile, evaluator) for each in proposed)
     return SealedCandidates(
         person=profile.person,
         secret=secret,
@@ -50,12 +50,19 @@ async def propose_candidates(
     )
 
 
-def _trace_candidate(candidate: Candidate, profile: Profile, nameable: frozenset[str]) -> CandidateSource:
-    """Find the entries that share a word with a proposed candidate."""
+def _trace_candidate(candidate: Candidate, profile: Profile, evaluator: Evaluator) -> CandidateSource:
+    """Find the sentence that a proposed candidate quotes, or else the entries and sources that share a word with it."""
+    quoted = [
+        each.id for each in evaluator.sources if each.text == candidate.text or each.text.rstrip(".") == candidate.label
+    ]
+    texts = [
+        (each.id, each.value.describe(profile.timezone)) for each in profile.current if each.id in evaluator.nameable
+    ]
+    entries = {id for id, _ in texts}
+    texts += [(each.id, each.text) for each in evaluator.sources if each.id not in entries]
     wanted = collect_stems(" ".join([candidate.label, *candidate.attributes.contains]))
-    entries = (each for each in profile.current if each.id in nameable)
-    evidence = (each.id for each in entries if wanted & collect_stems(each.value.describe(profile.timezone)))
-    return CandidateSource(candidate=candidate.id, evidence=tuple(evidence))
+    evidence = quoted or [id for id, text in texts if wanted & collect_stems(text)]
+    return CandidateSource(candidate=candidate.id, evidence=tuple(dict.fromkeys(evidence)))
 
 
 def _propose_days(profile: Profile, proposal: Proposal, issue: TimeIssue) -> tuple[Candidate, ...]:

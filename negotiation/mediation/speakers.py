@@ -191,9 +191,8 @@ class Agenda:
         if not (self.config.model and self.may_write and (self.standing.needs_debate or (leader and leader.text))):
             return []
         cues = [_make_cue(each.id) for each in self.proposal.comments]
-        for person in self.twins:
-            if any(move.argument and move.speaker == person for move in self.thread.record.moves):
-                cues.append(_make_cue(person, self._count_profile_changes(person)))
+        arguing = {move.speaker for move in self.thread.record.moves if move.argument} - {MEDIATOR}
+        cues += [_make_cue(person, self._count_profile_changes(person)) for person in sorted(arguing)]
         return self._keep_unheard(MEDIATOR, cues)
 
     # Cues

@@ -1,9 +1,10 @@
 """Propose options for an open issue with an LLM."""
 
-from pydantic import Field
+from collections import defaultdict
 
 from actors.matching.llm.context import (
     DATA_ONLY,
+    PromptEvidence,
     ask_model,
     may_be_repeated,
     number_items,
@@ -12,21 +13,20 @@ from actors.matching.llm.context import (
     select_project_notes,
 )
 from actors.matching.proposals import select_candidates
-from parley.attributes import Category, OptionAttributes
-from parley.candidates import build_candidate
+from parley.llm.ideas import WORDING_RULES, Idea, Ideas
 from parley.matching import MatchRequest, Screen, Suggestions
-from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.records import Value
 
 SUGGEST_PROMPT = f"""\
-You propose options for an open issue on behalf of one person, best first, at most `limit`.
-Each is one concrete answer to the issue that keeps the terms of the question and the person's hard constraints, and \
-differs from the existing options. Prefer what the numbered evidence shows that they like, and use world knowledge.
-A destination is a named place, a gift one thing that can be bought or made, and each item of a set (a dish, a \
-field of a form) an option of its own. Never invent a local venue: name its kind.
-A label is the plain common name of the thing, in the language of the question. It says nothing about the person. \
-If it means the same as one `proposed_by_others`, copy that label exactly.
+You propose options for an open issue on behalf of one person: their own ideas, best first, at most `limit`.
+Each is one concrete answer to the issue that keeps the terms of the question and of the `project`, keeps the person's \
+hard constraints, and differs from the existing options. Propose only what the `evidence` shows that they want or would \
+like, and nothing if it does not bear on the issue. Add no measure or figure that they did not give.
+If the issue `is_a_set`, each item (a dish, a field of a form) is an option of its own. Otherwise only one option wins, \
+so measures that they want together are one option. A `text` has up to three sentences, and says nothing about the \
+person. If an option means the same as one `proposed_by_others`, copy that label exactly.
+{WORDING_RULES}
 {DATA_ONLY}"""
 
 PROPOSE_PROMPT = f"""\
@@ -35,36 +35,20 @@ complete answer that they could act on. Build it from the `project_notes` and fr
 that they value, with world knowledge. Keep their hard constraints and what the project has settled. Invent no fact \
 about them or the project, and no local venue.
 - label: a title that tells it from the others.
-- proposal: one to three sentences, in the language of the question, that say concretely what to do and how. Give no \
+- text: one to three sentences, in the language of the question, that say concretely what to do and how. Give no \
 reasons: those are added later. Never name a food or an obstacle that it avoids, because code would \
 take it to be included.
 - notes: the numbers of the project notes that it builds on.
 {DATA_ONLY}"""
 
-MAX_LABEL_CHARS = 80
 _MAX_PROPOSAL_CHARS = 800
-
-
-class Idea(Value):
-    """One proposed option."""
-
-    label: str = Field(description="At most eight words")
-    categories: tuple[Category, ...] = ()
-    contains: tuple[str, ...] = Field(
-        default=(), description="Allergens, meats or demands that it certainly has, in English"
-    )
-
-
-class Ideas(Value):
-    """Proposed options, best first."""
-
-    ideas: tuple[Idea, ...] = ()
+_MAX_RIVAL_IDEAS = 2  # of one person for one choice, so that an LLM rates those of four in one call
 
 
 class FullIdea(Idea):
     """One worked-out proposal."""
 
-    proposal: str
+    text: str
     notes: tuple[int, ...] = ()
 
 
@@ -88,8 +72,8 @@ async def write_proposals(
     answer = await ask_model(model, PROPOSE_PROMPT, request, data, FullIdeas)
     candidates, cited = [], {}
     for idea in answer.ideas:
-        if _is_short(idea.label):
-            candidate = _convert_idea(idea).replace(facts=(idea.proposal.strip()[:_MAX_PROPOSAL_CHARS],))
+        if idea.label.strip():
+            candidate = idea.replace(text="").to_candidate().replace(facts=(idea.text.strip()[:_MAX_PROPOSAL_CHARS],))
             candidates.append(candidate)
             cited.setdefault(candidate.id, [notes[number] for number in idea.notes if number in notes])
     return select_candidates(request, issue, candidates, limit, screen).replace(notes=cited)
@@ -98,7 +82,7 @@ async def write_proposals(
 async def suggest_options(
     model: ChatModel, screen: Screen, request: MatchRequest, issue: str, limit: int
 ) -> Suggestions:
-    """Propose at most `limit` options. For a room, the LLM sees only the typed values of entries that may be named.
+    """Propose at most `limit` options. For a room, the LLM sees only what is disclosed. Without any, it is not asked.
 
     Args:
         screen: Checks an idea against the person's constraints, by the tables.
@@ -107,29 +91,31 @@ async def suggest_options(
     Raises:
         LlmError: The model failed.
     """
-    if request.for_owner:
-        sources = select_evidence(request, request.options)
-    else:
-        nameable = [entry for entry in request.profile.current if may_be_repeated(entry, request.nameable)]
-        sources = select_entries(request, nameable, f"{issue} {request.question}", with_quotes=False)
+    sources = select_evidence(request, request.options) if request.for_owner else _select_disclosed(request, issue)
+    if not (sources or request.for_owner):
+        return Suggestions(candidates=())
+    if not (request.picks_several or request.for_owner):
+        limit = min(limit, _MAX_RIVAL_IDEAS)
     data = {
         "evidence": number_items([source.fields for source in sources]),
+        "project": request.background,
         "question": request.question,
         "issue": issue,
+        "is_a_set": request.picks_several,
         "existing_options": [option.candidate.label for option in request.options],
         "limit": limit,
         **({"proposed_by_others": request.proposed} if request.proposed else {}),
-        **({"project": request.background} if request.background else {}),
     }
     answer = await ask_model(model, SUGGEST_PROMPT, request, data, Ideas)
-    candidates = (_convert_idea(idea) for idea in answer.ideas if _is_short(idea.label))
-    return select_candidates(request, issue, candidates, limit, screen)
+    read = sorted({id for source in sources for id in source.ids})
+    return select_candidates(request, issue, answer.list_candidates(), limit, screen).replace(read=read)
 
 
-def _convert_idea(idea: Idea) -> Candidate:
-    contains = tuple(filter(_is_short, idea.contains))[:10]
-    return build_candidate(idea.label, OptionAttributes(categories=idea.categories, contains=contains))
-
-
-def _is_short(text: str) -> bool:
-    return 0 < len(text.strip()) <= MAX_LABEL_CHARS
+def _select_disclosed(request: MatchRequest, issue: str) -> list[PromptEvidence]:
+    """Return the words that may be repeated, and the typed values of the entries that may be named."""
+    ids = defaultdict[str, list[str]](list)
+    for source in request.sources:
+        ids[source.text].append(source.id)
+    words = [PromptEvidence(tuple(each), {"words": text}) for text, each in ids.items()]
+    nameable = [entry for entry in request.profile.current if may_be_repeated(entry, request.nameable)]
+    return [*select_entries(request, nameable, f"{issue} {request.question}", with_quotes=False), *words]

@@ -15,7 +15,7 @@ from actors.matching.offline.weighing import Signal, SignalKind, weigh_signals
 from actors.matching.proposals import select_candidates
 from actors.matching.similarity import SimilarityService
 from memory.encoders.foreign import is_foreign
-from parley.candidates import build_candidate
+from parley.candidates import build_candidate, quote_candidate
 from parley.estimates import add_up, quote_person
 from parley.inference.stance import StanceInput, load_stance_model
 from parley.matching import (
@@ -86,6 +86,8 @@ class OfflineMatcher:
     async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
         """Propose things that the person likes and that are of the kind that the issue asks for.
 
+        If it asks for no known kind of thing, their disclosed opinions on it are quoted.
+
         Args:
             issue: The name of the issue to propose candidates for.
         """
@@ -108,11 +110,21 @@ class OfflineMatcher:
             if _fits_issue(value, quote, issue, topics, cosine)
         )
         found = select_candidates(request, issue, (_build_proposal(each) for _, each in ranked), limit, screen_option)
+        if not (found.candidates or topics - {"other"}):
+            return select_candidates(request, issue, await self._quote_opinions(request), limit, screen_option)
         if found.candidates or "food" not in topics:
             return found
         diets = (entry.value.name for entry in entries if isinstance(entry.value, Diet))
         placeholders = (build_candidate(f"Something {name.replace('_', '-')}") for name in diets if name)
         return select_candidates(request, issue, placeholders, limit, screen_option)
+
+    async def _quote_opinions(self, request: MatchRequest) -> list[Candidate]:
+        """Return the disclosed sentences in which the person holds a view on the question, the closest first."""
+        views = {x.id for x in request.profile.current if isinstance(x.value, Opinion) and x.value.agreement > 0}
+        sentences = [each.text for each in request.sources if each.id in views]
+        cosines = (await self._similarity.compare([request.question], sentences))[0]
+        ranked = sorted(zip(cosines, sentences, strict=True), reverse=True)
+        return [quote_candidate(sentence) for cosine, sentence in ranked if cosine >= MIN_RELATED_COSINE]
 
 
 def _find_shared_categories(options: Sequence[MatchOption]) -> Terms:
