@@ -8,6 +8,7 @@ from parley.context_checks import fill_shortlists
 from parley.drafts import DraftTopic, PositionDraft, split_lines
 from parley.errors import RequestError
 from parley.identity import derive_id
+from parley.questions.base import ListIssue
 
 _MAX_ALTERNATIVES = 3  # from one person, to a list that the organiser gave
 
@@ -23,7 +24,7 @@ def build_topic(history: RoomHistory, person: str) -> DraftTopic:
             continue
         if issue in asked.open_issues:
             limits[issue.name] = issue.max_suggestions
-        elif is_deadlocked and not issue.needs_prices:
+        elif is_deadlocked and isinstance(issue, ListIssue) and not issue.needs_prices:
             limits[issue.name] = _MAX_ALTERNATIVES
 
     issues = {issue.name: issue for issue in asked.issues}

@@ -21,7 +21,7 @@ from negotiation.groups.grouping import form_clusters
 from negotiation.groups.representatives import Nominee, select_representatives
 from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.mediation.interface import Mediator
-from negotiation.mediation.slate import find_earlier_slate, measure_shortfall
+from negotiation.mediation.slate import request_slate
 from negotiation.mediation.standing import Standing
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import build_pool
@@ -233,15 +233,12 @@ class VotingRound:
         await self._collect("candidates", self._record.candidates, ask)
 
     async def _collect_slate(self) -> None:
-        """Let the mediator supply options where people have too few ideas. A recount keeps them."""
-        history, record, asked = self._journal.history, self._record, fill_shortlists(self._config.proposal)
-        if not asked.open_issues or record.slate or record.positions or record.versions or record.is_incremental:
+        """Let a mediator with an LLM supply options where people have too few ideas."""
+        record = self._record
+        if not self._config.model or record.slate or record.positions or record.versions or record.is_incremental:
             return
-        slate = find_earlier_slate(history)
-        if slate is None:
-            wanted = measure_shortfall(asked, history.merge_unparsed_candidates(record))
-            slate = await self._mediator.write_slate(asked, wanted, self._deadline.timeout_s)
-        if slate.candidates or slate.fallback:
+        slate = await request_slate(self._mediator, self._journal.history, self._deadline.timeout_s)
+        if slate:
             await self._journal.write(slate)
 
     async def _parse_added_candidates(self) -> None:

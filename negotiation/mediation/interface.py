@@ -1,23 +1,27 @@
 """The interface of a mediator."""
 
-from collections.abc import Mapping
 from typing import Protocol
+
+from pydantic import Field
 
 from parley.ballots import SealedPosition
 from parley.debate import DebateView, Speech
-from parley.events.room import SlateDrafted
 from parley.options import Option
-from parley.proposals import Proposal
 
 
 class MediationRequest(DebateView):
     """The debate, and the sealed positions by person ID: everybody's, or those of a large room's representatives.
 
     A position that is `secret` may be used in arithmetic, but must not be put into words or shown to an LLM.
+
+    Attributes:
+        ruled_out: The options of the last ballot that somebody has vetoed.
+        slate: Only before the first ballot of a room with an LLM: how many candidates to propose, by issue name.
     """
 
     positions: dict[str, SealedPosition]
     ruled_out: tuple[Option, ...] = ()
+    slate: dict[str, int] = Field(default_factory=dict)
     timeout_s: float | None = None
 
 
@@ -26,8 +30,4 @@ class Mediator(Protocol):
 
     async def draft(self, request: MediationRequest) -> Speech:
         """Return `propose` moves with first drafts, `amend` moves that answer objections, or none."""
-        ...
-
-    async def write_slate(self, proposal: Proposal, wanted: Mapping[str, int], timeout_s: float) -> SlateDrafted:
-        """Return up to the `wanted` number of first candidates for each issue name. A failure is reported in it."""
         ...

@@ -1,6 +1,5 @@
 """The mediator's jobs: supply a first slate, and draft compromises."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 
 from negotiation.mediation.interface import MediationRequest, Mediator
@@ -8,10 +7,8 @@ from negotiation.mediation.llm import LlmMediator
 from negotiation.mediation.offline import OfflineMediator
 from negotiation.mediation.slate import write_slate
 from parley.debate import Speech
-from parley.events.room import SlateDrafted
 from parley.llm.job import Job
 from parley.ports import ChatModel
-from parley.proposals import Proposal
 
 
 def build_mediator(model: ChatModel | None) -> Mediator:
@@ -26,16 +23,9 @@ class _Mediator:
     async def draft(self, request: MediationRequest) -> Speech:
         if not request.extendable:  # Combining listed candidates is arithmetic.
             return await MEDIATE.offline(request)
-        result = await MEDIATE.within(request.timeout_s).run(self.model, request)
+        job = WRITE_SLATE if request.slate else MEDIATE
+        result = await job.within(request.timeout_s).run(self.model, request)
         return result.value.replace(fallback=result.fallback)
-
-    async def write_slate(self, proposal: Proposal, wanted: Mapping[str, int], timeout_s: float) -> SlateDrafted:
-        result = await WRITE_SLATE.within(timeout_s).run(self.model, proposal, wanted)
-        return result.value.replace(fallback=result.fallback)
-
-
-async def _invent_nothing(proposal: Proposal, wanted: Mapping[str, int]) -> SlateDrafted:
-    return SlateDrafted(candidates={})
 
 
 async def _draft_with_llm(model: ChatModel, request: MediationRequest) -> Speech:
@@ -43,4 +33,4 @@ async def _draft_with_llm(model: ChatModel, request: MediationRequest) -> Speech
 
 
 MEDIATE = Job("debate", llm=_draft_with_llm, offline=OfflineMediator().draft, cached=False)
-WRITE_SLATE = Job("match", llm=write_slate, offline=_invent_nothing, cached=False)
+WRITE_SLATE = Job("match", llm=write_slate, offline=OfflineMediator().draft, cached=False)

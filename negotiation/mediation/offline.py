@@ -1,6 +1,6 @@
 """Draft compromises from the sealed positions, as in the single negotiating text (Raiffa 1982)."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from math import prod
 
 from negotiation.mediation.interface import MediationRequest
@@ -9,9 +9,7 @@ from negotiation.options.opinions import Opinions
 from negotiation.options.pool import resolve_package
 from parley.ballots import Move
 from parley.debate import DISLIKED_BELOW, MEDIATOR, Speech
-from parley.events.room import SlateDrafted
 from parley.options import NO_OPINION, Choice, Option, make_option
-from parley.proposals import Proposal
 
 
 class OfflineMediator:
@@ -28,7 +26,10 @@ class OfflineMediator:
         scores = {id: _score(each, opinions) for id, each in options.items()}
         drafts = [move.package for move in request.moves if move.speaker == MEDIATOR]
         last = drafts[-1] if drafts else None
-        objectors = {x.speaker for x in request.moves if x.kind == "object" and x.option == last} & {*opinions.people}
+        opposed = last or request.leader.id
+        objectors = {x.speaker for x in request.moves if x.kind == "object" and x.option == opposed} & {
+            *opinions.people
+        }
         suitable = [id for id in options if all(scores[id][person] >= DISLIKED_BELOW for person in objectors)]
         best = max(suitable, key=lambda id: round(prod(scores[id].values()), 9), default=None)
         if best is None or any(best in (x.package, x.option if x.kind == "object" else None) for x in request.moves):
@@ -38,10 +39,6 @@ class OfflineMediator:
             return Speech()
         move = Move(speaker=MEDIATOR, kind="amend" if last else "propose", option=last, choices=options[best].choices)
         return Speech(moves=(move,))
-
-    async def write_slate(self, proposal: Proposal, wanted: Mapping[str, int], timeout_s: float) -> SlateDrafted:
-        """Invent nothing."""
-        return SlateDrafted(candidates={})
 
 
 def _list_drafts(request: MediationRequest, leader: Option, opinions: Opinions) -> Iterator[Option]:

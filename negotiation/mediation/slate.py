@@ -5,13 +5,16 @@ The LLM sees only the question and the project, so nothing that somebody takes b
 
 import asyncio
 import json
-from collections.abc import Mapping
 from zoneinfo import ZoneInfo
 
+from negotiation.mediation.interface import MediationRequest, Mediator
 from negotiation.state import RoomHistory
+from parley.ballots import Move
+from parley.context_checks import fill_shortlists
+from parley.debate import MEDIATOR, Speech
 from parley.events.room import SlateDrafted
 from parley.llm.ideas import WORDING_RULES, Ideas
-from parley.options import Candidate
+from parley.options import Choice
 from parley.ports import ChatMessage, ChatModel
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -28,7 +31,7 @@ _ENOUGH_IDEAS = 3
 _SLATE_SIZE, _SET_SLATE_SIZE = 6, 12
 
 
-def measure_shortfall(asked: Proposal, filled: Proposal) -> dict[str, int]:
+def _measure_shortfall(asked: Proposal, filled: Proposal) -> dict[str, int]:
     """Return how many candidates the mediator should add, by issue name.
 
     A set gets some only if nobody has an idea, because it would take two wordings of the same item.
@@ -43,7 +46,7 @@ def measure_shortfall(asked: Proposal, filled: Proposal) -> dict[str, int]:
     return wanted
 
 
-def find_earlier_slate(history: RoomHistory) -> SlateDrafted | None:
+def _find_earlier_slate(history: RoomHistory) -> SlateDrafted | None:
     """Return the slate of an earlier round with the same open issues, on which people may have voted."""
     issues = history.get_config(history.current).proposal.open_issues
     for record in reversed(history.rounds):
@@ -52,14 +55,29 @@ def find_earlier_slate(history: RoomHistory) -> SlateDrafted | None:
     return None
 
 
-async def write_slate(model: ChatModel, proposal: Proposal, wanted: Mapping[str, int]) -> SlateDrafted:
-    """Write the `wanted` number of candidates for each issue name, in one call each. Raises LlmError."""
-    issues = {issue.name: issue for issue in proposal.issues}
-    found = await asyncio.gather(*(_ask(model, proposal, issues[name], limit) for name, limit in wanted.items()))
-    return SlateDrafted(candidates=dict(zip(wanted, found, strict=True)))
+async def request_slate(mediator: Mediator, history: RoomHistory, timeout_s: float) -> SlateDrafted | None:
+    """Return the slate for the current round, or None if it needs none. A recount keeps the one that it had."""
+    asked = fill_shortlists(history.get_config(history.current).proposal)
+    earlier = _find_earlier_slate(history)
+    wanted = _measure_shortfall(asked, history.merge_unparsed_candidates(history.current))
+    if earlier or not wanted:
+        return earlier
+    request = MediationRequest(
+        proposal=asked, options=(), positions={}, extendable=tuple(wanted), slate=wanted, timeout_s=timeout_s
+    )
+    speech = await mediator.draft(request)
+    candidates = {choice.issue: choice.candidates for move in speech.moves for choice in move.choices}
+    return SlateDrafted(candidates=candidates, fallback=speech.fallback)
 
 
-async def _ask(model: ChatModel, proposal: Proposal, issue: Issue, limit: int) -> tuple[Candidate, ...]:
+async def write_slate(model: ChatModel, request: MediationRequest) -> Speech:
+    """Propose the candidates of `request.slate` in one move, with one call for each issue. Raises LlmError."""
+    issues = [issue for issue in request.proposal.issues if issue.name in request.slate]
+    choices = await asyncio.gather(*(_ask(model, request.proposal, each, request.slate[each.name]) for each in issues))
+    return Speech(moves=(Move(speaker=MEDIATOR, kind="propose", choices=tuple(choices)),))
+
+
+async def _ask(model: ChatModel, proposal: Proposal, issue: Issue, limit: int) -> Choice:
     data = {
         "today": f"{proposal.asked_at.astimezone(ZoneInfo(proposal.timezone)):%a %Y-%m-%d}",
         "project": proposal.background,
@@ -74,4 +92,4 @@ async def _ask(model: ChatModel, proposal: Proposal, issue: Issue, limit: int) -
         ChatMessage(role="user", content=json.dumps(data, ensure_ascii=False)),
     ]
     ideas = Ideas.model_validate_json(await model.complete(messages, schema=Ideas))
-    return tuple(ideas.list_candidates()[:limit])
+    return issue.choose(*ideas.list_candidates()[:limit])

@@ -142,7 +142,7 @@ def repeat_prompt(request: Request) -> ChatReply:
         return ChatReply("", calls=[(request.tool_names[0], each) for each in drafts])
     if request.schema_name == "FullIdeas":
         return ChatReply(
-            {"ideas": [{"label": "A picnic", "proposal": f"Meet at {OWN_EYES} park.", "notes": [1, 99]}]},
+            {"ideas": [{"label": "A picnic", "text": f"Meet at {OWN_EYES} park.", "notes": [1, 99]}]},
             unchecked=True,
         )
     marks = " ".join(sorted(set(re.findall(r"zqx[a-z]+", request.prompt))))

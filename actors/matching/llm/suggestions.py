@@ -21,9 +21,9 @@ from parley.records import Value
 SUGGEST_PROMPT = f"""\
 You propose options for an open issue on behalf of one person: their own ideas, best first, at most `limit`.
 Each is one concrete answer to the issue that keeps the terms of the question and of the `project`, keeps the person's \
-hard constraints, and differs from the existing options. Propose only what the `evidence` shows that they want or would \
+hard constraints, and differs from the existing options. Propose only what the `evidence` shows they want or would \
 like, and nothing if it does not bear on the issue. Add no measure or figure that they did not give.
-If the issue `is_a_set`, each item (a dish, a field of a form) is an option of its own. Otherwise only one option wins, \
+If the issue `is_a_set`, each item (a dish, a field of a form) is an option of its own. Otherwise only one wins, \
 so measures that they want together are one option. A `text` has up to three sentences, and says nothing about the \
 person. If an option means the same as one `proposed_by_others`, copy that label exactly.
 {WORDING_RULES}
