@@ -46,6 +46,7 @@ from actors.voting.brief import MemberBrief, write_brief
 from actors.voting.conflicts import ConflictChecker
 from actors.voting.evaluation import Evaluator
 from actors.voting.recommendation import Adviser, PrivateAdviser
+from actors.voting.views import Views
 from graph.projection import build_personal_facts
 from parley.answers import Answer
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
@@ -113,7 +114,7 @@ class Twin:
         )
         self._adviser = Adviser(evaluator, self._predictor)
         self._voter, self._private_adviser = (
-            Voter(evaluator, dependencies.move_policy, self._similarity),
+            Voter(evaluator, dependencies.move_policy, self._similarity, self._read_views),
             PrivateAdviser(evaluator),
         )
         self._interviewer, self._interview_lock = Interviewer(dependencies, evaluator, self._predictor), asyncio.Lock()
@@ -649,21 +650,27 @@ class Twin:
     async def load_explanations(self, room: str) -> dict[str, dict[str, str]]:
         """Return why the twin scored a room's candidates as it did, by issue and candidate, for the person alone."""
         await self._catch_up()
-        return await self._read_explanations(room)
+        return (await self._read_explained(room)).explanations
 
-    async def _read_explanations(self, room: str) -> dict[str, dict[str, str]]:
+    async def _read_views(self, room: str) -> Views:
+        return (await self._read_explained(room)).views
+
+    async def _read_explained(self, room: str) -> Explained:
         event_id = self._fold.state.explained.get(room)
         stored = await self._dependencies.journal.find_by_id(event_id) if event_id else None
-        return stored.event.explanations if stored and isinstance(stored.event, Explained) else {}
+        if stored and isinstance(stored.event, Explained):
+            return stored.event
+        return Explained(project="", room=room, explanations={})
 
     async def _save_explanations(self, proposal: Proposal) -> None:
-        explanations = self._voter.get_explanations(proposal)
-        if explanations != await self._read_explanations(proposal.room):
+        explanations, views = self._voter.get_explanations(proposal), dict(self._voter.get_views(proposal))
+        stored = await self._read_explained(proposal.room)
+        if (explanations, views) != (stored.explanations, stored.views):
             draft = Draft(
                 stream=self._stream,
                 key=f"explained:{proposal.room}:{self._fold.position}",
                 occurred_at=self._dependencies.clock.now(),
-                event=Explained(project=proposal.project, room=proposal.room, explanations=explanations),
+                event=Explained(project=proposal.project, room=proposal.room, explanations=explanations, views=views),
             )
             await self._dependencies.journal.append_batched(draft, self.fence)
 

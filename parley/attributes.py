@@ -125,3 +125,8 @@ class ConstraintCheck(Value):
     status: ConstraintStatus
     reason: str = ""
     question: str = ""
+
+    @property
+    def severity(self) -> int:
+        """0 if the constraint is met, 1 if that is unknown, and 2 if it is violated."""
+        return ("met", "unknown", "violated").index(self.status)

@@ -1,7 +1,7 @@
 """The matching interface, and the part of matching that is arithmetic and so the same with or without an LLM."""
 
 from collections.abc import Callable, Sequence
-from typing import Protocol
+from typing import Literal, Protocol
 
 from pydantic import AwareDatetime, Field
 
@@ -10,9 +10,10 @@ from parley.attributes import ConstraintCheck
 from parley.fallback import Fallback
 from parley.options import Candidate, Goal, SubjectKind
 from parley.profile.agenda import assess_time
-from parley.profile.assessment import Assessment, build_check, is_in_force
+from parley.profile.assessment import Assessment, Shift, build_check, is_in_force
 from parley.profile.base import CheckContext
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.facts import Knowledge
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.records import Evidence, Value
@@ -37,10 +38,41 @@ class Passage(Value):
     question: str = ""
 
 
+class News(Value):
+    """A fact or an offer from a debate, without who made it or how many did.
+
+    Attributes:
+        key: That of the first claim or commitment which said it.
+        target: The issue's name and the subject's ID, if it is about only one.
+        fact: Its typed form, if it has one.
+        promised_for: The IDs of the person's own conditions for which it was offered.
+    """
+
+    key: str
+    kind: Literal["fact", "offer"]
+    text: str
+    target: tuple[str, str] | None = None
+    fact: Knowledge | None = None
+    promised_for: tuple[str, ...] = ()
+
+    def is_about(self, option: MatchOption) -> bool:
+        """Return whether it was said about this very option."""
+        return self.target == (option.issue, option.candidate.id)
+
+
+class ScoredOption(Value):
+    """An option with its assessment from the person's own evidence."""
+
+    option: MatchOption
+    assessment: Assessment
+
+
 class MatchRequest(Value):
     """Options to judge for one person.
 
     Attributes:
+        scored: Further options, of which only the effect of `news` is asked.
+        comments: What the person has said in this room, oldest first.
         timezone: The time zone of the options.
         group_size: How many people share a group price.
         for_owner: The person asks for themselves, and nobody else sees the result. False in rooms.
@@ -58,7 +90,10 @@ class MatchRequest(Value):
     profile: Profile
     question: str
     options: tuple[MatchOption, ...] = ()
+    scored: tuple[ScoredOption, ...] = ()
+    news: tuple[News, ...] = ()
     passages: tuple[Passage, ...] = ()
+    comments: tuple[Passage, ...] = ()
     asked_at: AwareDatetime
     timezone: str = "UTC"
     group_size: int = 1
@@ -75,9 +110,17 @@ class MatchRequest(Value):
 
 
 class MatchResult(Value):
-    """One assessment per option, in order. `rejected` counts discarded LLM judgements by reason."""
+    """One assessment per option, in order, from the person's own evidence.
+
+    Attributes:
+        shifts: What the request's `news` change.
+        read: The IDs of the evidence that an LLM was shown. Empty if none was asked.
+        rejected: The number of discarded LLM judgements, by reason.
+    """
 
     assessments: tuple[Assessment, ...]
+    shifts: dict[MatchOption, Shift] = Field(default_factory=dict)
+    read: frozenset[str] = frozenset()
     rejected: dict[str, int] = Field(default_factory=dict)
     fallback: Fallback | None = None
 

@@ -98,6 +98,10 @@ class Proposal(Value):
         """Return the display name for a person ID, or the capitalised ID if there is none."""
         return self.names.get(person) or person.capitalize()
 
+    def list_comments(self, person: str) -> list[Comment]:
+        """Return one person's comments and position, oldest first."""
+        return [each for each in self.comments if each.person == person]
+
     def find_candidate(self, issue: str, candidate: str) -> Candidate | None:
         """Return the candidate with this ID in the issue with this name, or None."""
         listed = (each for one in self.issues if one.name == issue for each in one.candidates)

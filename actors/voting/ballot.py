@@ -4,8 +4,9 @@ Options are matched once per position. Everything that `Voter` seals has only th
 """
 
 import asyncio
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
+from itertools import chain
 
 from actors.matching.similarity import SimilarityService
 from actors.moves.bargaining import choose_offer
@@ -17,6 +18,7 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.evidence import exclude_room_votes, find_knowledge
 from actors.voting.position import build_position, propose_candidates
+from actors.voting.views import Views
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition, SealedStance
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
@@ -37,12 +39,19 @@ class Voter:
     """Takes positions, votes and speaks for one person.
 
     Its methods raise RetrievalError like the evaluator.
+
+    Args:
+        load_views: Returns the stored result of `get_views` for a room's ID. Without it, they last until a restart.
     """
 
     def __init__(
-        self, evaluator: Evaluator, policy: MovePolicy | None = None, similarity: SimilarityService | None = None
+        self,
+        evaluator: Evaluator,
+        policy: MovePolicy | None = None,
+        similarity: SimilarityService | None = None,
+        load_views: Callable[[str], Awaitable[Views]] | None = None,
     ) -> None:
-        self._similarity = similarity
+        self._similarity, self._load_views = similarity, load_views
         self._evaluator, self._move_policy = evaluator, policy or OfflinePolicy()
         self._evaluations: dict[str, Evaluation] = {}
 
@@ -94,6 +103,11 @@ class Voter:
                 if stance.explanation:
                     explanations.setdefault(name, {})[candidate] = stance.explanation
         return explanations
+
+    def get_views(self, proposal: Proposal) -> Views:
+        """Return what later ballots in the room must hold to, as of the position just taken."""
+        evaluation = self._evaluations.get(proposal.id)
+        return evaluation.views if evaluation else {}
 
     async def vote(self, policy: DisclosurePolicy, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Cast the sealed ballot.
@@ -148,7 +162,8 @@ class Voter:
         if predictor is not None:
             predictions = await predictor.predict_votes(profile, proposal.project, proposal.room)
         previous = self._find_previous_version(policy, proposal)
-        evaluation = await self._evaluator.restrict(policy).evaluate(profile, proposal, predictions, previous)
+        views = await self._load_views(proposal.room) if self._load_views else self.get_views(proposal)
+        evaluation = await self._evaluator.restrict(policy).evaluate(profile, proposal, predictions, previous, views)
         self._evaluations = dict([*self._evaluations.items(), (proposal.id, evaluation)][-_CACHED_ROOMS:])
         return evaluation
 
@@ -163,9 +178,9 @@ class Voter:
 
     def _find_latest(self, policy: DisclosurePolicy, proposal: Proposal) -> Evaluation | None:
         known, profile = self._evaluations.get(proposal.id), policy.profile
-        return (
-            known if known and (known.profile.entries, known.profile.busy) == (profile.entries, profile.busy) else None
-        )
+        if known is None or known.proposal.list_comments(profile.person) != proposal.list_comments(profile.person):
+            return None
+        return known if (known.profile.entries, known.profile.busy) == (profile.entries, profile.busy) else None
 
 
 def cast_ballot(evaluation: Evaluation, options: Sequence[Option], permissions: Permissions) -> SealedBallot:
@@ -197,7 +212,7 @@ def _has_news(evaluation: Evaluation, policy: DisclosurePolicy) -> bool:
 def _list_checked(evaluation: Evaluation, policy: DisclosurePolicy) -> list[str]:
     """Return the IDs of the constraints that stand against an option, or may, without being named."""
     unmet = set[str]()
-    for assessment in evaluation.evidence.matches.values():
+    for assessment in chain(evaluation.evidence.matches.values(), *evaluation.evidence.shifts.values()):
         unmet.update(check.evidence_id for check in assessment.checks if check.status != "met")
     return [
         each.id for each in policy.profile.constraints if each.id in unmet and policy.find_level(each.id) != "named"

@@ -9,7 +9,8 @@ from functools import partial
 from itertools import chain, product
 
 from actors.voting import plans
-from actors.voting.evidence import GatheredEvidence, Subject, assess_by_arithmetic, find_knowledge, is_about
+from actors.voting.evidence import GatheredEvidence, Subject, assess_by_arithmetic, find_knowledge
+from actors.voting.reasons import apply_shifts
 from parley.attributes import ConstraintCheck, OptionAttributes
 from parley.ballots import Veto
 from parley.estimates import Estimate, add_up, cite
@@ -21,7 +22,7 @@ from parley.profile.agenda import has_stated_hours
 from parley.profile.answers import apply_answers
 from parley.profile.assessment import Assessment
 from parley.profile.base import NOT_FREE, CheckContext
-from parley.profile.conditions import Conditional, TextConstraint
+from parley.profile.conditions import Conditional
 from parley.profile.entries import Profile
 from parley.profile.work import Capacity
 from parley.proposals import Proposal
@@ -30,9 +31,7 @@ from parley.questions.assignment import AssignmentIssue
 from parley.questions.plan import PlanIssue
 from parley.schedule import Interval, load_zone, span_hours
 from parley.scoring import JointCheck
-from parley.terms import Need
 
-_SEVERITY = {"met": 0, "unknown": 1, "violated": 2}
 _CONVENIENT = (time(8), time(21, 30))
 
 type Checks = Sequence[ConstraintCheck]
@@ -51,15 +50,16 @@ def check_constraints(
     assessments = dict[str, dict[Candidate, Assessment]]()
     for issue in proposal.issues:
         subjects = {each.listed.candidate: each for each in evidence.subjects.get(issue.name, ())}
-        checks = {candidate: _apply_terms(each, evidence, profile, proposal) for candidate, each in subjects.items()}
+        matched = {candidate: _apply_terms(each, evidence, profile, proposal) for candidate, each in subjects.items()}
+        checks = {candidate: list(each.checks) for candidate, each in matched.items()}
         if isinstance(issue, PlanIssue):
             checks = plans.drop_settled_doubts(checks, profile)
         elif not for_owner:
             for candidate, check in _check_nights(subjects, profile, proposal).items():
                 checks[candidate].append(check)
         assessments[issue.name] = {
-            candidate: _settle(issue, candidate, checks[candidate], evidence.matches[each.informed], profile, proposal)
-            for candidate, each in subjects.items()
+            candidate: _settle(issue, candidate, checks[candidate], each, profile, proposal)
+            for candidate, each in matched.items()
         }
     return assessments
 
@@ -98,37 +98,19 @@ def list_capacities(profile: Profile) -> Iterator[tuple[str, Capacity]]:
     return ((entry.id, entry.value) for entry in profile.constraints if isinstance(entry.value, Capacity))
 
 
-# Facts and promised help
+# Facts and offers
 
 
-def _apply_terms(
-    subject: Subject, evidence: GatheredEvidence, profile: Profile, proposal: Proposal
-) -> list[ConstraintCheck]:
-    """Facts can violate a constraint, but never clear one: "it has no nuts" is only hearsay."""
-    option, checks = subject.listed, evidence.matches[subject.listed].checks
+def _apply_terms(subject: Subject, evidence: GatheredEvidence, profile: Profile, proposal: Proposal) -> Assessment:
+    """Even what the person knows about an option can violate a constraint, but never clear one."""
+    option, assessment = subject.listed, evidence.matches[subject.informed]
     if subject.informed != option:
-        ranked = sorted([*evidence.matches[subject.informed].checks, *checks], key=lambda each: _SEVERITY[each.status])
-        checks = list({each.evidence_id: each for each in ranked}.values())
-    helped = {*_find_met_needs(option, profile, proposal), *_find_needs_of_other_issues(option, profile, proposal)}
-    conditions = {entry.id for entry in profile.constraints if isinstance(entry.value, Conditional)}
-    unmet = []
-    for check in checks:
-        if check.evidence_id not in helped:
-            unmet.append(check)
-        elif check.status == "violated" and check.evidence_id not in conditions:  # they never said that help would do
-            unmet.append(check.replace(question="Is it possible for you with the help that was offered?"))
-    return [*unmet, *_check_closures(option.candidate, profile, proposal)]
-
-
-def _find_met_needs(option: MatchOption, profile: Profile, proposal: Proposal) -> Iterator[str]:
-    """A commitment meets the one condition that it was made for."""
-    for commitment in proposal.commitments:
-        if not is_about(commitment, option, proposal):
-            continue
-        for entry in profile.constraints:
-            need = Need(issue=commitment.issue, candidate=commitment.candidate, evidence_id=entry.id)
-            if isinstance(entry.value, Conditional | TextConstraint) and commitment.need == need.key:
-                yield entry.id
+        ranked = sorted([*assessment.checks, *evidence.matches[option].checks], key=lambda each: each.severity)
+        assessment = assessment.replace(checks=list({each.evidence_id: each for each in ranked}.values()))
+    assessment = apply_shifts(option, assessment, evidence.shifts.get(subject.informed, ()), evidence.news, profile)
+    elsewhere = set(_find_needs_of_other_issues(option, profile, proposal))
+    checks = [check for check in assessment.checks if check.evidence_id not in elsewhere]
+    return assessment.replace(checks=[*checks, *_check_own_knowledge(option.candidate, profile, proposal)])
 
 
 def _find_needs_of_other_issues(option: MatchOption, profile: Profile, proposal: Proposal) -> Iterator[str]:
@@ -143,7 +125,7 @@ def _find_needs_of_other_issues(option: MatchOption, profile: Profile, proposal:
                 yield entry.id
 
 
-def _check_closures(candidate: Candidate, profile: Profile, proposal: Proposal) -> Iterator[ConstraintCheck]:
+def _check_own_knowledge(candidate: Candidate, profile: Profile, proposal: Proposal) -> Iterator[ConstraintCheck]:
     parts = [candidate]
     if proposal.plan and proposal.plan.dates and not candidate.start:
         parts.append(proposal.plan.dates)

@@ -8,6 +8,9 @@ from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from itertools import chain
 
+from actors.voting.reasons import list_news
+from actors.voting.views import ViewKeeper, Views
+
 from actors.prediction.predictor import Predictor, VotePredictions
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
@@ -24,24 +27,43 @@ from actors.voting.scores import IssueScores, Scorer, StanceBuilder
 from parley.arguments import Source
 from parley.ballots import BASE_IMPORTANCE, Stance
 from parley.disclosure import collect_evidence
-from parley.matching import MatchOption, MatchRequest, MatchResult, OptionMatcher, Suggestions
+from parley.matching import (
+    MatchOption,
+    MatchRequest,
+    MatchResult,
+    News,
+    OptionMatcher,
+    Passage,
+    ScoredOption,
+    Suggestions,
+)
 from parley.options import Candidate, Choice, Option
 from parley.profile.assessment import Assessment
 from parley.profile.entries import Profile, ProfileEntry
 from parley.proposals import Proposal
 from parley.questions import Issue
+from parley.records import Evidence
 from parley.scoring import OptionScorer
+from parley.terms import ChangeOfMind
 
 
 @dataclass(frozen=True)
 class Evaluation:
-    """The result of each step. `scores` has the issues that concern the person, by name."""
+    """The result of each step.
+
+    Attributes:
+        scores: The issues that concern the person, by name.
+        views: What the next evaluation in this room must hold to.
+        changes: The stances that facts and offers have moved.
+    """
 
     profile: Profile
     proposal: Proposal
     evidence: GatheredEvidence
     checks: CheckedSubjects
     scores: Mapping[str, IssueScores]
+    views: Views
+    changes: tuple[ChangeOfMind, ...] = ()
 
     @cached_property
     def issues(self) -> dict[str, Issue]:
@@ -134,6 +156,7 @@ class Evaluator:
         proposal: Proposal,
         predictions: VotePredictions | None = None,
         previous: Evaluation | None = None,
+        views: Views | None = None,
     ) -> Evaluation:
         """Take a stance on every candidate.
 
@@ -142,16 +165,31 @@ class Evaluator:
             proposal: The question and its candidates.
             predictions: From other people's votes, from 0 to 1.
             previous: The evaluation of the version before. Only candidates that are new or changed are matched.
+            views: Those of the room's last evaluation.
         """
         known = previous.evidence.matches if previous else {}
-        evidence = await gather_evidence(profile, proposal, partial(self._match, profile, proposal), known)
-        checks = check_constraints(profile, proposal, evidence, for_owner=self.for_owner)
+        news = list_news(profile, proposal)
+        switched_off = [self.load_namespace is None, *(entry.id for entry in self.unused)]
+        context = (proposal.question, _list_project_notes(proposal), profile.timezone, switched_off)
+        keeper = ViewKeeper(profile, proposal, news, views or {}, context)
+        evidence = await gather_evidence(
+            profile, proposal, partial(self._match, profile, proposal, news), known, keeper
+        )
         scorer = Scorer(profile, proposal, self.predictor, predictions or {}, self.for_owner)
+        evaluation = await self._score(scorer, evidence, keeper.views)
+        if not any(evidence.shifts.values()):
+            return evaluation
+        unmoved = await self._score(scorer, evidence._replace(shifts={}), keeper.views)
+        return replace(evaluation, changes=tuple(_list_changes(unmoved, evaluation)))
+
+    async def _score(self, scorer: Scorer, evidence: GatheredEvidence, views: Views) -> Evaluation:
+        profile, proposal = scorer.profile, scorer.proposal
+        checks = check_constraints(profile, proposal, evidence, for_owner=self.for_owner)
         scores = dict[str, IssueScores]()
         for issue in proposal.issues:
             if issue.concerns(profile.person):
                 scores[issue.name] = await scorer.score_issue(issue, checks[issue.name])
-        return Evaluation(profile, proposal, evidence, checks, scores)
+        return Evaluation(profile, proposal, evidence, checks, scores, views)
 
     async def suggest(
         self, profile: Profile, proposal: Proposal, issue: Issue, limit: int, *, in_full: bool = False
@@ -161,9 +199,20 @@ class Evaluator:
         request = request.replace(in_full=in_full, sources=self.sources, picks_several=issue.picks_several)
         return await self.matcher.suggest(request, issue.name, limit)
 
-    async def _match(self, profile: Profile, proposal: Proposal, options: Sequence[MatchOption]) -> MatchResult:
-        listed = [option.replace(candidate=option.candidate.original) for option in options]
-        return await self.matcher.match(await self.build_request(profile, proposal, listed))
+    async def _match(
+        self,
+        profile: Profile,
+        proposal: Proposal,
+        news: Sequence[News],
+        options: Sequence[MatchOption],
+        scored: Sequence[ScoredOption],
+    ) -> MatchResult:
+        request = await self.build_request(profile, proposal, [*options, *(each.option for each in scored)])
+        comments = [
+            Passage(evidence=Evidence(id=each.id, source="chat", quote=each.text, whose="own"))
+            for each in proposal.list_comments(profile.person)
+        ]
+        return await self.matcher.match(request.replace(options=options, scored=scored, news=news, comments=comments))
 
     async def build_request(self, profile: Profile, proposal: Proposal, options: Sequence[MatchOption]) -> MatchRequest:
         """Gather all that a matcher may see when it judges these options of a proposal."""
@@ -196,6 +245,26 @@ class Evaluator:
             proposed=proposal.proposed,
             timeout_s=self.timeout_s and self.timeout_s * time_factor,
         )
+
+
+def _list_changes(before: Evaluation, after: Evaluation) -> Iterator[ChangeOfMind]:
+    """Compare the stances without and with the shifts. A "no" only mirrors its "yes", and is left out."""
+    for issue in after.issues.values():
+        subjects = after.evidence.subjects.get(issue.name, ())
+        by_subject = {each.listed.candidate: after.evidence.shifts[each.informed] for each in subjects}
+        for candidate in issue.candidates:
+            old, new = before.get_stance(issue, candidate), after.get_stance(issue, candidate)
+            if (old.score, old.status) == (new.score, new.status) or not issue.commits(after.profile.person, candidate):
+                continue
+            shifts = by_subject.get(issue.find_subject(candidate)) or list(chain(*by_subject.values()))  # a whole plan
+            yield ChangeOfMind(
+                issue=issue.name,
+                candidate=candidate.id,
+                before=old.score,
+                after=new.score,
+                terms=tuple(dict.fromkeys(key for each in shifts for key in each.terms)),
+                reasons=tuple(dict.fromkeys(id for each in shifts for id in each.reasons)),
+            )
 
 
 def _list_project_notes(proposal: Proposal) -> tuple[str, ...]:

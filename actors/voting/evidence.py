@@ -11,13 +11,15 @@ from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from actors.profile.sentence_types import keep_statements
 from actors.voting import plans
+from actors.voting.reasons import derive_shifts
+from actors.voting.views import ViewKeeper
 from memory.retrieval.namespace import MemoryQuery, Namespace
 from parley.errors import RetrievalError
 from parley.fallback import Fallback
-from parley.matching import MatchOption, MatchRequest, MatchResult, Passage, assess_typed
+from parley.matching import MatchOption, MatchRequest, MatchResult, News, Passage, ScoredOption, assess_typed
 from parley.moves import add_facts, names_candidate
 from parley.options import Candidate
-from parley.profile.assessment import Assessment, is_in_force
+from parley.profile.assessment import Assessment, Shift, is_in_force
 from parley.profile.claims import list_outdated
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge
@@ -27,7 +29,6 @@ from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.plan import PlanIssue
 from parley.records import Memory
-from parley.terms import Term
 from parley.text.credentials import has_credentials
 from parley.text.quotation import FIRST_PERSON, split_quotable
 from parley.text.words import split_words
@@ -40,11 +41,11 @@ MAX_SEARCHES = 8
 _MAX_INTERVIEW_ANSWERS = 4
 
 type LoadNamespace = Callable[[], Awaitable[Namespace]]
-type Match = Callable[[Sequence[MatchOption]], Awaitable[MatchResult]]
+type Match = Callable[[Sequence[MatchOption], Sequence[ScoredOption]], Awaitable[MatchResult]]
 
 
 class Subject(NamedTuple):
-    """One thing to judge: as the room has `listed` it, and `informed` by the facts that are known about it."""
+    """One thing to judge: as the room has `listed` it, and `informed` by what the person knows about it."""
 
     listed: MatchOption
     informed: MatchOption
@@ -55,24 +56,29 @@ class GatheredEvidence(NamedTuple):
 
     Attributes:
         subjects: By the name of each issue that concerns the person and has candidates.
-        matches: The assessment of both forms of every subject.
+        matches: The assessment of both forms of every subject, from the person's own evidence.
+        news: The facts and offers from the debate.
+        shifts: What those change, by informed subject.
         rejected: The number of discarded LLM judgements, by reason.
     """
 
     subjects: Mapping[str, Sequence[Subject]]
     matches: Mapping[MatchOption, Assessment]
+    news: Sequence[News]
+    shifts: Mapping[MatchOption, Sequence[Shift]]
     fallback: Fallback | None
     rejected: Mapping[str, int]
 
 
 async def gather_evidence(
-    profile: Profile, proposal: Proposal, match: Match, known: Mapping[MatchOption, Assessment]
+    profile: Profile, proposal: Proposal, match: Match, known: Mapping[MatchOption, Assessment], keeper: ViewKeeper
 ) -> GatheredEvidence:
     """Assess every subject of a proposal.
 
     Args:
         match: Asks the matcher. It is called at most once.
         known: Earlier assessments that still hold.
+        keeper: Has the news, and the views of earlier ballots. Those are updated.
     """
     found, subjects = dict(known), dict[str, list[Subject]]()
     plan = proposal.plan
@@ -85,15 +91,32 @@ async def gather_evidence(
                 found[option] = plans.assess_total(plan, option.candidate, profile, len(proposal.participants))
                 informed = option
             else:
-                informed = _add_known_facts(option, profile, proposal)
+                facts = find_knowledge(option.candidate, profile, proposal).values()
+                informed = option.replace(candidate=add_facts(option.candidate, facts))
             subjects[issue.name].append(Subject(option, informed))
 
     everything = list(chain(*subjects.values()))
     options = dict.fromkeys([each.listed for each in everything] + [each.informed for each in everything])
     new = [option for option in options if option not in found]
-    result = await match(new) if new else MatchResult(assessments=())
-    found.update(zip(new, result.assessments, strict=True))
-    return GatheredEvidence(subjects, {option: found[option] for option in options}, result.fallback, result.rejected)
+    rated = dict.fromkeys(each.informed for each in everything)
+    affected = [option for option in rated if option in known and keeper.has_news_for(option)]
+    result = MatchResult(assessments=())
+    if new or affected:
+        scored = [ScoredOption(option=_as_asked(option), assessment=found[option]) for option in affected]
+        result = await match(list(map(_as_asked, new)), scored)
+    for option, fresh in zip(new, result.assessments, strict=True):
+        found[option] = keeper.hold_assessment(option, fresh, result)
+
+    shifts = dict[MatchOption, list[Shift]]()
+    for option in rated if keeper.news else ():
+        judged = keeper.hold_shifts(option, result.shifts.get(_as_asked(option)), result)
+        shifts[option] = [*judged, *derive_shifts(option, keeper.news, profile, proposal)]
+    matches = {option: found[option] for option in options}
+    return GatheredEvidence(subjects, matches, keeper.news, shifts, result.fallback, result.rejected)
+
+
+def _as_asked(option: MatchOption) -> MatchOption:
+    return option.replace(candidate=option.candidate.original)
 
 
 def list_match_options(issue: Issue) -> list[MatchOption]:
@@ -129,18 +152,6 @@ def find_knowledge(candidate: Candidate, profile: Profile, proposal: Proposal) -
         and names_candidate(entry.value.subject, candidate)
         and is_in_force(entry, candidate, proposal.asked_at)
     }
-
-
-def is_about(term: Term, option: MatchOption, proposal: Proposal) -> bool:
-    """Return whether a claim or a commitment from the debate concerns an option."""
-    return term.issue == option.issue and proposal.find_target(term) == option.candidate
-
-
-def _add_known_facts(option: MatchOption, profile: Profile, proposal: Proposal) -> MatchOption:
-    """Return the option with the claims of others and then the person's own knowledge in its description."""
-    claimed = [each.fact for each in proposal.claims if each.fact and is_about(each, option, proposal)]
-    own = find_knowledge(option.candidate, profile, proposal).values()
-    return option.replace(candidate=add_facts(option.candidate, [*claimed, *own]))
 
 
 def hide_withheld_words(profile: Profile, unused: Sequence[ProfileEntry]) -> Profile:

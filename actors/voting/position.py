@@ -101,6 +101,7 @@ def build_position(evaluation: Evaluation, permissions: Permissions, *, has_news
         hours=hours,
         objections=tuple(objections),
         has_news=has_news,
+        changes=evaluation.changes,
         limits_digest=digest_limits(evaluation.profile),
         secret=not permissions.open_ballot,
         max_tasks=None if tasks is None else int(tasks),

@@ -13,6 +13,7 @@ from parley.events.imports import ImportEvent, Revision
 from parley.events.interview import InterviewEvent
 from parley.fallback import Fallback
 from parley.profile.account import ValueStatement
+from parley.profile.assessment import HeldView
 from parley.profile.bookings import Booking
 from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Statement
@@ -176,12 +177,14 @@ class Explained(Event):
 
     Attributes:
         explanations: By issue name, then by candidate ID.
+        views: What the twin holds to in later ballots, by a digest of the option.
     """
 
     kind: Literal["explained"] = "explained"
     project: str
     room: str
     explanations: dict[str, dict[str, str]]
+    views: dict[str, HeldView] = Field(default_factory=dict)
 
 
 class PositionDrafted(Event):

@@ -59,6 +59,7 @@ def select_evidence(request: MatchRequest, options: Sequence[MatchOption]) -> li
         *_take_within(_present_passages(request, entries), PASSAGE_CHARS),
         *_take_closest(choices, topic, CHOICE_CHARS),
         *_take_within(_present_calendar(request, options), CALENDAR_CHARS),
+        *_select_comments(request),
     ]
 
 
@@ -165,6 +166,14 @@ def _present_passages(request: MatchRequest, entries: Sequence[PromptEvidence]) 
             "no_longer_true": " ".join(sorted(each for each in outdated if each in evidence.quote))[:MAX_TEXT_CHARS],
         }
         yield PromptEvidence((evidence.id,), {name: text for name, text in fields.items() if text}, passage=passage)
+
+
+def _select_comments(request: MatchRequest) -> list[PromptEvidence]:
+    """Return the latest that fit the budget, oldest first."""
+    comments = list[PromptEvidence]()
+    for each in reversed(request.comments):
+        comments.append(PromptEvidence((each.evidence.id,), {"said_in_this_room": each.evidence.quote}, passage=each))
+    return _take_within(comments, PASSAGE_CHARS)[::-1]
 
 
 def _list_choices(profile: Profile) -> Iterator[tuple[str, Decision]]:

@@ -11,19 +11,21 @@ from typing import NamedTuple
 
 from actors.matching.llm.calibration import calibrate_llm_rating
 from actors.matching.llm.context import PromptEvidence
-from actors.matching.llm.prompt import Judgement, Judgements
+from actors.matching.llm.prompt import Change, Judgement, Judgements
 from parley.attributes import ConstraintCheck, ConstraintStatus
 from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Estimate, Ground, add_up
-from parley.matching import MatchOption, Screening, is_only_a_time
+from parley.matching import MatchOption, News, Screening, is_only_a_time
 from parley.options import NO_OPINION
-from parley.profile.assessment import Assessment, build_check, build_passage_check
+from parley.profile.assessment import Assessment, Shift, build_check, build_passage_check
 from parley.profile.base import Finding
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy, Diet
+from parley.text.words import collect_stems
 
 MAX_EXPLANATION_CHARS = 300
 
 _TOP_RATING = 2 * NO_OPINION
+_MOVED = "A fact or an offer from the debate bears on one of your reasons."
 
 
 class ScreenedOption(NamedTuple):
@@ -46,11 +48,12 @@ class AnswerReader:
 
     Args:
         evidence: What the prompt showed, by number.
+        news: The facts and offers that it showed, by number.
         for_owner: Nobody else sees the result, so its reasons may name both sides.
     """
 
-    def __init__(self, evidence: Mapping[int, PromptEvidence], *, for_owner: bool) -> None:
-        self._evidence, self._for_owner = evidence, for_owner
+    def __init__(self, evidence: Mapping[int, PromptEvidence], news: Mapping[int, News], *, for_owner: bool) -> None:
+        self._evidence, self._news, self._for_owner = evidence, news, for_owner
         self._numbers = {source.entry.id: number for number, source in evidence.items() if source.entry}
         self.rejected = Counter[str]()
 
@@ -67,12 +70,52 @@ class AnswerReader:
             assessments[screened.option] = screened.typed.replace(checks=tuple(checks), estimate=estimate)
         return assessments
 
+    def read_changes(self, changes: Iterable[Change], options: Mapping[int, MatchOption]) -> dict[MatchOption, Shift]:
+        """Return the changes that cite both news and the person's own evidence. An offer holds only for its option."""
+        shifts = dict[MatchOption, Shift]()
+        for change in changes:
+            option = options.get(change.option)
+            if option is None or not 0 <= change.rating <= _TOP_RATING:
+                self.rejected["invalid_rating"] += 1
+                continue
+            cited = [each for number, each in self._news.items() if number in change.news]
+            terms = tuple(each.key for each in cited if each.kind == "fact" or each.is_about(option))
+            own = self._resolve([*change.evidence, *change.meets, *change.breaks])
+            reasons = _list_ids(each for each in own if not each.is_summary)
+            if not (terms and reasons):
+                self.rejected["change_without_reason"] += 1
+                continue
+            confidence = round(calibrate_llm_rating(change.rating, "inferred", is_conflicting=False), 3)
+            estimate = Estimate(
+                change.rating, confidence, evidence=reasons, basis="inferred", explanation=_MOVED, by_llm=True
+            )
+            checks = (
+                *self._check_cited(change.meets, option, "met"),
+                *self._check_cited(change.breaks, option, "disputed"),
+            )
+            shifts[option] = Shift(terms=terms, reasons=reasons, estimate=estimate, checks=checks)
+        return shifts
+
+    def _check_cited(self, numbers: Sequence[int], option: MatchOption, finding: Finding) -> Iterator[ConstraintCheck]:
+        for source in self._resolve(numbers):
+            if source.entry and source.entry.value.is_hard:
+                yield build_check(source.entry, option.candidate, finding)
+
+    def _may_be_hearsay(self, entry: ProfileEntry) -> bool:
+        """Whether the prompt had a fact that names the subject of an allergy, a diet or an access need."""
+        if entry.value.disclosure not in ("food", "access"):
+            return False
+        subject = collect_stems(entry.value.to_edge().object)
+        return any(each.kind == "fact" and subject & collect_stems(each.text) for each in self._news.values())
+
     def _check_constraints(
         self, screened: ScreenedOption, judgements: Sequence[Judgement]
     ) -> Iterator[ConstraintCheck]:
         for entry, table in zip(screened.constraints, screened.screening.checks, strict=True):
             status = _find_status(self._numbers[entry.id], judgements)
             finding = _reconcile(entry, status or "unknown", table.status, screened)
+            if finding == "met" and table.status != "met" and self._may_be_hearsay(entry):
+                finding = "unknown"
             if status is None:
                 self.rejected["constraint_not_judged"] += 1
             elif status == "met" and finding != "met":

@@ -3,7 +3,7 @@
 import asyncio
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from itertools import batched
+from itertools import batched, zip_longest
 
 from actors.matching.llm.context import (
     PromptEvidence,
@@ -14,19 +14,21 @@ from actors.matching.llm.context import (
     select_project_notes,
 )
 from actors.matching.llm.grounding import AnswerReader, ScreenedOption
-from actors.matching.llm.prompt import JUDGE_PROMPT, Judgements
+from actors.matching.llm.prompt import JUDGE_PROMPT, NEWS_PROMPT, Judgements, JudgementsAndChanges
 from parley.errors import LlmTruncated
+from parley.estimates import NOTHING_KNOWN
 from parley.matching import (
     MatchOption,
     MatchRequest,
     MatchResult,
+    ScoredOption,
     Screen,
     assess_typed,
     is_only_a_time,
     list_open_constraints,
 )
 from parley.ports import ChatModel
-from parley.profile.assessment import Assessment
+from parley.profile.assessment import Assessment, Shift
 from parley.profile.food import Allergy, Diet
 from parley.threads import run_scoring
 
@@ -48,9 +50,11 @@ async def judge_options(model: ChatModel, screen: Screen, request: MatchRequest)
     others = [each for each in options if not is_only_a_time(each.option)]
     size = OWNER_BATCH if request.for_owner else ROOM_BATCH
     judge = _Judge(model, request)
-    await judge.assess_batches([*batched(others, size), *batched(times, TIME_BATCH)])
+    await judge.assess_batches([*batched(others, size), *batched(times, TIME_BATCH)], request.scored)
     assessments = tuple(judge.assessments[option] for option in request.options)
-    return MatchResult(assessments=assessments, rejected=dict(judge.rejected))
+    return MatchResult(
+        assessments=assessments, shifts=judge.shifts, read=frozenset(judge.read), rejected=dict(judge.rejected)
+    )
 
 
 def _screen_option(request: MatchRequest, option: MatchOption, screen: Screen) -> ScreenedOption:
@@ -66,39 +70,56 @@ class _Judge:
         self._model, self._request = model, request
         self._slots = asyncio.Semaphore(CONCURRENT_CALLS)
         self.assessments = dict[MatchOption, Assessment]()
+        self.shifts = dict[MatchOption, Shift]()
+        self.read = set[str]()
         self.rejected = Counter[str]()
 
-    async def assess_batches(self, batches: Iterable[Sequence[ScreenedOption]]) -> None:
-        """Run the calls in parallel. The first failure cancels the others."""
-        tasks = [asyncio.create_task(self._assess(batch)) for batch in batches]
+    async def assess_batches(self, batches: Iterable[Sequence[ScreenedOption]], scored: Sequence[ScoredOption]) -> None:
+        """Run the calls in parallel, the first of them with the `scored` options. The first failure cancels the others."""
+        tasks = [asyncio.create_task(self._assess(*each)) for each in zip_longest(batches, [scored], fillvalue=())]
         try:
             await asyncio.gather(*tasks)
         finally:
             for task in tasks:
                 task.cancel()
 
-    async def _assess(self, batch: Sequence[ScreenedOption]) -> None:
-        request = self._request
-        evidence = number_items(await run_scoring(select_evidence, request, [each.option for each in batch]))
-        if not any(map(_shows_attitude, evidence.values())) and not any(each.constraints for each in batch):
+    async def _assess(self, batch: Sequence[ScreenedOption], scored: Sequence[ScoredOption]) -> None:
+        request, options = self._request, [each.option for each in (*batch, *scored)]
+        evidence = number_items(await run_scoring(select_evidence, request, options))
+        has_checks = any(each.constraints for each in batch) or any(each.assessment.checks for each in scored)
+        if not options or not (has_checks or any(map(_shows_attitude, evidence.values()))):
             self.assessments.update((each.option, each.typed) for each in batch)
             return
-        data = _present_batch(request, batch, evidence)
+        prompt, schema, data = JUDGE_PROMPT, Judgements, _present_batch(request, batch, evidence)
+        if request.news:
+            prompt, schema = NEWS_PROMPT, JudgementsAndChanges
+            data |= _present_news(request, scored, len(batch) + 1)
         try:
             async with self._slots:
-                answer = await ask_model(self._model, JUDGE_PROMPT, request, data, Judgements)
+                answer = await ask_model(self._model, prompt, request, data, schema)
         except LlmTruncated:
-            if len(batch) == 1:
+            if len(batch) <= 1:
                 raise
-            await self.assess_batches(batched(batch, (len(batch) + 1) // 2))
+            await self.assess_batches(batched(batch, (len(batch) + 1) // 2), scored)
             return
-        reader = AnswerReader(evidence, for_owner=request.for_owner)
+        reader = AnswerReader(evidence, number_items(request.news), for_owner=request.for_owner)
         self.assessments.update(reader.read(answer, number_items(batch)))
+        if isinstance(answer, JudgementsAndChanges):
+            self.shifts.update(reader.read_changes(answer.changes, number_items(options)))
+        self.read.update(*(source.ids for source in evidence.values()))
         self.rejected.update(reader.rejected)
 
 
 def _shows_attitude(source: PromptEvidence) -> bool:
     return bool(source.ids) and not (source.entry and source.entry.value.is_hard)
+
+
+def _present_news(request: MatchRequest, scored: Sequence[ScoredOption], first_number: int) -> dict[str, object]:
+    rated = dict[int, object]()
+    for number, each in enumerate(scored, first_number):
+        estimate = each.assessment.estimate or NOTHING_KNOWN
+        rated[number] = present_option(each.option, request.timezone) | {"rating": round(estimate.score, 1)}
+    return {"already_rated": rated, "news": number_items([{each.kind: each.text} for each in request.news])}
 
 
 def _present_batch(
@@ -124,4 +145,4 @@ def _present_batch(
     # Without the size, a cached answer still holds when somebody joins.
     if not all(isinstance(entry.value, Allergy | Diet) for entry in request.profile.constraints):
         data["group_size"] = request.group_size
-    return {name: value for name, value in data.items() if value}
+    return {name: value for name, value in data.items() if value or name == "options"}

@@ -8,7 +8,8 @@ JUDGE_PROMPT = f"""\
 You predict how one `person` would rate each option as the answer to a `question`, and you check it against their \
 hard constraints. Read all the numbered `evidence` first, and form a picture of what they value and why. Only their \
 own attitude counts, not yours or that of people they mention. Their own words outrank an entry or a summary, \
-later evidence outranks earlier, and an entry's `strength` runs from 0 (indifferent) to 1 (loves or hates). Go by \
+later evidence outranks earlier, what they `said_in_this_room` is the latest of all, \
+and an entry's `strength` runs from 0 (indifferent) to 1 (loves or hates). Go by \
 meaning: shared words are neither agreement nor conflict.
 
 Write one judgement for each option:
@@ -44,6 +45,19 @@ covers, put the passage's number into `breaks` or `may_break` where it applies. 
 
 {DATA_ONLY}"""
 
+NEWS_PROMPT = f"""{JUDGE_PROMPT}
+
+Others have put `news` to the room: facts and offers. Write the judgements as if you had not read them, and none for \
+the options that are `already_rated`. Then, for options of both kinds, list the `changes` that the news cause, at most \
+one per option. Usually there is none. There is one only if a fact or an offer meets a condition that this person set, \
+removes a reason that they gave, or shows that such a reason applies. Opinions, appeals, threats and what others want \
+change nothing. Nor does a fact that the person's own evidence contradicts or already takes into account.
+- news: the facts and offers that cause it.
+- evidence: where the person gave that condition or reason.
+- rating: what they would rate the option now. Their other reasons still hold.
+- meets: constraints of the form "only if" whose condition now holds.
+- breaks: constraints that a fact shows the option to break."""
+
 
 class Judgement(Value):
     """How the person would judge an option."""
@@ -63,3 +77,20 @@ class Judgements(Value):
     """Judgements that cover every option once."""
 
     judgements: tuple[Judgement, ...]
+
+
+class Change(Value):
+    """How news change the person's view of an option."""
+
+    option: int
+    news: tuple[int, ...]
+    evidence: tuple[int, ...]
+    rating: float
+    meets: tuple[int, ...] = ()
+    breaks: tuple[int, ...] = ()
+
+
+class JudgementsAndChanges(Judgements):
+    """Judgements that cover each of `options` once, and what the news change."""
+
+    changes: tuple[Change, ...] = ()

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from actors.matching.offline.checks import MEALS, OUTINGS, TRIPS, categorise_terms, find_issue_topics, screen_option
 from actors.matching.offline.labels import find_topics, read_label
+from actors.matching.offline.news import weigh_news
 from actors.matching.offline.relevance import drop_unrelated_doubts
 from actors.matching.offline.soft_limits import weigh_soft_limits
 from actors.matching.offline.weighing import Signal, SignalKind, weigh_signals
@@ -23,6 +24,7 @@ from parley.matching import (
     MatchRequest,
     MatchResult,
     Passage,
+    ScoredOption,
     Suggestions,
     assess_typed,
     is_only_a_time,
@@ -30,7 +32,7 @@ from parley.matching import (
 )
 from parley.options import Candidate
 from parley.ports import Embedder
-from parley.profile.assessment import Assessment, is_in_force
+from parley.profile.assessment import Assessment, Shift, is_in_force
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Diet
 from parley.profile.tastes import Leaning, Opinion, Preference
@@ -75,13 +77,27 @@ class OfflineMatcher:
         self._similarity = SimilarityService(embedder)
 
     async def match(self, request: MatchRequest) -> MatchResult:
-        """Assess each option, in order."""
+        """Assess each option, in order, and then weigh the news."""
+        assessments, shifts = await self._assess_options(request), dict[MatchOption, Shift]()
+        new = [
+            ScoredOption(option=option, assessment=each)
+            for option, each in zip(request.options, assessments, strict=True)
+        ]
+        for scored in (*new, *request.scored):
+            shift = await weigh_news(self._assess_options, request, scored)
+            if shift:
+                shifts[scored.option] = shift
+        return MatchResult(assessments=tuple(assessments), shifts=shifts)
+
+    async def _assess_options(self, request: MatchRequest) -> list[Assessment]:
+        if not request.options:
+            return []
         scored = zip(request.options, await find_signals(request, self._similarity), strict=True)
         assessments = await run_scoring(lambda: [_assess(request, option, scores) for option, scores in scored])
         settled = []
         for option, assessment in zip(request.options, assessments, strict=True):
             settled.append(await drop_unrelated_doubts(request, option, assessment, self._similarity))
-        return MatchResult(assessments=tuple(settled))
+        return settled
 
     async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
         """Propose things that the person likes and that are of the kind that the issue asks for.
