@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from heapq import merge
 
+from negotiation.changes_of_mind import announce_changes
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader
 from parley.arguments import Argument, Comment
@@ -17,6 +18,7 @@ class Conversation:
 
     def __init__(self, history: RoomHistory, reader: Reader) -> None:
         self._history, self._reader = history, reader
+        self._visibility = visibility
         self._config = history.get_config()
         self._withdrawn = {each.remark for each in self._config.proposal.withdrawals}
 
@@ -32,6 +34,9 @@ class Conversation:
 
         comments = map(self.publish_comment, filter(self.shows_comment, self._list_comments()))
         ordered = list(merge(map(self.publish_move, moves), comments, key=locate))
+        for reply in announce_changes(self._visibility, self._history, moves):
+            last = max(at for at, each in enumerate(ordered) if each.version == reply.version)
+            ordered.insert(last + 1, reply)
         shown = {each.id for each in ordered}
         return [each.replace(replies_to=[id for id in each.replies_to if id in shown]) for each in ordered]
 

@@ -360,7 +360,8 @@ class VotingRound:
         rejected = sum((Counter(each.rejected) for each in answers), Counter(self._config.rejected))
         listed = self._journal.history.merge_candidates(self._record)
         accepted = self._journal.history.find_accepted(self._record)
-        return RoundReport(listed, self._record.versions, tuple(fallbacks), dict(rejected), accepted)
+        records = self._journal.history.ballot_records
+        return RoundReport(listed, self._record.versions, tuple(fallbacks), dict(rejected), accepted, records)
 
     async def _collect(
         self,

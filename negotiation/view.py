@@ -45,7 +45,7 @@ from parley.arguments import WITHDRAWN, Comment, Withdrawal
 from parley.ballots import IssueStance, Move, ProposalVersion, SealedBallot, SealedPosition, SealedStance
 from parley.disclosure import Permissions, seal_objection, seal_stances
 from parley.journal import Episode
-from parley.moves import describe_move, order_moves, redact_fact, redact_promise
+from parley.moves import describe_move, order_moves
 from parley.options import NO_OPINION, Option
 from parley.outcomes import Attendance, Ineligible
 from parley.proposals import MAX_SMALL_ROOM, Proposal, format_option
@@ -285,17 +285,23 @@ class RoundView:
         is_named = move.term is not None and self.visibility.may_name(move.term)
         return describe_move(move, self._listed, options, is_named=is_named)
 
+    def _reduce_claim(self, claim: Claim) -> Claim:
+        return claim if self.visibility.may_name(claim) else claim.redact(self._listed.find_target(claim))
+
+    def _name_disputes(self, verdict: Verdict) -> tuple[str, ...]:
+        claims = (self._reduce_claim(each) for each in verdict.claims if each.key in verdict.disputed)
+        reports = sorted({each.describe(self._listed.timezone).rstrip(".") for each in claims} - {""})
+        return tuple(f"This report is disputed: “{each}”." for each in reports)
+
     def _publish_claim(self, claim: Claim, *, is_signed: bool = True) -> PublicClaim:
-        fact = claim.fact
-        if not self.visibility.may_name(claim):
-            candidate = self._listed.find_target(claim)
-            fact = fact and candidate and redact_fact(fact, candidate)
+        claim = self._reduce_claim(claim)
         return PublicClaim(
             person=claim.person if is_signed and self.visibility.shows(claim.person) else "",
             issue=claim.issue,
             candidate=claim.candidate,
             evidence_id=self.visibility.mask(claim.evidence_id),
-            fact=PublicFact.pick(fact) if fact else None,
+            fact=PublicFact.pick(claim.fact) if claim.fact else None,
+            excerpt=claim.excerpt,
             status=claim.status,
         )
 
@@ -306,7 +312,7 @@ class RoundView:
             issue=promise.issue,
             candidate=promise.candidate,
             evidence_id=self.visibility.mask(promise.evidence_id),
-            text=promise.text if self.visibility.may_name(promise) else redact_promise(promise.text),
+            text=promise.text if self.visibility.may_name(promise) else promise.redact().text,
             status=promise.status,
         )
 
@@ -460,6 +466,7 @@ class RoundView:
             ruled_out=tuple(ruled_out.list_labels()),
             context=hide_citations(verdict.context) if self._reader.is_guest else verdict.context,
             claims=tuple(map(self._publish_claim, verdict.claims)) if is_insider else (),
+            disputed_facts=self._name_disputes(verdict) if is_insider else (),
             commitments=tuple(map(self._publish_commitment, verdict.commitments)) if is_insider else (),
             before_debate=None if self._config.is_secret else verdict.before_debate,
         )

@@ -10,7 +10,6 @@ from parley.ballots import Move
 from parley.headlines import write_headline
 from parley.identity import derive_id
 from parley.options import Candidate, Option
-from parley.profile.conditions import HelpKind
 from parley.profile.facts import Knowledge
 from parley.proposals import Proposal
 from parley.schedule import Interval, expand
@@ -19,13 +18,6 @@ from parley.text.words import split_words, stem
 
 MAX_MOVE_LENGTH = 600
 
-HELP_PHRASES: dict[HelpKind, str] = {
-    "lift": "give a lift",
-    "lodging": "provide a place to stay",
-    "childcare": "look after children",
-    "equipment": "lend equipment",
-    "other": "help",
-}
 
 _SAMPLE_PERIOD = timedelta(weeks=4)
 
@@ -73,16 +65,6 @@ def add_facts(candidate: Candidate, facts: Iterable[Knowledge]) -> Candidate:
     return candidate.replace(facts=tuple(texts), attributes=attributes)
 
 
-def redact_fact(fact: Knowledge, candidate: Candidate) -> Knowledge | None:
-    """Return what counts of a fact that may not be named: like a veto, only that it rules the candidate out."""
-    if fact.available is not False:
-        return None
-    return Knowledge(subject=candidate.label, available=False, intervals=fact.intervals, recurrences=fact.recurrences)
-
-
-def redact_promise(text: str) -> str:
-    """Return what may be said of a commitment whose entry may not be named: only a standard phrase."""
-    return text if text in HELP_PHRASES.values() else HELP_PHRASES["other"]
 
 
 def label_move(move: Move, proposal: Proposal, options: Iterable[Option]) -> Move:
@@ -117,14 +99,14 @@ def describe_move(move: Move, proposal: Proposal, options: Iterable[Option], *, 
 def _describe_term(move: Move, candidate: Candidate | None, timezone: str, *, is_named: bool) -> str:
     label = escape_label(candidate.label) if candidate else "an option"
     if move.commitment:
-        promise = move.commitment.text if is_named else redact_promise(move.commitment.text)
+        promise = move.commitment.text if is_named else move.commitment.redact().text
         return f"If we choose {label}, I can {promise.rstrip('.')}."
     if move.need:
-        condition = move.need.text.rstrip(".") or f"somebody can {HELP_PHRASES[move.need.kind]}"
-        return f"{label} works for me only if {condition}."
-    fact = move.claim and move.claim.fact
-    if fact and not is_named:
-        fact = candidate and redact_fact(fact, candidate)
-    if fact:
-        return f"{label}: {fact.describe_details(timezone).rstrip('.')}."
+        return f"{label} works for me only if {move.need.condition}."
+    claim = move.claim
+    if claim and not is_named:
+        claim = claim.redact(candidate)
+    if claim and claim.describe(timezone):
+        report = f"“{claim.excerpt}”" if claim.excerpt else f"{claim.describe(timezone).rstrip('.')}."
+        return f"I dispute that. {report}" if claim.denies else report
     return f"I know something that affects {label}."

@@ -15,7 +15,7 @@ from parley.questions.assignment import AssignmentIssue
 from parley.questions.base import ListIssue
 from parley.questions.plan import Plan, PlanIssue
 from parley.records import Value
-from parley.terms import Claim, Commitment, Term
+from parley.terms import ChangeOfMind, Claim, Commitment, Term
 
 DisclosureTier = Literal["reasons", "scores", "totals"]
 """The most that a room shows of an open ballot: also its reasons, only its scores or, in a secret poll, nothing."""
@@ -121,17 +121,17 @@ class Proposal(Value):
                 parts += found
         return parts
 
-    def find_target(self, term: Term) -> Candidate | None:
+    def find_target(self, term: Term | ChangeOfMind) -> Candidate | None:
         """Return what a claim, a need for help or a commitment from the debate is about.
 
         Args:
-            term: The `Claim`, `Need` or `Commitment`. It names an issue and the ID of one of its candidates.
+            term: A term or a change of mind. It names an issue and the ID of one of its candidates.
 
         Returns:
             The candidate, or the plan that a yes/no issue asks about. None if the term names an unknown issue or
             candidate, a person in an assignment, or the "no" of a yes/no issue.
         """
-        candidate = self.find_candidate(*term.target)
+        candidate = self.find_candidate(term.issue, term.candidate)
         for issue in self.shared_issues:
             if issue.name == term.issue and candidate and not issue.declines(candidate):
                 return issue.find_subject(candidate)

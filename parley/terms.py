@@ -1,11 +1,12 @@
 """The facts, conditions and offers that twins put to a room, and the changes of mind that they cause."""
 
-from typing import Literal
+from typing import Literal, Self
 
 from pydantic import Field
 
 from parley.identity import derive_id
-from parley.profile.conditions import HelpKind
+from parley.options import Candidate
+from parley.profile.conditions import STANDARD_WORDS, HelpKind
 from parley.profile.facts import Knowledge
 from parley.records import Value
 
@@ -63,6 +64,13 @@ class Claim(Term):
         """Return the fact with its subject, or "" if its words are gone."""
         return self.fact.describe(timezone) if self.fact else self.excerpt
 
+    def redact(self, candidate: Candidate | None) -> Self:
+        """Return what remains if it may not be named: like a veto, at most that it rules its candidate out."""
+        fact, outline = self.fact, None
+        if fact and candidate and fact.available is False:
+            outline = Knowledge(subject=candidate.label, available=False, intervals=fact.intervals, recurrences=fact.recurrences)
+        return self.replace(fact=outline, excerpt="")
+
     @property
     def counts(self) -> bool:
         """Whether ballots take the claim into account."""
@@ -74,6 +82,11 @@ class Need(Term):
 
     kind: HelpKind = "other"
     text: str = Field(default="", max_length=300)
+
+    @property
+    def condition(self) -> str:
+        """The words that follow "only if"."""
+        return self.text.rstrip(".") or f"somebody can {STANDARD_WORDS[self.kind]}"
 
 
 class Commitment(Term):
@@ -88,6 +101,11 @@ class Commitment(Term):
     need: str = ""
     text: str = Field(default="", max_length=500)
     status: CommitmentStatus = "pending"
+
+    def redact(self) -> Self:
+        """Return what remains if it may not be named: only standard words."""
+        is_standard = self.text in STANDARD_WORDS.values()
+        return self.replace(text=self.text if is_standard else STANDARD_WORDS["other"], excerpt="")
 
 
 class ChangeOfMind(Value):

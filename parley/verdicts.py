@@ -161,7 +161,8 @@ class RoundResult(Value):
         missed: The same for each of its times, since somebody may miss only one of several meetings.
         rejected: The number of discarded LLM results, by reason.
         context: The project context that ruled out options, or bears on the winner.
-        claims: What twins reported about the candidates.
+        claims: The facts that twins reported.
+        disputed: The keys of the disputed ones on which something rests.
         commitments: The help on which the winner depends.
         before_debate: If the debate changed the result, the label of the first ballot's winner, or "" if it had none.
     """
@@ -188,6 +189,7 @@ class RoundResult(Value):
     rejected: dict[str, int] = Field(default_factory=dict)
     context: tuple[ContextCheck, ...] = ()
     claims: tuple[Claim, ...] = ()
+    disputed: tuple[str, ...] = ()
     commitments: tuple[Commitment, ...] = ()
     before_debate: str | None = None
 

@@ -16,13 +16,12 @@ from parley.arguments import Argument, Source
 from parley.ballots import Move
 from parley.debate import MoveRejected, Speech
 from parley.llm.debate import DebatePrompt, DraftTool, get_numbered, is_readable, trim_prose
-from parley.moves import HELP_PHRASES
 from parley.options import NO_OPINION, Option, make_option
 from parley.ports import ChatModel, Tool
 from parley.profile.conditions import Conditional, Offer
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import Knowledge
-from parley.terms import Claim, Commitment, Need
+from parley.terms import Claim, Commitment, Need, Term
 from parley.text.words import collect_stems
 
 MAX_ENTRIES = 80
@@ -44,8 +43,9 @@ pressure or a majority.
 from what you reply to. The text mentions no scores, item numbers or "evidence".
 - Repeat nothing that you or the person have said in the `debate`. With nothing to add, stay silent.
 Words change no score; only new candidates, facts and help do. So add a call for each of these:
-- Share every `knowledge` entry about a candidate, even if it hurts your favourite. Ask for the help that the person \
-needs, and offer the help that they can give.
+- `inform` of each checkable fact in the evidence that could change somebody's view, even if it hurts your favourite \
+or the person has already said it, unless a `move` reports it. Do so too if the evidence contradicts a reported fact.
+- Ask for the help that the person needs, and offer what they have said that they would do.
 - If an issue `takes_new` and nothing listed suits everybody, propose up to two that the evidence supports and that \
 answer the others' objections. Keep the terms of the question and the project's notes."""
 
@@ -84,25 +84,33 @@ class Propose(_Argued, DraftTool):
     """Put forward a new candidate. With several issues, also list the candidates that go with it."""
 
 
-class Inform(Tool):
-    """Share a `knowledge` entry whose subject is this candidate."""
+class _Copied(Tool):
+    evidence: int
+    sentence: str = Field(default="", description="If the evidence has several sentences, an exact copy of the one meant")
+
+
+class Inform(_Copied):
+    """Report a fact from the evidence: never an opinion, a forecast or who wants what. Code copies its words."""
+
+    candidate: int | None = Field(default=None, description="Only if that candidate is the fact's subject")
+    denies: int | None = Field(default=None, description="The number in `debate` of a move whose fact cannot also be true")
+
+
+class AskForHelp(Tool):
+    """Say that a candidate works only if somebody meets the condition of a `conditional` or `preference` entry."""
 
     candidate: int
     evidence: int
 
 
-class AskForHelp(Inform):
-    """Say that this candidate works only if somebody meets the person's `conditional` entry."""
+class OfferHelp(_Copied):
+    """Offer what the evidence says that the person would do. They are asked before it binds them."""
+
+    need: int | None = Field(default=None, description="The one of `open_needs` that it meets")
+    candidate: int | None = Field(default=None, description="Without a need: the candidate that it makes easier to accept")
 
 
-class OfferHelp(Tool):
-    """Offer to meet one of the `open_needs`, if an entry shows that the person can and would."""
-
-    need: int
-    evidence: int
-
-
-type _Call = Say | Propose | Inform | OfferHelp
+type _Call = Say | Propose | Inform | AskForHelp | OfferHelp
 
 _ANONYMOUS_TOOLS = (Propose, Inform, AskForHelp, OfferHelp)
 _TOOLS = (Say, *_ANONYMOUS_TOOLS)
@@ -186,7 +194,7 @@ class _LlmTurn:
         needs = [
             {
                 "candidate": self.prompt.numbers[each.target],
-                "if": each.text or f"somebody can {HELP_PHRASES[each.kind]}",
+                "if": each.condition
             }
             for each in self._needs
         ]
@@ -199,7 +207,7 @@ class _LlmTurn:
         }
 
     def convert(self, call: _Call) -> Move:
-        if isinstance(call, Inform | OfferHelp):
+        if isinstance(call, Inform | AskForHelp | OfferHelp):
             return self._convert_term(call)
         if isinstance(call, Say):
             move = self._convert_statement(call)
@@ -238,20 +246,35 @@ class _LlmTurn:
             case _:
                 return build(kind="argue")
 
-    def _convert_term(self, call: Inform | OfferHelp) -> Move:
-        person, id = (
-            self._request.person,
-            get_numbered(self._evidence, call.evidence, "move_without_evidence").source.id,
-        )
-        if isinstance(call, OfferHelp):
-            need = get_numbered(self._needs, call.need, "move_invalid")
-            promise = Commitment(issue=need.issue, candidate=need.candidate, evidence_id=id, need=need.key)
-            return Move(speaker=person, kind="offer", commitment=promise)
-        issue, candidate = self.prompt.get_candidate(call.candidate)
-        if isinstance(call, AskForHelp):
-            return Move(speaker=person, kind="ask", need=Need(issue=issue.name, candidate=candidate.id, evidence_id=id))
-        claim = Claim(issue=issue.name, candidate=candidate.id, evidence_id=id)
-        return Move(speaker=person, kind="inform", claim=claim)
+    def _convert_term(self, call: Inform | AskForHelp | OfferHelp) -> Move:
+        source = get_numbered(self._evidence, call.evidence, "move_without_evidence").source
+        sentence = call.sentence if isinstance(call, _Copied) else ""
+        term = Term(evidence_id=source.id, excerpt=sentence if sentence and sentence in source.text else source.text)
+        if call.candidate:
+            issue, candidate = self.prompt.get_candidate(call.candidate)
+            term = term.replace(issue=issue.name, candidate=candidate.id)
+        denied = self.prompt.resolve_replies([call.denies]) if isinstance(call, Inform) and call.denies else ()
+        argument = Argument(citations=(source,), replies_to=denied) if self._is_signed else None
+        build = partial(Move, speaker=self._request.person, argument=argument)
+        match call:
+            case Inform():
+                return build(kind="inform", claim=Claim(**dict(term), denies=self._find_claim(denied)))
+            case AskForHelp():
+                return build(kind="ask", need=Need(**dict(term)))
+            case OfferHelp():
+                promise = Commitment(**dict(term))
+                if call.need:
+                    need = get_numbered(self._needs, call.need, "move_invalid")
+                    promise = promise.replace(issue=need.issue, candidate=need.candidate, need=need.key)
+                return build(kind="offer", commitment=promise)
+
+    def _find_claim(self, remarks: tuple[str, ...]) -> str:
+        """Return the key of the claim that one of these remarks makes, or that was copied from it, or else ""."""
+        cited = {id for move in self._turn.moves if move.id in remarks and not move.claim for id in move.evidence}
+        for move in self._turn.moves:
+            if move.claim and (move.id in remarks or move.claim.evidence_id in cited.union(remarks)):
+                return move.claim.key
+        return ""
 
     def _find_objectionable(self, cited: Option) -> str | None:
         """Return the ID of a disliked option with a cited candidate, if any: at best the leader, or else a draft."""

@@ -69,17 +69,20 @@ def _share_knowledge(request: MoveRequest) -> Iterator[Move]:
 
 
 def _ask_for_help(request: MoveRequest) -> Iterator[Move]:
-    """Ask about the candidates that a condition names or, if it names none, about all that it may concern."""
+    """Ask about the candidates that a condition names. A hard one that names none may concern them all."""
+    listed = _list_candidates(request)
     for entry in request.entries:
-        if isinstance(condition := entry.value, Conditional) and (condition.needs or entry.id in request.nameable):
-            listed = _list_candidates(request)
-            for issue, candidate in [each for each in listed if names_candidate(condition.subject, each[1])] or listed:
-                stance = request.stances.get((issue, candidate.id))
-                if stance and entry.id in stance.obstacles:
-                    need = Need(
-                        issue=issue, candidate=candidate.id, evidence_id=entry.id, kind=condition.needs or "other"
-                    )
-                    yield Move(speaker=request.person, kind="ask", need=need)
+        match entry.value:
+            case Conditional(subject=subject, needs=kind) if kind or entry.id in request.nameable:
+                concerned = {target for target, stance in request.stances.items() if entry.id in stance.obstacles}
+            case Preference(subject=subject, condition=str(), score=score) if score > 0 and entry.id in request.nameable:
+                concerned = {(issue, each.id) for issue, each in listed if names_candidate(subject, each)}
+            case _:
+                continue
+        for issue, candidate in [each for each in listed if names_candidate(subject, each[1])] or listed:
+            if (issue, candidate.id) in concerned:
+                need = Need(issue=issue, candidate=candidate.id, evidence_id=entry.id)
+                yield Move(speaker=request.person, kind="ask", need=need)
 
 
 def _offer_help(request: MoveRequest) -> Iterator[Move]:

@@ -52,9 +52,13 @@ taste or an opinion its `because`, `only_if` and `importance` where the text sta
 fine"). If in doubt, it is hard. What they call an allergy is always hard.
 - What a project or organisation should spend is an opinion. `price` is only for what the author pays.
 - With `once`, a wish or limit only for a decision that is still to be made ("no pizza this time"). It replaces nothing.
-- Help that they depend on (`conditional`) or would give (`offer`), such as a lift, a bed, childcare or equipment.
-- As `knowledge`, what they know that could change a group's choice: that a particular venue, event or product is \
-closed, costs more or has some feature, or what a named person would enjoy as a gift (private: "people"). Not rumours.
+- What they would accept only on a condition ("fine with weekly releases if the tests are automated"): a taste or an \
+opinion with `only_if`, or `conditional` if it is otherwise impossible for them (no lift, no childcare).
+- As `offer`, what they would do for the group or a member: drive, host, review, teach, maintain, take over a duty.
+- As `knowledge`, checkable facts that could change a group's choice, also those that they give as a reason: that \
+something is closed, costs more or has some feature, a measurement, a rule, a deadline, what happened when it was \
+tried here or elsewhere, or what a named person would enjoy as a gift (private: "people"). Keep figures and hedges. \
+Not rumours, forecasts or value judgements.
 - Not: anecdotes and trivia (the texts stay searchable), moods, hypotheticals, mere questions or requests, requests \
 to forget something, unticked boxes, what concerns only one past occasion. Read irony as it is meant.
 - Not other people's words or traits as the author's. A text may contain pasted, forwarded or quoted messages, \

@@ -21,7 +21,8 @@ from parley.options import NO_OPINION, Candidate, Choice, Option, make_option
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.base import MAX_CANDIDATES, ListIssue
-from parley.terms import Claim, Commitment, Need
+from parley.terms import Claim, Commitment, Need, Term
+from parley.text.words import split_words
 
 
 @dataclass(frozen=True)
@@ -86,10 +87,10 @@ class MoveRules:
             choices = self._check_choices(move, earlier)
             concedes = self._list_concessions(choices) if move.kind == "offer" else ()
             return Move(speaker=move.speaker, kind=move.kind, choices=choices, option=amended, concedes=concedes)
-        if self.ballot is None or (move.term and self.proposal.find_target(move.term) is None):
+        if self.ballot is None or (move.term and not self._is_anchored(move, move.term)):
             raise MoveRejected("move_invalid")
         match move.kind, move.term and move.term.replace(person=move.speaker):
-            case "inform" | "answer", Claim() as claim if claim.fact:
+            case "inform" | "answer", Claim() as claim if claim.fact or claim.excerpt:
                 return Move(speaker=move.speaker, kind=move.kind, claim=claim)
             case "ask", Need() as need:
                 return Move(speaker=move.speaker, kind=move.kind, need=need)
@@ -166,11 +167,19 @@ class MoveRules:
             candidates=candidates if move.kind == "object" else (),
         )
 
+    def _is_anchored(self, move: Move, term: Term) -> bool:
+        """An excerpt is signed and cited. Only a fact can be about no candidate."""
+        citations = move.argument.citations if move.argument else ()
+        cited = " ".join(each.text for each in citations if each.id == term.evidence_id)
+        if " ".join(split_words(term.excerpt)) not in " ".join(split_words(cited)):
+            return False
+        return self.proposal.find_target(term) is not None or (isinstance(term, Claim) and not term.candidate)
+
     def _check_commitment(self, commitment: Commitment, earlier: Sequence[Move]) -> Commitment:
         need = next((each.need for each in earlier if each.need and each.need.key == commitment.need), None)
-        if need is None or need.target != commitment.target or need.person == commitment.person:
+        if commitment.need and (need is None or need.target != commitment.target or need.person == commitment.person):
             raise MoveRejected("move_invalid")
-        if any(each.commitment and each.commitment.need == need.key for each in earlier):
+        if need and any(each.commitment and each.commitment.need == need.key for each in earlier):
             raise MoveRejected("move_repeated")
         if (answer := self.approvals.find_answer(commitment, commitment.person)) is False:
             raise MoveRejected("move_without_mandate")

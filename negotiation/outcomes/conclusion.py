@@ -16,9 +16,10 @@ from negotiation.outcomes.infeasible import find_remedy
 from negotiation.outcomes.provisional import Confirmations
 from negotiation.outcomes.questions import select_questions
 from negotiation.outcomes.regret import UsefulRating, list_useful_ratings, rests_on_disputed_veto
-from negotiation.outcomes.terms import ask_about_terms, settle_terms
+from negotiation.outcomes.terms import SettledTerms
 from negotiation.people.approvals import Approvals
 from negotiation.people.submissions import Submissions
+from negotiation.state import RoundRecord
 from negotiation.tally.certificate import build_certificate, tally_ballots
 from negotiation.tally.explanation import explain_verdict
 from negotiation.tally.inputs import TallyInput
@@ -43,6 +44,7 @@ class RoundReport:
         fallbacks: The jobs that were done offline although an LLM is configured.
         rejected: The number of discarded LLM results, by reason.
         accepted: The best attended option that the organiser has accepted, as they saw it.
+        records: Every ballot that the room has held.
     """
 
     listed: Proposal
@@ -50,6 +52,7 @@ class RoundReport:
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = field(default_factory=dict)
     accepted: Attendance | None = None
+    records: Sequence[RoundRecord] = ()
 
 
 def build_verdict(inputs: TallyInput, submissions: Submissions, report: RoundReport) -> Verdict:
@@ -74,15 +77,14 @@ def build_verdict(inputs: TallyInput, submissions: Submissions, report: RoundRep
         missed = list_missed_times(inputs, ending.winner)
         not_attending = list_not_attending(inputs, ending.winner, accepted)
     chosen = ending.select_chosen(inputs.options)
-    approvals = Approvals(submissions.values())
-    terms = settle_terms(inputs, chosen, approvals)
+    terms = SettledTerms(inputs, chosen, Approvals(submissions.values()), report.records)
     context = _cite_context(inputs, chosen)
     confirmations = Confirmations(inputs, ending, submissions, members, not_attending)
-    pending = (*terms.pending, *confirmations.list_pending(context))
+    pending = (*terms.list_pending(), *confirmations.list_pending(context))
     before_debate = _find_first_leader(report, ending.winner)
     ratings = [] if accepted else _list_missing_ratings(inputs, ending, submissions)
     questions = select_questions(inputs, ending, confirmations.list_questions(), ratings, submissions)
-    questions += ask_about_terms(terms, report.listed, approvals, changed_result=before_debate is not None)
+    questions += terms.list_questions(report.listed, changed_result=before_debate is not None)
     result = RoundResult(
         outcome=ending.outcome,
         winner=ending.winner,
@@ -103,6 +105,7 @@ def build_verdict(inputs: TallyInput, submissions: Submissions, report: RoundRep
         subgroups=ending.subgroups,
         context=context,
         claims=terms.claims,
+        disputed=tuple(each.key for each in terms.disputed),
         commitments=terms.commitments,
         before_debate=before_debate,
         fallbacks=report.fallbacks,

@@ -1,75 +1,130 @@
-"""Add a debate's claims and commitments to the verdict, with the questions that they raise."""
+"""Add a debate's claims and commitments to the verdict, and ask about those on which something rests."""
 
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple
+from dataclasses import dataclass
+from functools import cached_property
 
-from negotiation.people.approvals import Approvals, derive_question_id
+from negotiation.people.approvals import Approvals, compare_claims, derive_question_id
 from negotiation.people.submissions import NO, YES
+from negotiation.state import RoundRecord
 from negotiation.tally.inputs import TallyInput
+from parley.disclosure import collect_evidence, list_stances
 from parley.options import Option
 from parley.outcomes import PendingCheck, Question
 from parley.proposals import Proposal
-from parley.terms import Claim, Commitment
+from parley.terms import Claim, Commitment, Term
 
 
-class SettledTerms(NamedTuple):
-    """A debate's claims, the commitments that the result needs, and what is unsettled about them."""
+@dataclass(frozen=True)
+class SettledTerms:
+    """The terms of a round that has `chosen` some options, given people's answers so far.
 
-    claims: tuple[Claim, ...]
-    commitments: tuple[Commitment, ...]
-    pending: tuple[PendingCheck, ...]
-
-
-def settle_terms(inputs: TallyInput, options: Sequence[Option], approvals: Approvals) -> SettledTerms:
-    """Return the terms of a round that chose these `options`, given people's answers so far."""
-    chosen = {part for option in options for part in option.parts}
-    claims = tuple(move.claim for move in approvals.settle_claims(inputs.moves) if move.claim)
-    commitments = tuple(x.commitment for x in inputs.moves if x.commitment and x.commitment.target in chosen)
-    pending = [PendingCheck(kind="commitment")] if any(each.status == "pending" for each in commitments) else []
-    if any(each.target in chosen and _is_open_warning(each, inputs.proposal) for each in claims):
-        pending.append(PendingCheck(kind="claim"))
-    return SettledTerms(claims, commitments, tuple(pending))
-
-
-def _is_open_warning(claim: Claim, proposal: Proposal) -> bool:
-    is_counted = any(each.key == claim.key for each in proposal.claims)
-    return not is_counted and claim.fact is not None and claim.fact.available is not True
-
-
-def ask_about_terms(
-    terms: SettledTerms, listed: Proposal, approvals: Approvals, *, changed_result: bool
-) -> Iterator[Question]:
-    """Ask for approval of commitments, and about claims that are unsettled or may have changed the result.
-
-    A question holds none of a claim's words, so that their author can still withdraw them.
-
-    Args:
-        terms: The round's claims and commitments.
-        listed: The proposal with every candidate that it has had.
-        approvals: The answers so far.
-        changed_result: The debate changed the round's result.
+    Attributes:
+        records: Every ballot that the room has held. They show whom a fact moved before it was disputed.
     """
-    for promise in (each for each in terms.commitments if each.status == "pending"):
-        text = f"Will you {promise.text} if the group chooses {{}}? If you agree, the others will see your promise."
-        yield from _ask(promise, [promise.person], text, listed)
-    for claim in terms.claims:
-        is_closure = claim.fact is not None and claim.fact.available is False
-        is_decisive = is_closure and claim.status == "supported" and changed_result
-        if is_decisive or not claim.counts:
-            others = [x for x in listed.participants if x != claim.person and approvals.find_answer(claim, x) is None]
-            text = "Is it true that {} is not available?" if is_closure else "Is another twin's report on {} true?"
-            yield from _ask(claim, others, f"{text} Answer only if you know.", listed)
+
+    inputs: TallyInput
+    chosen: Sequence[Option]
+    approvals: Approvals
+    records: Sequence[RoundRecord]
+
+    @cached_property
+    def claims(self) -> tuple[Claim, ...]:
+        """All claims, with their status."""
+        return tuple(move.claim for move in self.approvals.settle_claims(self.inputs.moves) if move.claim)
+
+    @cached_property
+    def commitments(self) -> tuple[Commitment, ...]:
+        """The offers for the result that were asked for, or that moved somebody."""
+        offers = [move.commitment for move in self.inputs.moves if move.commitment and self._is_chosen(move.commitment)]
+        asked_for = {each.key for each in offers if each.need}
+        return tuple(each for each in offers if each.need or (each.key not in asked_for and self._list_moved(each)))
+
+    @cached_property
+    def disputed(self) -> tuple[Claim, ...]:
+        """The disputed claims on which the result or a disagreement rests, with those that repeat or deny them."""
+        disputed = [each for each in self.claims if each.status == "disputed"]
+        decisive = [each for each in disputed if self._is_warning(each) or self._list_moved(each) or self._divides(each)]
+        return tuple(each for each in disputed if any(compare_claims(each, one) is not None for one in decisive))
+
+    def list_pending(self) -> Iterator[PendingCheck]:
+        """Yield what keeps the verdict provisional. A dispute in which both sides insist is only an open point."""
+        if any(each.status == "pending" for each in self.commitments):
+            yield PendingCheck(kind="commitment")
+        is_unanswered = any(self.approvals.find_answer(each, each.person) is None for each in self.disputed)
+        if self.chosen and (is_unanswered or any(map(self._is_warning, self.claims))):
+            yield PendingCheck(kind="claim")
+
+    def list_questions(self, listed: Proposal, *, changed_result: bool) -> Iterator[Question]:
+        """Ask for approval of commitments, and ask the people concerned about claims.
+
+        A question holds none of a claim's words, so that their author can still withdraw them.
+
+        Args:
+            listed: The proposal with every candidate that it has had.
+            changed_result: The debate changed the round's result.
+        """
+        for promise in self.commitments:
+            subject = listed.find_target(promise)
+            if promise.status == "pending":
+                text = f"Will you {promise.text} if the group chooses “{subject.label if subject else promise.issue}”?"
+                yield _ask(promise, promise.person, f"{text} If you agree, the others will see your promise.")
+        for claim in self.claims:
+            if claim in self.disputed:
+                people, text = {claim.person}, "Somebody disputes a fact that your twin reported. Do you stand by it?"
+            elif self._is_warning(claim) or (claim.status == "supported" and changed_result):
+                people = self._list_concerned(claim) - {claim.person}
+                text = "Another twin's report bears on your vote. Is it true? Answer only if you know."
+            else:
+                continue
+            for person in listed.participants:
+                if person in people and self.approvals.find_answer(claim, person) is None:
+                    yield _ask(claim, person, text)
+
+    def _is_chosen(self, term: Term) -> bool:
+        return any(term.target in option.parts for option in self.chosen)
+
+    def _is_warning(self, claim: Claim) -> bool:
+        """Whether a report that the ballots leave out may speak against the result."""
+        is_counted = any(each.key == claim.key for each in self.inputs.proposal.claims)
+        is_open = not is_counted and claim.status != "retracted"
+        return is_open and self._is_chosen(claim) and claim.fact is not None and claim.fact.available is not True
+
+    def _divides(self, claim: Claim) -> bool:
+        """Whether people differ in their first choice, and the claim is among the reasons of its own person."""
+        position = self.inputs.positions.get(claim.person)
+        is_split = len({ballot.choice for ballot in self.inputs.ballots}) > 1
+        return is_split and position is not None and claim.evidence_id in collect_evidence(list_stances(position))
+
+    def _list_moved(self, term: Term) -> set[str]:
+        moved, key = set[str](), term.key
+        for record in self.records:
+            for person, position in record.positions.items():
+                if any(key in change.terms for change in position.changes):
+                    moved.add(person)
+        return moved
+
+    def _list_concerned(self, claim: Claim) -> set[str]:
+        """Return whom it moved and, if it rules a candidate out or has not been weighed, whose favourite that was."""
+        concerned = self._list_moved(claim)
+        if claim.counts and claim.fact and claim.fact.available is not False:
+            return concerned
+        for record in self.records:
+            affected = {option.id for option in record.options if claim.target in option.parts}
+            for person, ballot in record.ballots.items():
+                best = max((stance.score for stance in ballot.stances), default=0)
+                if any(stance.option in affected and stance.score == best for stance in ballot.stances):
+                    concerned.add(person)
+        return concerned
 
 
-def _ask(term: Claim | Commitment, people: Sequence[str], text: str, listed: Proposal) -> Iterator[Question]:
-    candidate = listed.find_target(term)
-    for person in people:
-        yield Question(
-            id=derive_question_id(term, person),
-            person=person,
-            kind="claim" if isinstance(term, Claim) else "commitment",
-            text=text.replace("{}", f"“{candidate.label if candidate else term.issue}”"),
-            answers=(YES, NO),
-            issue=term.issue,
-            candidate=term.candidate,
-        )
+def _ask(term: Claim | Commitment, person: str, text: str) -> Question:
+    return Question(
+        id=derive_question_id(term, person),
+        person=person,
+        kind="claim" if isinstance(term, Claim) else "commitment",
+        text=text,
+        answers=(YES, NO),
+        issue=term.issue,
+        candidate=term.candidate,
+    )

@@ -1,6 +1,7 @@
 """What people have answered about claims and commitments, and what follows from it."""
 
 from collections.abc import Iterable, Sequence
+from itertools import product
 
 from parley.ballots import Move
 from parley.identity import derive_id
@@ -29,22 +30,37 @@ class Approvals:
         return [x.replace(claim=self._settle(x.claim, claims)) if x.claim else x for x in moves]
 
     def _settle(self, claim: Claim, claims: Sequence[Claim]) -> Claim:
-        """Count witnesses, the claimant among them. A contested claim needs more for it than against it."""
-        others = (each for each in claims if each.target == claim.target and each.counts)
-        witnesses = {each.person: view for each in others if (view := _compare(claim, each)) is not None}
-        witnesses |= {who: view for who, _ in self._answers if (view := self.find_answer(claim, who)) is not None}
-        views = [view for person, view in witnesses.items() if person != claim.person]
+        """One denial disputes a fact, however many repeat it. A person's answer overrides what their twin said."""
+        if self.find_answer(claim, claim.person) is False:
+            return claim.replace(status="retracted")
+        same = [each for each in claims if compare_claims(claim, each)]
+        standing = [each for each in claims if each.counts and self.find_answer(each, each.person) is not False]
+        witnesses = {each.person: True for each in standing if each in same}
+        for other, repetition in product(standing, same):
+            if compare_claims(repetition, other) is False:
+                witnesses[other.person] = False
+        for (person, _), repetition in product(self._answers, same):
+            answer = self.find_answer(repetition, person)
+            if answer is not None:
+                witnesses[person] = answer
+        views = [view for person, view in witnesses.items() if person != claim.person or not view]
         if not views:
             return claim
-        return claim.replace(status="confirmed" if views.count(True) >= views.count(False) else "disputed")
+        return claim.replace(status="confirmed" if all(views) else "disputed")
 
 
-def _compare(claim: Claim, other: Claim) -> bool | None:
+def compare_claims(claim: Claim, other: Claim) -> bool | None:
     """Return whether two claims agree, or None if they are about different things."""
+    if (claim.denies and claim.denies == other.key) or (other.denies and other.denies == claim.key):
+        return False
+    if claim.target != other.target:
+        return None
     one, two = claim.fact, other.fact
-    if one is None or two is None or (one.intervals, one.recurrences) != (two.intervals, two.recurrences):
+    if (one, claim.excerpt) == (two, other.excerpt):
+        return True
+    if not (claim.candidate and one and two) or (one.intervals, one.recurrences) != (two.intervals, two.recurrences):
         return None
     pairs = [pair for pair in ((one.available, two.available), (one.price, two.price)) if None not in pair]
     if any(first != second for first, second in pairs):
         return False
-    return True if one == two or one.available is two.available is False else None
+    return True if one.available is two.available is False else None

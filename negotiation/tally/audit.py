@@ -18,7 +18,7 @@ from parley.events.imports import AppointmentImported
 from parley.events.twin import ChoiceMade, Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked
 from parley.identity import twin_address
 from parley.journal import Draft, Episode, select, select_events
-from parley.moves import names_candidate, redact_fact
+from parley.moves import names_candidate
 from parley.night import NIGHT_EVIDENCE
 from parley.options import Option
 from parley.ports import Participant
@@ -103,8 +103,12 @@ class AuditedParticipant:
     async def _audit_move(self, move: Move, proposal: Proposal, earlier: Sequence[Move]) -> Move:
         if (term := move.term) is None:
             return move
+        if term.excerpt and isinstance(term, Claim):  # Signed words, like a comment. They can do nothing that is typed.
+            return move.replace(claim=term.replace(fact=None, issue="", candidate="", status="supported"))
+        if term.excerpt and isinstance(term, Commitment):
+            return move.replace(commitment=term.replace(status="pending"))
         found = await self._read(term.evidence_id)
-        if found is None or not isinstance(entry := found.entry, Statement) or (move.need and not entry.value.is_hard):
+        if found is None or not isinstance(entry := found.entry, Statement):
             raise MoveRejected("move_without_evidence")
         if isinstance(term, Claim):
             return move.replace(claim=_audit_claim(term, entry, found.known_since, proposal))
@@ -148,19 +152,20 @@ class AuditedParticipant:
 
 
 def _audit_claim(claim: Claim, entry: Statement, known_since: datetime, proposal: Proposal) -> Claim:
-    """A claim must repeat its entry. It counts at once only if that names the candidate and is older than the room."""
+    """A claim must repeat its entry. About a candidate, that must name it and predate the room to count at once."""
     fact, candidate = entry.value, proposal.find_target(claim)
-    if candidate is None or not isinstance(fact, Knowledge) or claim.fact not in (fact, redact_fact(fact, candidate)):
+    if not isinstance(fact, Knowledge) or claim.fact not in (fact, claim.replace(fact=fact).redact(candidate).fact):
         raise MoveRejected("move_without_evidence")
-    if not entry.holds_during(candidate.start or proposal.asked_at, candidate.end or _END_OF_TIME):
+    start, end = (candidate.start, candidate.end) if candidate else (None, None)
+    if not entry.holds_during(start or proposal.asked_at, end or _END_OF_TIME):
         raise MoveRejected("move_without_evidence")
-    is_supported = known_since <= proposal.asked_at and names_candidate(fact.subject, candidate)
+    is_supported = candidate is None or (known_since <= proposal.asked_at and names_candidate(fact.subject, candidate))
     return claim.replace(status="supported" if is_supported else "unconfirmed")
 
 
 def _audit_commitment(commitment: Commitment, entry: Statement, earlier: Sequence[Move]) -> Commitment:
     offer = entry.value if isinstance(entry.value, Offer) else None
-    made = sum(move.commitment is not None and move.commitment.key == commitment.key for move in earlier)
+    made = sum(move.commitment.key == commitment.key for move in earlier if move.commitment and move.commitment.need)
     if offer and offer.capacity and made >= offer.capacity:
         raise MoveRejected("move_without_mandate")
     return commitment if offer and offer.delegated else commitment.replace(status="pending")

@@ -25,13 +25,16 @@ from parley.profile.money import MAY_BE_TOO_EXPENSIVE, TOO_EXPENSIVE
 
 HelpKind = Literal["lift", "lodging", "childcare", "equipment", "other"]
 
-_HELP_LABELS = {
-    "lift": "A lift",
-    "lodging": "A place to stay",
-    "childcare": "Childcare",
-    "equipment": "Equipment",
-    "other": "Other help",
+STANDARD_WORDS: dict[HelpKind, str] = {
+    "lift": "give a lift",
+    "lodging": "provide a place to stay",
+    "childcare": "look after children",
+    "equipment": "lend equipment",
+    "other": "help",
 }
+"""What a room hears instead of a condition or an offer whose own words may not be named."""
+
+_HELP_LABELS = {kind: capitalise(words) for kind, words in STANDARD_WORDS.items()} | {"other": "Something else"}
 
 
 class Conditional(Constraint, title="Condition"):
@@ -47,7 +50,7 @@ class Conditional(Constraint, title="Condition"):
     subject: Phrase = Field(title="I can do", examples=["trips out of town"])
     condition: Phrase = Field(title="Only if", examples=["somebody drives me"])
     needs: HelpKind | None = Field(
-        default=None, title="Others can help with", json_schema_extra=label_choices({None: "Nothing"} | _HELP_LABELS)
+        default=None, title="What others can do", json_schema_extra=label_choices({None: "Nothing"} | _HELP_LABELS)
     )
 
     @property
@@ -206,9 +209,9 @@ class OtherLimit(ExtractedClaim):
 
 
 class Help(ExtractedClaim):
-    """Help that they are willing to give others. object follows "can": "drive people in a van".
+    """What they are willing to do for others. object follows "can": "drive people in a van", "write the tests".
 
-    only_for: the name of the one place or event that it is limited to. people: how many at once.
+    only_for: the name of the one place, event or option that it is limited to. people: how many at once.
     """
 
     kind: Literal["offer"]

@@ -122,7 +122,7 @@ class Knowledge(BaseValue, title="Something I know about a place or thing"):
 
 
 class WorldFact(ExtractedClaim):
-    """object: its shortest name, untranslated ("Lume"). detail: what is true of it ("has live jazz").
+    """object: its shortest name, untranslated ("Lume"). detail: what is true of it ("has live jazz", "rose by 8 %").
 
     available: false if closed, sold out or cancelled; true if open again; else null. dates, repeats: when, if only at
     some times; a closure that has begun has `until` instead. price: per person.

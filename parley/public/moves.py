@@ -28,7 +28,7 @@ class PublicFact(Public):
 
 
 class PublicTerm(Public):
-    """Something that a twin says about one candidate. `person` is empty if the reader may not know whose."""
+    """Something that a twin puts to the room. `person` is empty if the reader may not know whose."""
 
     person: str
     issue: str
@@ -37,9 +37,13 @@ class PublicTerm(Public):
 
 
 class PublicClaim(PublicTerm):
-    """A report about a candidate. Ballots take it into account if it is `supported` or `confirmed`."""
+    """A typed `fact`, or an `excerpt` of its person's words. `issue` and `candidate` are empty if it is about none.
+
+    Ballots take it into account if it is `supported` or `confirmed`.
+    """
 
     fact: PublicFact | None
+    excerpt: str = ""
     status: ClaimStatus
 
 

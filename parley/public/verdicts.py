@@ -207,6 +207,7 @@ class PublicResult(Public):
     ruled_out: tuple[str, ...] = ()
     context: tuple[ContextCheck, ...] = ()
     claims: tuple[PublicClaim, ...] = ()
+    disputed_facts: tuple[str, ...] = ()
     commitments: tuple[PublicCommitment, ...] = ()
     before_debate: str | None = None
 

@@ -29,7 +29,7 @@ FORMER_MEMBER = "A former member"
 ERASED = "(erased)"
 
 _AUTHOR_FIELDS = ("person", "speaker", "by")
-_TEXT_FIELDS = ("reasons", "unknowns", "reason", "text", "why", "note", "suggestion", "excerpt")
+_TEXT_FIELDS = ("reasons", "unknowns", "reason", "text", "why", "note", "suggestion", "excerpt", "excerpt")
 _CODE_FIELDS = frozenset(
     (
         "rule",

@@ -109,10 +109,11 @@ class Notice(Schema):
 
     `conflict`: a room chose an option that may break a constraint which was not allowed to count there.
     `overruled`: a room chose an option against their veto.
+    `moved`: a fact or an offer changed their twin's mind.
     """
 
-    kind: Literal["conflict", "overruled"]
+    kind: Literal["conflict", "overruled", "moved"]
     room_id: RoomId
     project: ProjectId
-    entry: str = Field(description="The constraint's ID.")
+    entry: str = Field(description="The ID of the constraint or the reason.")
     text: str

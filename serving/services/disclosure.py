@@ -38,6 +38,8 @@ from serving.schemas.disclosure import (
 )
 from serving.services.operation import operation
 from serving.services.projects import require_member_or_guest
+from serving.services.rooms import load_own_room
+from serving.views.changes_of_mind import report_changes
 from serving.views.advice import describe_certainty
 from serving.views.profile_view import cite_statement, load_evidence
 from serving.views.room_view import RoomView
@@ -177,7 +179,7 @@ async def list_disclosures(
 
 @operation(is_self("uid"))
 async def list_notices(replica: Replica, access: Access, uid: Uid) -> list[Notice]:
-    """List the decisions that outvoted your veto, or may break a constraint that you have turned off."""
+    """List your twin's changes of mind, and decisions that outvoted your veto or may break an unused constraint."""
     await replica.adapters.registry.get_person(uid)
     descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     journal, notices = replica.adapters.journal, list[Notice]()
@@ -185,7 +187,19 @@ async def list_notices(replica: Replica, access: Access, uid: Uid) -> list[Notic
         history = RoomHistory(episodes)
         if is_current(history, replica.adapters.clock.now()):
             notices += await _list_room_notices(uid, history, descriptions, replica)
+            notices += await _list_changes_of_mind(uid, history, replica)
     return notices
+
+
+async def _list_changes_of_mind(uid: str, history: RoomHistory, replica: Replica) -> list[Notice]:
+    positions = [each.positions[uid] for each in history.completed_rounds if uid in each.positions]
+    if not (positions and positions[-1].changes):
+        return []
+    reasons = {id for change in positions[-1].changes for id in change.reasons}
+    evidence = await load_evidence(replica.adapters.journal, twin_address(uid), sorted(reasons))
+    evidence = await replica.twin(uid).call(Twin.remove_forgotten, evidence)
+    view = await load_own_room(uid, history.get_config().proposal.room, replica)
+    return list(report_changes(uid, view, {each.id: each.quote for each in evidence}))
 
 
 def _describe_entries(profile: Profile) -> dict[str, str]:

@@ -304,7 +304,7 @@ def _quote_claim(question: Question, view: RoomView) -> str:
         for move in record.moves:
             is_meant = move.claim and derive_question_id(move.claim, question.person) == question.id
             if is_meant and (shown := view.get_round(record).publish_move(move)):
-                return f" The report: “{shown.text}”"
+                return f" The report: {shown.text}"
     return ""
 
 

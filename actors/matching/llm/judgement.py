@@ -75,7 +75,7 @@ class _Judge:
         self.rejected = Counter[str]()
 
     async def assess_batches(self, batches: Iterable[Sequence[ScreenedOption]], scored: Sequence[ScoredOption]) -> None:
-        """Run the calls in parallel, the first of them with the `scored` options. The first failure cancels the others."""
+        """Run the calls in parallel, one of them with the `scored` options. A failure cancels the others."""
         tasks = [asyncio.create_task(self._assess(*each)) for each in zip_longest(batches, [scored], fillvalue=())]
         try:
             await asyncio.gather(*tasks)

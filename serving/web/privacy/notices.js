@@ -1,4 +1,4 @@
-// Warnings for one person alone: a decision that conflicts with one of their limits.
+// Warnings for one person alone: a decision that conflicts with one of their limits, or their twin's change of mind.
 
 import { get, path } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
@@ -7,6 +7,7 @@ import { actions } from "../lib/widgets.js";
 const TITLES = {
   conflict: "A decision may not work for you",
   overruled: "It goes ahead without you",
+  moved: "Your twin changed its mind",
 };
 
 /**
@@ -20,7 +21,7 @@ export function renderNotices(me, room) {
     h(
       ".card.notice.fair.stack",
       h("h3", TITLES[kind]),
-      h("p", text),
+      text.split("\n").map((line) => h("p", line)),
       actions(
         kind === "conflict" && h("a", { href: path`#/privacy/${project}` }, "Privacy settings"),
         !room && h("a", { href: path`#/rooms/${room_id}` }, "Open the room"),
