@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 
+from negotiation.state import RoomHistory
 from negotiation.visibility import Visibility
 from parley.identity import derive_id
-from negotiation.state import RoomHistory
 from parley.public.conversation import Remark
 from parley.public.moves import PublicMove
 from parley.rooms.submissions import Vote

@@ -294,7 +294,8 @@ class RoundView:
         return tuple(f"This report is disputed: “{each}”." for each in reports)
 
     def _publish_claim(self, claim: Claim, *, is_signed: bool = True) -> PublicClaim:
-        claim = self._reduce_claim(claim)
+        settled = self.record.verdict.claims if self.record.verdict else ()
+        claim = self._reduce_claim(next((each for each in settled if each.key == claim.key), claim))
         return PublicClaim(
             person=claim.person if is_signed and self.visibility.shows(claim.person) else "",
             issue=claim.issue,

@@ -65,8 +65,6 @@ def add_facts(candidate: Candidate, facts: Iterable[Knowledge]) -> Candidate:
     return candidate.replace(facts=tuple(texts), attributes=attributes)
 
 
-
-
 def label_move(move: Move, proposal: Proposal, options: Iterable[Option]) -> Move:
     """Give a checked move its headline and its ID. The ID of an anonymous proposal does not depend on its speaker."""
     signature = "" if move.secret else move.speaker

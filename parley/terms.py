@@ -68,7 +68,9 @@ class Claim(Term):
         """Return what remains if it may not be named: like a veto, at most that it rules its candidate out."""
         fact, outline = self.fact, None
         if fact and candidate and fact.available is False:
-            outline = Knowledge(subject=candidate.label, available=False, intervals=fact.intervals, recurrences=fact.recurrences)
+            outline = Knowledge(
+                subject=candidate.label, available=False, intervals=fact.intervals, recurrences=fact.recurrences
+            )
         return self.replace(fact=outline, excerpt="")
 
     @property

@@ -86,14 +86,18 @@ class Propose(_Argued, DraftTool):
 
 class _Copied(Tool):
     evidence: int
-    sentence: str = Field(default="", description="If the evidence has several sentences, an exact copy of the one meant")
+    sentence: str = Field(
+        default="", description="If the evidence has several sentences, an exact copy of the one meant"
+    )
 
 
 class Inform(_Copied):
     """Report a fact from the evidence: never an opinion, a forecast or who wants what. Code copies its words."""
 
     candidate: int | None = Field(default=None, description="Only if that candidate is the fact's subject")
-    denies: int | None = Field(default=None, description="The number in `debate` of a move whose fact cannot also be true")
+    denies: int | None = Field(
+        default=None, description="The number in `debate` of a move whose fact cannot also be true"
+    )
 
 
 class AskForHelp(Tool):
@@ -107,7 +111,9 @@ class OfferHelp(_Copied):
     """Offer what the evidence says that the person would do. They are asked before it binds them."""
 
     need: int | None = Field(default=None, description="The one of `open_needs` that it meets")
-    candidate: int | None = Field(default=None, description="Without a need: the candidate that it makes easier to accept")
+    candidate: int | None = Field(
+        default=None, description="Without a need: the candidate that it makes easier to accept"
+    )
 
 
 type _Call = Say | Propose | Inform | AskForHelp | OfferHelp
@@ -191,13 +197,7 @@ class _LlmTurn:
         self._needs = [each for each in needs if each.target in self.prompt.numbers]
 
     def present(self) -> dict[str, object]:
-        needs = [
-            {
-                "candidate": self.prompt.numbers[each.target],
-                "if": each.condition
-            }
-            for each in self._needs
-        ]
+        needs = [{"candidate": self.prompt.numbers[each.target], "if": each.condition} for each in self._needs]
         return {
             "you": self._turn.proposal.get_name(self._request.person) if self._is_signed else "Somebody",
             "evidence": number_items(list(map(_present_evidence, self._evidence))),

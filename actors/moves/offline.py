@@ -75,7 +75,9 @@ def _ask_for_help(request: MoveRequest) -> Iterator[Move]:
         match entry.value:
             case Conditional(subject=subject, needs=kind) if kind or entry.id in request.nameable:
                 concerned = {target for target, stance in request.stances.items() if entry.id in stance.obstacles}
-            case Preference(subject=subject, condition=str(), score=score) if score > 0 and entry.id in request.nameable:
+            case Preference(subject=subject, condition=str(), score=score) if (
+                score > 0 and entry.id in request.nameable
+            ):
                 concerned = {(issue, each.id) for issue, each in listed if names_candidate(subject, each)}
             case _:
                 continue

@@ -75,7 +75,9 @@ def _ground_commitment(promise: Commitment, entry: ProfileEntry | None, request:
     candidate = request.turn.proposal.find_target(promise)
     if candidate is None or (promise.need and need is None):
         raise MoveRejected("move_invalid")
-    grounded = Commitment(issue=promise.issue, candidate=promise.candidate, evidence_id=promise.evidence_id, need=promise.need)
+    grounded = Commitment(
+        issue=promise.issue, candidate=promise.candidate, evidence_id=promise.evidence_id, need=promise.need
+    )
     if entry is None or not isinstance(entry.value, Offer):
         excerpt = _copy_sentences(promise, request)
         return grounded.replace(excerpt=excerpt, text=f"act on this: “{excerpt.rstrip('.')}”")

@@ -8,9 +8,6 @@ from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from itertools import chain
 
-from actors.voting.reasons import list_news
-from actors.voting.views import ViewKeeper, Views
-
 from actors.prediction.predictor import Predictor, VotePredictions
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
@@ -23,7 +20,9 @@ from actors.voting.evidence import (
     list_match_options,
     retrieve_passages,
 )
+from actors.voting.reasons import list_news
 from actors.voting.scores import IssueScores, Scorer, StanceBuilder
+from actors.voting.views import ViewKeeper, Views
 from parley.arguments import Source
 from parley.ballots import BASE_IMPORTANCE, Stance
 from parley.disclosure import collect_evidence

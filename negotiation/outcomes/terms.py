@@ -44,7 +44,9 @@ class SettledTerms:
     def disputed(self) -> tuple[Claim, ...]:
         """The disputed claims on which the result or a disagreement rests, with those that repeat or deny them."""
         disputed = [each for each in self.claims if each.status == "disputed"]
-        decisive = [each for each in disputed if self._is_warning(each) or self._list_moved(each) or self._divides(each)]
+        decisive = [
+            each for each in disputed if self._is_warning(each) or self._list_moved(each) or self._divides(each)
+        ]
         return tuple(each for each in disputed if any(compare_claims(each, one) is not None for one in decisive))
 
     def list_pending(self) -> Iterator[PendingCheck]:

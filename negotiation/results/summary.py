@@ -80,6 +80,7 @@ def explain_count(
     """Say why the winner won or why there is none, without anybody's personal reasons."""
     config, winner, vetoes = inputs.config, verdict.winner, verdict.certificate.veto_rule
     caveats = (
+        " ".join(verdict.disputed_facts),
         *describe_pending(config, verdict),
         _cite_context(verdict, "unknown"),
         _cite_context(verdict, "violated"),

@@ -39,8 +39,8 @@ from serving.schemas.disclosure import (
 from serving.services.operation import operation
 from serving.services.projects import require_member_or_guest
 from serving.services.rooms import load_own_room
-from serving.views.changes_of_mind import report_changes
 from serving.views.advice import describe_certainty
+from serving.views.changes_of_mind import report_changes
 from serving.views.profile_view import cite_statement, load_evidence
 from serving.views.room_view import RoomView
 from serving.workers.hosts import build_recount_scheduler
@@ -193,7 +193,7 @@ async def list_notices(replica: Replica, access: Access, uid: Uid) -> list[Notic
 
 async def _list_changes_of_mind(uid: str, history: RoomHistory, replica: Replica) -> list[Notice]:
     positions = [each.positions[uid] for each in history.completed_rounds if uid in each.positions]
-    if not (positions and positions[-1].changes):
+    if not (positions and positions[-1].changes) or uid not in history.get_config().proposal.participants:
         return []
     reasons = {id for change in positions[-1].changes for id in change.reasons}
     evidence = await load_evidence(replica.adapters.journal, twin_address(uid), sorted(reasons))

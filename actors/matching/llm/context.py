@@ -51,6 +51,7 @@ def select_evidence(request: MatchRequest, options: Sequence[MatchOption]) -> li
     """Return all that is known about the person or, beyond a budget, what is closest to the question and options."""
     profile = request.profile
     topic = " ".join([request.question, *(f"{each.issue} {each.candidate.description}" for each in options)])
+    topic = " ".join([topic, *(each.text for each in request.news)])
     choices = [_present_choice(id, each, request.timezone) for id, each in _list_choices(profile)]
     entries = select_entries(request, restore_reasons(profile).current, topic, with_quotes=True)
     return [

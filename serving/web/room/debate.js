@@ -11,10 +11,11 @@ import { announceChange } from "./status.js";
  * @type {Record<string, TagStyle>}
  */
 const STATUSES = {
-  supported: ["known before the room opened"],
+  supported: ["reported as a fact"],
   confirmed: ["confirmed by somebody else", "good"],
   unconfirmed: ["unconfirmed, so not counted", "fair"],
   disputed: ["disputed, so not counted", "bad"],
+  retracted: ["retracted, so not counted", "bad"],
   pending: ["needs their approval", "fair"],
   approved: ["approved", "good"],
   delegated: ["approved in advance", "good"],
@@ -49,7 +50,7 @@ export function createDebate({ room_id: id, me, secret }) {
  * @param {Room} state
  */
 function listLines({ conversation, debate, versions }) {
-  const moves = [...debate, ...versions.flatMap(({ changes }) => changes)];
+  const moves = [...versions.flatMap(({ changes }) => changes), ...debate];
   const statuses = new Map(moves.map(({ id, claim, commitment }) => [id, (claim ?? commitment)?.status]));
   /** @type {import("../conversation/conversation.js").Line[]} */
   const lines = conversation.map((remark) => ({ remark, status: STATUSES[statuses.get(remark.id)], dividers: [] }));
