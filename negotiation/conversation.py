@@ -5,7 +5,7 @@ from heapq import merge
 
 from negotiation.changes_of_mind import announce_changes
 from negotiation.state import RoomHistory
-from negotiation.visibility import Reader
+from negotiation.visibility import Reader, Visibility
 from parley.arguments import Argument, Comment
 from parley.debate import MEDIATOR
 from parley.options import derive_option_id
@@ -18,12 +18,11 @@ class Conversation:
 
     def __init__(self, history: RoomHistory, reader: Reader) -> None:
         self._history, self._reader = history, reader
-        self._visibility = visibility
         self._config = history.get_config()
         self._withdrawn = {each.remark for each in self._config.proposal.withdrawals}
 
-    def list_remarks(self, moves: Sequence[PublicMove]) -> list[Remark]:
-        """Return these published moves in their order, with each comment where it was made."""
+    def list_remarks(self, moves: Sequence[PublicMove], visibility: Visibility) -> list[Remark]:
+        """Return these published moves in their order, with each comment and change of mind where it belongs."""
         said_at, began = self._history.said_at, dict[int | None, int]()
         for move in sorted(moves, key=lambda each: said_at[each.id]):
             began.setdefault(move.version, said_at[move.id])
@@ -34,7 +33,7 @@ class Conversation:
 
         comments = map(self.publish_comment, filter(self.shows_comment, self._list_comments()))
         ordered = list(merge(map(self.publish_move, moves), comments, key=locate))
-        for reply in announce_changes(self._visibility, self._history, moves):
+        for reply in announce_changes(visibility, self._history, moves):
             last = max(at for at, each in enumerate(ordered) if each.version == reply.version)
             ordered.insert(last + 1, reply)
         shown = {each.id for each in ordered}

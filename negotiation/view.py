@@ -240,7 +240,7 @@ class RoundView:
 
     def list_remarks(self) -> list[Remark]:
         """Return the visible part of the debate together with people's comments, oldest first."""
-        return self.conversation.list_remarks(self.list_moves())
+        return self.conversation.list_remarks(self.list_moves(), self.visibility)
 
     @cached_property
     def conversation(self) -> Conversation:

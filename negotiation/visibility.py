@@ -122,6 +122,8 @@ class Visibility:
 
     def may_name(self, term: Term) -> bool:
         """Return whether the reader may see the words of a claim, a need or a commitment."""
+        if term.excerpt:  # It is shown as long as the quote that it comes from.
+            return any(self.get_argument(each) for each in self.record.moves if each.term and each.term.key == term.key)
         return term.person == self.reader.person or term.evidence_id in self.get_permissions(term.person).named
 
     def mask(self, evidence_id: str) -> str:

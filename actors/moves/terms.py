@@ -36,6 +36,8 @@ def ground_term(move: Move, term: Claim | Need | Commitment, request: MoveReques
 def _ground_claim(claim: Claim, entry: ProfileEntry | None, request: MoveRequest) -> Claim:
     """A fact is tied to a candidate only if it names it, or gives its price or availability."""
     grounded = Claim(evidence_id=claim.evidence_id, denies=claim.denies)
+    if entry and isinstance(entry.value, Preference) and not entry.reason:  # who likes what moves nobody
+        raise MoveRejected("move_without_evidence")
     if entry is None or not isinstance(entry.value, Knowledge):
         return grounded.replace(excerpt=_copy_sentences(claim, request))
     fact, candidate = entry.value, request.turn.proposal.find_target(claim)

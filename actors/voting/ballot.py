@@ -25,7 +25,9 @@ from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureRecord, Permissions, collect_named, list_stances, seal_stance
 from parley.options import Candidate, Option
 from parley.profile.conditions import Conditional
+from parley.profile.entries import ProfileEntry
 from parley.profile.facts import Knowledge
+from parley.profile.tastes import Preference
 from parley.proposals import Proposal
 from parley.questions import Issue
 
@@ -194,19 +196,23 @@ def cast_ballot(evaluation: Evaluation, options: Sequence[Option], permissions: 
 def _has_news(evaluation: Evaluation, policy: DisclosurePolicy) -> bool:
     """Whether the twin may share a fact that the room does not count yet, or has a condition that is not met."""
     profile, proposal = evaluation.profile, evaluation.proposal
-    values = {each.id: each.value for each in profile.current if isinstance(each.value, Knowledge | Conditional)}
-    if not values:
-        return False
     relevant = set(evaluation.cited)
     for issue in proposal.issues:
         for candidate in issue.candidates:
             relevant.update(find_knowledge(issue.find_subject(candidate), profile, proposal))
     relevant -= {each.evidence_id for each in proposal.claims}
-    return any(
-        isinstance(value, Conditional) or value.available is False or policy.find_level(id) == "named"
-        for id, value in values.items()
-        if id in relevant
-    )
+    relevant -= {id for change in evaluation.changes for id in change.reasons}
+    return any(_is_news(entry, policy) for entry in profile.current if entry.id in relevant)
+
+
+def _is_news(entry: ProfileEntry, policy: DisclosurePolicy) -> bool:
+    match entry.value:
+        case Conditional() | Knowledge(available=False):  # they can be put without their words
+            return True
+        case Knowledge() | Preference(condition=str()):
+            return policy.find_level(entry.id) == "named"
+        case _:
+            return False
 
 
 def _list_checked(evaluation: Evaluation, policy: DisclosurePolicy) -> list[str]:

@@ -9,7 +9,6 @@ from negotiation.tally.explanation import describe_pending
 from parley.context import describe_checks
 from parley.public.record import RecordPoint
 from parley.questions.yes_no import Motion
-from parley.terms import COUNTED_CLAIMS
 
 
 def state_decision(proceedings: Proceedings) -> Iterator[RecordPoint]:
@@ -159,14 +158,13 @@ def list_unsettled(proceedings: Proceedings, unsent_drafts: int) -> Iterator[Rec
 
 
 def _list_unsettled_terms(proceedings: Proceedings) -> Iterator[RecordPoint]:
-    """A move has the status of the time when it was made, and the verdict has the last."""
     verdict = proceedings.verdict
-    doubted = [each.fact for each in verdict.claims if each.fact and each.status not in COUNTED_CLAIMS]
     pending = {(each.candidate, each.text) for each in verdict.commitments if each.status == "pending"}
     for move in proceedings.view.list_moves():
         remark, promise = proceedings.remarks.get(move.id), move.commitment
-        if remark and move.claim and move.claim.fact in doubted:
-            yield RecordPoint(subject="Unsettled fact", text=f"{remark.headline} ({remark.label})", remarks=(move.id,))
+        if remark and move.claim and move.claim.status in ("disputed", "unconfirmed"):
+            subject = f"{move.claim.status.capitalize()} fact"
+            yield RecordPoint(subject=subject, text=f"{remark.headline} ({remark.label})", remarks=(move.id,))
         elif remark and promise and (promise.candidate, promise.text) in pending:
             yield RecordPoint(
                 subject="Not yet approved", text=f"{remark.headline} ({remark.label})", remarks=(move.id,)

@@ -192,7 +192,7 @@ class RoomView:
         moves = {move.id: move for move in shown.list_moves()}
         if self.history.current.verdict is None:
             moves |= {move.id: move for move in self.get_round(self.history.current).list_moves()}
-        return shown.conversation.list_remarks(list(moves.values()))
+        return shown.conversation.list_remarks(list(moves.values()), shown.visibility)
 
     def build_record(self) -> DecisionRecord:
         """Return the decision record. It is meant to be passed on, so it lacks the reader's own secret ballot."""

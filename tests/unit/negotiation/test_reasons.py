@@ -1,6 +1,7 @@
-"""A twin moves only for its person's reasons. The LLM's answers are scripted: these tests show what code lets through."""
+"""A twin moves only for its person's reasons. The LLM's answers are scripted, to show what code lets through."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from itertools import count
 from typing import Any
 
@@ -118,9 +119,11 @@ async def test_pressure_reaches_no_judgement_but_ones_own_comment_does() -> None
 async def test_scores_survive_noise_after_a_restart_and_the_fact_is_not_stored() -> None:
     world, scores = TwinWorld({"ana": "Ana"}), []
     await world.upload("ana", "diary.md", "I hate noise.", shared=False)
-    matcher = build_matcher(make_model(noise=0.1), world.embedder)
+    matcher = build_matcher(make_model(noise=0.1), world.dependencies.embedder)
+    world.dependencies = replace(world.dependencies, matcher=matcher)
     for claims in ([], report("It is inaudible."), [], report("It is inaudible.")):
-        scores.append((await rate(await world.twin("ana", matcher=matcher), claims=claims)).score)
+        restarted = await world.twin("ana")
+        scores.append((await rate(restarted, claims=claims)).score)
     assert scores == [1, 4.1, 1, 4.1]
     assert "inaudible" not in str(await world.journal.read("twin/ana"))
 
@@ -204,7 +207,7 @@ async def test_a_denied_fact_moves_nobody_and_its_person_is_asked(insists: str) 
     assert summarise(await room.answer("ben", "claim", insists)) == ("Boiler", "firm")
     view = view_openly(await room.events())
     assert bool(view.build_state().verdict.disputed_facts) == (insists == "yes")
-    assert ("This report is disputed" in str(view.build_record())) == (insists == "yes")
+    assert ("Disputed fact" in str(view.build_record())) == (insists == "yes")
 
 
 async def test_nobody_is_asked_about_a_fact_on_which_nothing_rests() -> None:
