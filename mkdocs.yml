@@ -62,6 +62,7 @@ nav:
       - reference/times.md
       - reference/large-rooms.md
       - reference/debate.md
+      - reference/conversation.md
       - reference/decision-graph.md
       - Hard constraints: reference/constraints.md
       - reference/privacy.md

@@ -81,7 +81,7 @@ class Conversation:
             headline=move.text,
             text=argument.text,
             quotes=[source.text for source in argument.citations if source.text not in move.text or move.claim is None],
-            sources=argument.source_ids if remark.is_yours else (),
+            sources=sorted({*move.evidence, *argument.source_ids}) if remark.is_yours else (),
             proposals=[Wording(label=each.label, text=each.text) for each in proposed if each.text],
             option=move.option or (derive_option_id(move.choices) if move.choices else None),
             candidates=[*move.candidates, *(each.id for each in proposed)],

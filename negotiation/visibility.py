@@ -88,7 +88,7 @@ class Visibility:
 
     def shows_move(self, move: Move) -> bool:
         """Return whether the reader may see a move. Of a secret speaker, they see only what changes the proposal."""
-        if not self.reader.insider or (move.need and not self.may_name(move.need)):
+        if not self._may_follow(move) or (move.need and not self.may_name(move.need)):
             return False
         if move.is_withdrawn or (move.kind == "argue" and self.get_argument(move) is None):
             return False
@@ -108,7 +108,7 @@ class Visibility:
     def get_argument(self, move: Move) -> Argument | None:
         """Return as much of a move's argument as the reader may see, or None if that is nothing."""
         argument = move.argument
-        if argument is None or move.secret or not self.reader.insider:
+        if argument is None or move.secret or not self._may_follow(move):
             return None
         text = argument.text if self.shows_prose else ""
         if not (text or argument.citations):
@@ -183,6 +183,10 @@ class Visibility:
         voters = [each for each in electors if self.config.get_autonomy(each) != "advise"]
         fewest = min((sum(map(issue.concerns, voters)) for issue in self.config.proposal.issues), default=0)
         return next((step for least, step in _TOTAL_STEPS if fewest >= least), None)
+
+    def _may_follow(self, move: Move) -> bool:
+        """Somebody who has left still sees their twin's moves, so that they can withdraw them."""
+        return self.reader.insider or move.speaker == self.reader.person
 
     @cached_property
     def _are_speakers_open(self) -> bool:

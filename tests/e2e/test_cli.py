@@ -61,6 +61,11 @@ def test_decide_and_confirm_a_provisional_verdict(parley: Parley) -> None:
     voted = parley(f"rooms vote {room} cli-ana Heat")
     assert voted.startswith("Heat leads. Waiting for 1 more person.\n")
     assert "you get what you wanted (Heat)" in voted and "Public votes" in voted
+    assert "Cli-Ana: It is shorter." in parley(f"rooms vote {room} cli-ana Heat --comment 'It is shorter.'")
+    remark = parley(f"rooms comment {room} cli-ben 'Not by much.'").partition("Not by much.\n    ID: ")[2].split()[0]
+    corrected = parley(f"rooms correct {room} {remark} 'It is longer.'")
+    assert "Cli-Ben: It is longer." in corrected and "Not by much" not in corrected
+    assert parley(f"rooms withdraw {room} {remark}") == "Withdrawn.\n"
     assert parley(f"decide 'Film: Up or Alien?' {group} --wait --secret").startswith("The result is secret")
 
 

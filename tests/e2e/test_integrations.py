@@ -297,6 +297,11 @@ async def test_mcp_planner_sees_a_best_guess_until_people_answer_their_cards(
                 await call_tool(own, "answer_room", **room, person=person, **answer)
             report = await call_tool(planner, "get_room", **room, wait_s=50)
             assert (report["verdict"]["best_guess"], report["headline"]) == (is_guess, headline)
+        async with connect_mcp(server, tokens[ANA]) as own:
+            remark = await call_tool(own, "post_comment", **room, text="Foxes are quick.")
+            await call_tool(own, "withdraw_remark", **room, remark=remark["id"], correction={"text": "Foxes are red."})
+        said = (await call_tool(planner, "get_conversation", **room))["remarks"]
+        assert [each["text"] for each in said[-2:]] == ["", "Foxes are red."]
 
 
 async def test_local_mcp_planner_does_not_change_the_profile(

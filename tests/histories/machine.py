@@ -17,6 +17,8 @@ from negotiation.cards import parse_ratings
 from negotiation.config import parse_correction
 from negotiation.goals import apply_goal
 from negotiation.parsing.offline.parser import OfflineQuestionParser
+from parley.arguments import Comment, Withdrawal
+from parley.identity import derive_id
 from parley.profile.food import Allergy
 from parley.profile.time import Availability
 from parley.questions.request import IssueRequest, OptionRequest
@@ -248,6 +250,17 @@ class RoomMachine(RuleBasedStateMachine):
         uid, hazard = _pick(self._list_limits(), which)
         self._run(self.system.end_entry(uid, self.group.people[uid].drop_limit(hazard)))
         self._settle()
+
+    @_in_state("draft", "open", "closed")
+    @rule(who=_INDEX, withdraws=st.booleans())
+    def comment(self, who: int, withdraws: bool) -> None:
+        """The model does not change: words are neither a vote nor consent."""
+        id, uid = str(derive_id("comment", self.system.history.version)), _pick(self.group.seated, who)
+        assert self._submit(Comment(id=id, person=uid, text="Curry is fine for me, at any time."))
+        self._settle()
+        if withdraws:
+            assert self._submit(Withdrawal(person=uid, remark=id))
+            self._settle()
 
     @rule(hours=st.sampled_from([1, 25, 47, 73, 240]))
     def wait(self, hours: int) -> None:

@@ -27,6 +27,8 @@ from serving.auth.rules import PUBLIC
 from serving.auth.tokens import ANONYMOUS, Caller
 from serving.replica import Replica
 from serving.routes.table import ROUTES
+from serving.schemas.comments import CommentIn, RemarkIn
+from serving.services.comments import correct_remark, post_comment, withdraw_remark
 from serving.schemas.invitations import JoinIn, LinkIn
 from serving.schemas.rooms import RoomIn, RoomOut, VoteIn
 from serving.services.invitations import create_link, join_project, revoke_link
@@ -172,6 +174,34 @@ async def test_each_role_may_do_what_the_table_says_and_no_more(replica: Replica
                 if found != answers[role]:
                     differences.append(f"{name} by {caller.subject}: {found}, not {answers[role]}")
     assert not differences, "\n".join(differences)
+
+
+async def test_only_its_author_withdraws_a_comment_even_after_leaving(replica: Replica, room: RoomOut) -> None:
+    id, guest, body = room.room_id, act_as(replica, "guest"), CommentIn(text="Is there oat milk?")
+    first, retry = [await post_comment(replica, guest, id, body) for _ in range(2)]
+    assert first == retry
+    with pytest.raises(RequestError, match="participants"):
+        await post_comment(replica, act_as(replica, "member"), id, body)
+    for caller, where in ("owner", id), ("opener", id), ("stranger", id), ("stranger", "nowhere"):
+        with pytest.raises(RequestError, match="no such remark"):
+            await withdraw_remark(replica, act_as(replica, caller), where, first.id)
+    with pytest.raises(RequestError, match="password"):
+        await correct_remark(replica, guest, id, first.id, RemarkIn(text="My PIN is 4711."))
+    assert len((await load_public_history(id, replica)).get_config().proposal.comments) == 1
+    await leave_project(replica, guest, CLUB, "guest")
+    await withdraw_remark(replica, guest, id, first.id)
+    assert not (await load_public_history(id, replica)).get_config().proposal.comments
+
+
+@pytest.mark.parametrize("post_why", [False, True])
+async def test_the_reason_of_a_vote_by_link_is_posted_only_on_request(replica: Replica, post_why: bool) -> None:
+    id = (await open_with_guests(replica)).room_id
+    link = await create_link(replica, act_as(replica, "opener"), CLUB, LinkIn(room=id), "")
+    body = JoinIn(token=link.url.rpartition("/")[2], vote=VoteIn(option="tea", why="It is late.", post_why=post_why))
+    for _ in range(2):
+        await join_project(replica, act_as(replica, "guest"), CLUB, "guest", body)
+    comments = (await load_public_history(id, replica)).get_config().proposal.comments
+    assert [each.text for each in comments] == ["It is late."] * post_why
 
 
 async def test_losing_access_ends_streams_and_waits(replica: Replica, monkeypatch: pytest.MonkeyPatch) -> None:

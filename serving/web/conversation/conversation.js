@@ -131,7 +131,7 @@ function withdraw(me, remark, channel) {
     save,
     h(
       "p",
-      "It disappears for everybody, together with what an AI wrote after reading it. Your twin will not use these words here again. This cannot be undone.",
+      "It disappears for everybody, together with what an AI wrote after reading it. Your twin will not use these words here again. A decision that was made stays, with what you promised for it.",
     ),
     actions(h("button.primary.bad", "Withdraw remark")),
   );

@@ -25,7 +25,8 @@ export function createDraft(onChange) {
     const request = ++requests;
     const draft = await get(PATH, { ...owner, redraft });
     if (redraft && draft.status !== "unsent") toast("Your twin has no draft for this question.");
-    else if (redraft) isEdited = true; // The server would go back to the position that was sent.
+    else if (redraft)
+      isEdited = true; // The server would go back to the position that was sent.
     else if (request !== requests || isEdited || JSON.stringify(draft) === JSON.stringify(shown)) return;
     shown = draft;
     fill(element, getStatus() !== "off" && render());

@@ -131,7 +131,7 @@ def test_changes_are_attributed_and_a_commitment_is_approved(
     client.http.delete(f"/rooms/{room}/remarks/{posted['id']}").raise_for_status()
     expect(log).not_to_contain_text("towels")
 
-    tab.press("Correct", log.get_by_role("article", name="Theo's twin").filter(has_text="“").first)
+    tab.press("Correct", log.get_by_role("article", name="Theo's twin").first)
     tab.type("What you want to say", "I mainly want to be outside.")
     tab.press("Post correction")
     tab.expect_text("Is your profile wrong too?")
