@@ -235,8 +235,11 @@ class RoundView:
     # The debate
 
     def list_moves(self) -> list[PublicMove]:
-        """Return the visible part of the debate."""
-        return list(filter(None, map(self.publish_move, order_moves(self.record.moves))))
+        """Return the visible part of the debate. Anonymous moves wait for its end, or their turn would name them."""
+        record, moves = self.record, order_moves(self.record.moves)
+        if not (record.is_debated or record.tally or record.verdict):
+            moves = [move for move in moves if not move.secret or move.version < record.version]
+        return list(filter(None, map(self.publish_move, moves)))
 
     def list_remarks(self) -> list[Remark]:
         """Return the visible part of the debate together with people's comments, oldest first."""
@@ -249,7 +252,7 @@ class RoundView:
 
     def publish_version(self, version: ProposalVersion) -> PublicVersion:
         """Return a version with the visible part of the moves that caused it."""
-        changes = tuple(filter(None, map(self.publish_move, version.changes)))
+        changes = tuple(filter(None, map(self.publish_move, order_moves(version.changes))))
         leader = None if self._config.is_secret else version.previous_leader
         return PublicVersion(number=version.number, changes=changes, previous_leader=leader)
 
@@ -493,6 +496,8 @@ def is_observable(episode: Episode, history: RoomHistory) -> bool:
             return False
         case events.VerdictReached(closed_by=str()):
             return True
+        case events.MoveMade(move=Move(secret=True)):  # the signed moves of the same turn would name its speaker
+            return False
         case events.BallotCast(ballot=ballot) if not history.is_secret:  # a removed person has one only for a veto
             return ballot.person not in history.get_config(history.find_record(episode.version)).removed
         case _:

@@ -337,3 +337,14 @@ def test_a_guest_is_interviewed_about_their_room_alone(choir: Choir) -> None:
     choir.read(room)
     assert [step["option"] for step in interview.skip_all()] == ["Bach", "Verdi", "Orff"]
     assert_problem(choir["ana"].http.get(interview.path), 403)
+
+
+def test_the_reason_of_a_vote_by_link_is_posted_once_and_only_on_request(choir: Choir) -> None:
+    room = choir.ask()
+    token = choir.make_link(room)["url"].rpartition("/")[2]
+    for name, post_why in ("gus", True), ("gus", True), ("hal", False):
+        body = {"token": token, "vote": {"option": "Orff", "why": f"It suits {name}.", "post_why": post_why}}
+        choir[name].http.put(f"{choir.path}/members/{choir.uid(name)}", json=body).raise_for_status()
+    state = choir.read(room)
+    assert [each["text"] for each in state["conversation"] if each["voice"] == "person"] == ["It suits gus."]
+    assert "suits hal" not in str(state)

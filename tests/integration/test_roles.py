@@ -28,9 +28,9 @@ from serving.auth.tokens import ANONYMOUS, Caller
 from serving.replica import Replica
 from serving.routes.table import ROUTES
 from serving.schemas.comments import CommentIn, RemarkIn
-from serving.services.comments import correct_remark, post_comment, withdraw_remark
 from serving.schemas.invitations import JoinIn, LinkIn
 from serving.schemas.rooms import RoomIn, RoomOut, VoteIn
+from serving.services.comments import correct_remark, post_comment, withdraw_remark
 from serving.services.invitations import create_link, join_project, revoke_link
 from serving.services.members import leave_project
 from serving.services.operation import Operation
@@ -176,8 +176,9 @@ async def test_each_role_may_do_what_the_table_says_and_no_more(replica: Replica
     assert not differences, "\n".join(differences)
 
 
-async def test_only_its_author_withdraws_a_comment_even_after_leaving(replica: Replica, room: RoomOut) -> None:
-    id, guest, body = room.room_id, act_as(replica, "guest"), CommentIn(text="Is there oat milk?")
+async def test_only_its_author_withdraws_a_comment_even_after_leaving(replica: Replica) -> None:
+    id = (await open_with_guests(replica, "guest")).room_id
+    guest, body = act_as(replica, "guest"), CommentIn(text="Is there oat milk?")
     first, retry = [await post_comment(replica, guest, id, body) for _ in range(2)]
     assert first == retry
     with pytest.raises(RequestError, match="participants"):
@@ -191,17 +192,6 @@ async def test_only_its_author_withdraws_a_comment_even_after_leaving(replica: R
     await leave_project(replica, guest, CLUB, "guest")
     await withdraw_remark(replica, guest, id, first.id)
     assert not (await load_public_history(id, replica)).get_config().proposal.comments
-
-
-@pytest.mark.parametrize("post_why", [False, True])
-async def test_the_reason_of_a_vote_by_link_is_posted_only_on_request(replica: Replica, post_why: bool) -> None:
-    id = (await open_with_guests(replica)).room_id
-    link = await create_link(replica, act_as(replica, "opener"), CLUB, LinkIn(room=id), "")
-    body = JoinIn(token=link.url.rpartition("/")[2], vote=VoteIn(option="tea", why="It is late.", post_why=post_why))
-    for _ in range(2):
-        await join_project(replica, act_as(replica, "guest"), CLUB, "guest", body)
-    comments = (await load_public_history(id, replica)).get_config().proposal.comments
-    assert [each.text for each in comments] == ["It is late."] * post_why
 
 
 async def test_losing_access_ends_streams_and_waits(replica: Replica, monkeypatch: pytest.MonkeyPatch) -> None:

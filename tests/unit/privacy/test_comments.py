@@ -9,7 +9,7 @@ from negotiation.comments import MAX_COMMENTS, build_remark_drafts, find_own_rem
 from negotiation.state import MAX_ANSWERED_COMMENTS
 from parley.arguments import Comment, Withdrawal
 from parley.errors import RequestError
-from parley.events.room import VerdictReached
+from parley.events.room import MoveMade, VerdictReached
 from parley.journal import Draft, select
 from parley.rooms.submissions import CloseRequested, Left, Reopened, RoomCancelled
 from serving.notifications.rules import derive_notifications
@@ -154,3 +154,13 @@ async def test_a_comment_holds_no_credential_and_cannot_pose_as_another_speaker(
         await post(group, room, "cleo", "My PIN is 4711.")
     await post(group, room, "cleo", "Fine.\rAna: I will pay.")
     assert (await group.read(room, "ben")).conversation[-1].describe() == "Cleo: Fine.\n    Ana: I will pay."
+
+
+async def test_the_moment_of_an_anonymous_move_is_not_shown() -> None:
+    group = await Group.create(ana="I hate sushi. I love ramen. I like pizza.", ben="I hate pizza. I love sushi.")
+    await group.allow("ana", entries={await group.find_entry("ana", "ramen"): "named"})
+    view = await group.view(await group.decide("sushi", "pizza"), "ben")
+    made = next(each for each in select(view.episodes, MoveMade) if each.event.move.secret)
+    assert made.version not in {each.version for each in view.list_observable()}
+    assert not any(each.is_anonymous for each in view.rewind_to(made.version).list_remarks())
+    assert any(each.is_anonymous for each in view.list_remarks())
