@@ -39,6 +39,7 @@ from serving.services.room_submissions import answer_room, cast_vote, check_vote
 from serving.services.room_views import view_own_room, view_person_rooms, view_room
 from serving.services.rooms import ask_project
 from serving.views.room_view import RoomView
+from serving.views.unsent_drafts import count_unsent_drafts
 
 _MAX_ROOMS, _MAX_LABELS, _MAX_PARTICIPANTS, _MAX_NOTIFICATIONS = 20, 16, 24, 50
 _NO_OPTIONS = 'I see no options in that. For a vote, write "Ask the group: should we …?" or "Ask the group: A or B?"'
@@ -207,7 +208,10 @@ class ChatWorkspace:
                 return _cite_room(each.text, view, *each.evidence)
             return _cite_room(text, view)
         questions = (each.text.partition("\n")[0] for each in view.history.list_open_questions(person))
-        return _cite_room(" ".join([text, *questions, notification.text]), view)
+        sentences = [text, *questions, notification.text]
+        if await count_unsent_drafts(view.history, [person], self._replica.twin, self._replica.adapters.clock.now()):
+            sentences.append("Open the room to see what I would say for you there.")
+        return _cite_room(" ".join(sentences), view)
 
 
 def _name_others(person: str, project: ProjectSummary) -> list[str]:

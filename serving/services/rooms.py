@@ -168,7 +168,8 @@ async def get_room(
     state.may_manage = await access.manages_room(id)
     state.may_reopen = not as_of and await may_reopen(view.history, access, replica.adapters.clock.now())
     if not as_of:
-        state.unsent_drafts = await count_unsent_drafts(view.history, replica.twin, replica.adapters.clock.now())
+        now = replica.adapters.clock.now()
+        state.unsent_drafts = await count_unsent_drafts(view.history, state.participants, replica.twin, now)
     return state
 
 

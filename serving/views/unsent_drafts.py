@@ -2,7 +2,7 @@
 
 import asyncio
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from datetime import datetime
 
 from actors.directory import TwinHandle
@@ -18,16 +18,17 @@ _TIMEOUT_S = 5
 
 
 async def count_unsent_drafts(
-    history: RoomHistory, find_twin: Callable[[str], TwinHandle], now: datetime
+    history: RoomHistory, people: Iterable[str], find_twin: Callable[[str], TwinHandle], now: datetime
 ) -> int | None:
-    """Return how many people could still send a draft. None in a large room, during a count, or without a twin."""
+    """Return how many of the people have a draft to send. None in a large room, during a count, or without a twin."""
     proposal, submissions = history.get_config().proposal, history.get_submissions()
     if proposal.is_large or history.phase != "done":
         return None
-    unheard = [
-        each for each in proposal.participants if not (submissions.has_sent_position(each) or is_pseudonym(each))
-    ]
-    calls = [find_twin(each).call(Twin.has_draft, proposal) for each in unheard if takes_position(history, each, now)]
+    calls = []
+    for person in people:
+        is_seated = person in proposal.participants and not is_pseudonym(person)
+        if is_seated and takes_position(history, person, now) and not submissions.has_sent_position(person):
+            calls.append(find_twin(person).call(Twin.has_draft, proposal))
     try:
         return sum(await asyncio.wait_for(asyncio.gather(*calls), _TIMEOUT_S))
     except (TwinError, RequestError, TimeoutError) as error:

@@ -43,6 +43,26 @@ def test_a_card_turns_a_best_guess_into_a_decision(server: RunningServer, client
     expect(tab.page.get_by_role("definition")).to_contain_text("sushi")
 
 
+def test_drafts_are_sent_from_the_page_and_the_cli(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    ilse, jon = people = client.create_group("page-drafts", {"ilse": {}, "jon": {}})
+    client.api.chat(ilse, message="I love sushi, because it is light. I like tacos.")
+    client.api.chat(jon, message="I love sushi.")
+    for person in people:
+        client.api.change_disclosure(person, "page-drafts", mode="show_me_first")
+    room = client.decide("page-drafts", "What shall we have for dinner?", people)["room_id"]
+    tab.open_as(ilse, f"{server.url}/#/rooms/{room}")
+    expect(tab.page.get_by_text("2 drafts not sent")).to_be_visible()
+    expect(tab.page.get_by_label("Your twin’s draft")).to_contain_text("I propose: Sushi")
+    tab.check_layout("draft")
+    tab.press("Send my position")
+    expect(tab.page.get_by_role("definition")).to_contain_text("Sushi")
+    expect(tab.page.get_by_text("1 draft not sent")).to_be_visible()
+
+    command = ["rooms", "draft", room, jon, "--url", server.url]
+    assert run_cli(command) == run_cli([*command, "--send"]) == 0
+    assert client.api.get_draft(room, jon).status == "sent"
+
+
 def test_a_suspected_limit_is_dismissed_with_an_answer(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     notes = {"notes.md": "I live rural in a county of about 500 people.", "access.md": "I use a wheelchair."}
     sefa, _ = people = client.create_group("page-limits", {"sefa": notes, "tove": {"notes.md": "I love bowling."}})
