@@ -85,9 +85,9 @@ async def test_only_the_ideas_in_the_sent_text_are_proposed() -> None:
         await group.send_draft(room, "ana", "\n".join(f"I propose: Menu {number}" for number in range(6)))
 
 
-@pytest.mark.parametrize(("edit", "winner"), [("{}", "Lume"), ("I was wrong that {}", "Kestrel")])
-async def test_a_fact_counts_only_in_this_room_and_if_its_line_is_unchanged(edit: str, winner: str) -> None:
-    group = await Group.create(ana="", ben="I love live jazz.\n\nI like Kestrel.\n")
+@pytest.mark.parametrize(("edit", "winner"), [("{}", "Lume"), ("I was wrong that {}", None)])
+async def test_a_fact_counts_only_in_this_room_and_if_its_line_is_unchanged(edit: str, winner: str | None) -> None:
+    group = await Group.create(ana="", ben="I love live jazz.")
     fact = build_entry("ana", Knowledge(subject="Lume", text="has live jazz"), at=group.world.clock.now())
     await group.world.journal.append([fact], "test")
     group.world.clock.advance(timedelta(hours=1))  # a fact counts only if it is older than the room
