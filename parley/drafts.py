@@ -3,14 +3,14 @@
 from typing import Literal
 
 from parley.arguments import Source
-from parley.candidates import build_candidate
+from parley.candidates import build_candidate, quote_candidate
 from parley.errors import RequestError
 from parley.fallback import Fallback
-from parley.options import Candidate
+from parley.options import MAX_PROPOSAL_LENGTH, Candidate
 from parley.proposals import Proposal
 from parley.records import Value
+from parley.text.words import list_content_words
 
-MAX_IDEA_LABEL, _MAX_IDEA_TEXT = 150, 1200
 _SEPARATOR = " — "
 
 
@@ -68,8 +68,10 @@ class DraftTopic(Value):
 
 
 def build_idea(label: str, details: str) -> Candidate:
-    """Build a candidate that holds nothing but these words."""
-    return build_candidate(label).replace(text=details)
+    """Build a candidate that holds nothing but these words. "No dogs" must not get the ID of "Dogs"."""
+    if details or len(list_content_words(label)) == len(label.split()):
+        return build_candidate(label, text=details)
+    return quote_candidate(label)
 
 
 def split_lines(text: str) -> list[str]:
@@ -79,7 +81,6 @@ def split_lines(text: str) -> list[str]:
 
 def _parse_idea(line: str) -> Candidate:
     label, _, details = line.partition(_SEPARATOR)
-    if not 0 < len(label.strip()) <= MAX_IDEA_LABEL or len(details) > _MAX_IDEA_TEXT:
-        advice = f"Name it in up to {MAX_IDEA_LABEL} characters. Up to {_MAX_IDEA_TEXT} more may follow “{_SEPARATOR}”."
-        raise RequestError("An idea is empty or too long.", 422, advice)
+    if not label.strip(" .") or max(len(label), len(details)) > MAX_PROPOSAL_LENGTH:
+        raise RequestError("An idea is empty or too long.", 422, f"Give each 1 to {MAX_PROPOSAL_LENGTH} characters.")
     return build_idea(label, details)

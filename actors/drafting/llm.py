@@ -1,7 +1,5 @@
 """Outline a position with one LLM call."""
 
-from textwrap import shorten
-
 from pydantic import Field
 
 from actors.drafting.interface import DraftMaterial, Outline
@@ -13,7 +11,8 @@ from actors.matching.llm.context import (
     select_entries,
     select_project_notes,
 )
-from parley.drafts import MAX_IDEA_LABEL, build_idea
+from parley.drafts import build_idea
+from parley.llm.debate import trim_prose
 from parley.options import Candidate
 from parley.ports import ChatModel, Embedder
 from parley.records import Value
@@ -34,8 +33,6 @@ terms of the question and that is not among the `options`. Best first; one is of
 chosen, each is an idea. Never invent a local venue.
 Leave a field empty if the evidence says nothing for it, and all of them if none of it bears on the question.
 {DATA_ONLY}"""
-
-_MAX_PARAGRAPH_CHARS, _MAX_DETAIL_CHARS = 900, 500
 
 
 class DraftedIdea(Value):
@@ -79,17 +76,12 @@ async def outline_with_llm(model: ChatModel, _: Embedder, /, material: DraftMate
 
     ideas: dict[str, list[Candidate]] = {issue: [] for issue in material.idea_limits}
     for idea in answer.ideas:
-        if idea.issue in ideas and idea.label.strip():
-            label, details = _shorten(idea.label, MAX_IDEA_LABEL), _shorten(idea.details, _MAX_DETAIL_CHARS)
-            ideas[idea.issue].append(build_idea(label, details))
+        if idea.issue in ideas and idea.label.strip(" ."):
+            ideas[idea.issue].append(build_idea(idea.label, idea.details))
     return Outline(
-        paragraphs=[_shorten(each, _MAX_PARAGRAPH_CHARS) for each in (answer.want, answer.why, answer.could_accept)],
+        paragraphs=[trim_prose(each) for each in (answer.want, answer.why, answer.could_accept)],
         stated=[entry for number, entry in terms.items() if number in answer.attach],
         ideas=ideas,
         cited=tuple(entry.id for number, entry in entries.items() if number in answer.based_on),
         read=list(entries.values()),
     )
-
-
-def _shorten(text: str, length: int) -> str:
-    return shorten(text, length, placeholder="…")

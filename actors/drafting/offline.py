@@ -1,8 +1,9 @@
 """Outline a position without an LLM: the person's own sentences that bear on the question."""
 
 from actors.drafting.interface import DraftMaterial, Outline
-from actors.matching.offline.matcher import MIN_RELATED_COSINE, OfflineMatcher
+from actors.matching.offline.matcher import OfflineMatcher
 from actors.matching.similarity import SimilarityService
+from parley.arguments import Source
 from parley.matching import MatchOption, MatchRequest
 from parley.moves import names_candidate
 from parley.ports import Embedder
@@ -11,12 +12,14 @@ from parley.profile.entries import ProfileEntry
 from parley.profile.facts import Knowledge
 
 _MAX_SENTENCES = 12
+_MIN_COSINE = 0.2  # generous, because a line is easier to delete than to write
 _MAX_SEARCHED = 500  # the newest entries; each has to be embedded
 
 
 async def outline_offline(embedder: Embedder, material: DraftMaterial) -> Outline:
     """Select what the person likes that would answer the question, and their sentences. Raises RetrievalError."""
-    matcher, request = OfflineMatcher(embedder), material.request
+    sentences = [Source(id=entry.id, text=entry.quote) for entry in material.request.profile.current]
+    matcher, request = OfflineMatcher(embedder), material.request.replace(sources=sentences)
     ideas, options = {}, list(request.options)
     for issue, limit in material.idea_limits.items():
         listed = [each for each in request.options if each.issue == issue]
@@ -58,4 +61,4 @@ async def _list_related(similarity: SimilarityService, request: MatchRequest) ->
     """Return the entries whose sentences are close to the question, the closest first."""
     entries = request.profile.current[-_MAX_SEARCHED:]
     (cosines,) = await similarity.compare([request.question or request.plan_title], [each.quote for each in entries])
-    return [entries[index] for index in (-cosines).argsort(kind="stable") if cosines[index] >= MIN_RELATED_COSINE]
+    return [entries[index] for index in (-cosines).argsort(kind="stable") if cosines[index] >= _MIN_COSINE]

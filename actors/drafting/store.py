@@ -3,7 +3,7 @@
 import asyncio
 
 from actors.dependencies import TwinDependencies
-from actors.drafting.writer import DraftWriter, list_draftable
+from actors.drafting.writer import DraftWriter
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from parley.drafts import DraftTopic, PositionDraft
@@ -29,7 +29,7 @@ class DraftStore:
         if policy.mode != "show_me_first":
             return PositionDraft(absent="off")
         proposal = topic.proposal
-        entries = (f"{entry.id} {entry.quote}" for entry in list_draftable(policy))
+        entries = (f"{entry.id} {entry.quote}" for entry in policy.list_draftable())
         basis = derive_id("draft", str(topic.version), *topic.idea_limits, *entries).hex
         if not redraft:
             last = await self._load(proposal.room)
@@ -46,7 +46,7 @@ class DraftStore:
         last = await self._load(room)
         if not isinstance(last, PositionDrafted):
             return PositionDraft()
-        allowed = {entry.id for entry in list_draftable(policy)}
+        allowed = {entry.id for entry in policy.list_draftable()}
         if allowed.issuperset(last.draft.read):
             return last.draft
         return PositionDraft(stated=tuple(each for each in last.draft.stated if each.id in allowed))

@@ -9,7 +9,7 @@ from actors.matching.offline.checks import screen_option
 from actors.matching.proposals import select_candidates
 from actors.profile.disclosure import DisclosurePolicy
 from actors.voting.evaluation import Evaluator
-from actors.voting.evidence import hide_withheld_words, list_match_options
+from actors.voting.evidence import list_match_options
 from parley.arguments import MAX_COMMENT_LENGTH, Source
 from parley.context_checks import keeps_context
 from parley.drafts import DraftTopic, PositionDraft, split_lines
@@ -40,8 +40,8 @@ class DraftWriter:
         result = await DRAFT.within(request.timeout_s).run(self.model, self.embedder, material)
         outline = result.value
 
-        stated = {entry.id: _word_entry(entry, request.profile.timezone) for entry in outline.stated}
         ideas = _word_ideas(outline, topic, request.replace(profile=policy.profile))
+        stated = {entry.id: _word_entry(entry, request.profile.timezone, ideas) for entry in outline.stated}
         return PositionDraft(
             text=_join_lines([*outline.paragraphs, *stated.values(), *ideas]),
             stated=tuple(Source(id=id, text=line) for id, line in stated.items()),
@@ -52,7 +52,7 @@ class DraftWriter:
 
     async def _build_request(self, policy: DisclosurePolicy, topic: DraftTopic) -> MatchRequest:
         whole = policy.profile
-        entries = tuple(list_draftable(policy))
+        entries = tuple(policy.list_draftable())
         profile = Profile(person=whole.person, name=whole.name, timezone=whole.timezone, entries=entries)
         options: list[MatchOption] = []
         for issue in topic.proposal.issues:
@@ -62,20 +62,16 @@ class DraftWriter:
         return await evaluator.build_request(profile, topic.proposal, options)
 
 
-def list_draftable(policy: DisclosurePolicy) -> list[ProfileEntry]:
-    """Return the entries that a draft may state. One that shares its sentence with any other loses its words."""
-    profile = policy.profile
-    withheld = {entry.id: entry for entry in profile.entries if not policy.is_draftable(entry)}
-    current = hide_withheld_words(profile, [*policy.unused, *withheld.values()]).current
-    return [entry for entry in current if entry.id not in withheld]
+def _word_entry(entry: ProfileEntry, timezone: str, ideas: list[str]) -> str:
+    """Use the person's sentence, unless it would release a typed value that says more than the sentence does.
 
-
-def _word_entry(entry: ProfileEntry, timezone: str) -> str:
-    """Use the person's sentence, unless it would release a typed value that says more than the sentence does."""
+    If one of the lines with `ideas` already quotes it, that line stands for it.
+    """
     words, description = entry.quote, entry.value.describe(timezone)
     if entry.is_term and not set(split_words(description)) <= set(split_words(words)):
         words = description
-    return " ".join(words.split())
+    line = " ".join(words.split())
+    return next((idea for idea in ideas if line.rstrip(".") in idea), line)
 
 
 def _word_ideas(outline: Outline, topic: DraftTopic, request: MatchRequest) -> list[str]:

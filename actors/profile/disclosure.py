@@ -246,8 +246,22 @@ class DisclosurePolicy:
 
     def is_draftable(self, entry: ProfileEntry) -> bool:
         """Return whether a draft may state an entry. Its sensitivity may be unknown, because the person reads it."""
-        is_known_sensitive = entry.private or entry.about_person or entry.value.is_hard
-        return not is_known_sensitive and self.find_choice(entry) in (None, "named")
+        exception = self.find_choice(entry) or self.settings.categories.get(entry.value.disclosure)
+        is_allowed = exception in (None, "named") and not self._is_unused(entry)
+        return is_allowed and self.find_sensitivity(entry) != "sensitive"
+
+    def list_draftable(self) -> list[ProfileEntry]:
+        """Return the entries that a draft may state. One loses its words if they say something that it may not."""
+        entries = []
+        for entry in filter(self.is_draftable, self.profile.current):
+            is_safe = all(map(self.is_draftable, self._list_stated_in(entry.quote)))
+            is_taken_back = remove_withheld(entry.quote, self._fold.silenced) != entry.quote
+            is_stale = is_taken_back or self._is_outdated(entry.quote)
+            if is_safe and not is_stale and self._get_screening(entry) != "sensitive_wording":
+                entries.append(entry.replace(quote=_quote_entry(entry, self.whole.timezone)))
+            else:
+                entries.append(entry.hide_words(self.whole.timezone))
+        return entries
 
     @cached_property
     def _released(self) -> dict[str, Source]:

@@ -8,10 +8,12 @@ from typing import Any, Literal
 from zoneinfo import ZoneInfo
 
 from actors.matching.offline.matcher import OfflineMatcher
+from actors.profile.sensitivity import judge_sensitivity
 from memory.encoders.embedding import LocalEmbedder
 from parley.attributes import Category
 from parley.disclosure import DisclosureSettings
-from parley.journal import Draft
+from parley.events.twin import PreferenceStated
+from parley.journal import Draft, select
 from parley.ports import ChatModel
 from parley.profile.conditions import Conditional, Offer, TextConstraint
 from parley.profile.entries import Statement
@@ -76,7 +78,9 @@ def build_twin(
     if behaviour == "only_vote":
         settings = DisclosureSettings(mode=behaviour)
     elif behaviour == "speak_for_me":
-        settings = DisclosureSettings(mode=behaviour, entries={str(each.id): "named" for each in public})
+        stated = select(public, PreferenceStated)
+        unknown = [str(each.id) for each in stated if judge_sensitivity(each.event.statement, None) == "unknown"]
+        settings = DisclosureSettings(mode=behaviour, entries=dict.fromkeys(unknown, "quoted"))  # released in one step
     return ProfileTwin(
         person,
         [*public, *private],

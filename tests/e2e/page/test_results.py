@@ -52,7 +52,7 @@ def test_drafts_are_sent_from_the_page_and_the_cli(server: RunningServer, client
     room = client.decide("page-drafts", "What shall we have for dinner?", people)["room_id"]
     tab.open_as(ilse, f"{server.url}/#/rooms/{room}")
     expect(tab.page.get_by_text("2 drafts not sent")).to_be_visible()
-    expect(tab.page.get_by_label("Your twin’s draft")).to_contain_text("I propose: Sushi")
+    expect(tab.page.get_by_label("Only you see it so far")).to_contain_text("I propose: Sushi")
     tab.check_layout("draft")
     tab.press("Send my position")
     expect(tab.page.get_by_role("definition")).to_contain_text("Sushi")

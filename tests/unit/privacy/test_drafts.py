@@ -1,7 +1,6 @@
 """Positions that a twin shows only to its person. Every model answer here is scripted."""
 
 from dataclasses import replace
-from datetime import timedelta
 from unittest.mock import Mock
 
 import pytest
@@ -85,15 +84,14 @@ async def test_only_the_ideas_in_the_sent_text_are_proposed() -> None:
         await group.send_draft(room, "ana", "\n".join(f"I propose: Menu {number}" for number in range(6)))
 
 
-@pytest.mark.parametrize(("edit", "winner"), [("{}", "Lume"), ("I was wrong that {}", None)])
-async def test_a_fact_counts_only_in_this_room_and_if_its_line_is_unchanged(edit: str, winner: str | None) -> None:
+@pytest.mark.parametrize(("edit", "is_released"), [("{}", True), ("I was wrong that {}", False)])
+async def test_a_fact_is_used_only_in_this_room_and_if_its_line_is_unchanged(edit: str, is_released: bool) -> None:
     group = await Group.create(ana="", ben="I love live jazz.")
-    fact = build_entry("ana", Knowledge(subject="Lume", text="has live jazz"), at=group.world.clock.now())
+    fact = build_entry("ana", Knowledge(subject="Lume", text="has live jazz"))
     await group.world.journal.append([fact], "test")
-    group.world.clock.advance(timedelta(hours=1))  # a fact counts only if it is older than the room
     room = await group.decide("Lume", "Kestrel")
     await group.send_draft(room, "ana", edit.format((await group.read_draft(room, "ana")).text))
-    assert (await group.read(room, "ben")).winner == winner
+    assert any(move.claim for move in (await group.get_history(room)).current.moves) == is_released
     assert "has live jazz" not in await group.read_everything(await group.decide("Lume", "Kestrel"), "ben")
 
 
@@ -105,6 +103,14 @@ async def test_a_list_takes_ideas_of_its_kind_and_only_in_a_deadlock(bens: str, 
     position = build_position(await group.get_history(room), "ana", draft.text, draft)
     assert [each.label for each in position.proposed.get("dinner", ())] == ideas
     assert "hiking" not in draft.text
+
+
+async def test_opposite_ideas_stay_apart() -> None:
+    group = await Group.create(ana="", ben="")
+    room = await group.decide(question="What rule do we want for the office?")
+    await group.send_draft(room, "ana", "I propose: Dogs")
+    await group.send_draft(room, "ben", "I propose: No dogs")
+    assert await list_options(group, room) == {"Dogs", "No dogs"}
 
 
 async def test_only_a_first_position_reopens_and_only_what_twins_closed() -> None:
