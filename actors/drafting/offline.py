@@ -1,7 +1,7 @@
 """Outline a position without an LLM: the person's own sentences that bear on the question."""
 
 from actors.drafting.interface import DraftMaterial, Outline
-from actors.matching.offline.matcher import OfflineMatcher
+from actors.matching.offline.matcher import MIN_DRAFT_COSINE, MIN_RELATED_COSINE, OfflineMatcher
 from actors.matching.similarity import SimilarityService
 from parley.arguments import Source
 from parley.matching import MatchOption, MatchRequest
@@ -10,15 +10,15 @@ from parley.ports import Embedder
 from parley.profile.conditions import Conditional, Offer
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import Knowledge
+from parley.profile.tastes import Opinion
 
 _MAX_SENTENCES = 12
-_MIN_COSINE = 0.2  # generous, because a line is easier to delete than to write
 _MAX_SEARCHED = 500  # the newest entries; each has to be embedded
 
 
 async def outline_offline(embedder: Embedder, material: DraftMaterial) -> Outline:
     """Select what the person likes that would answer the question, and their sentences. Raises RetrievalError."""
-    sentences = [Source(id=entry.id, text=entry.quote) for entry in material.request.profile.current]
+    sentences = [Source(id=entry.id, text=_word_view(entry)) for entry in material.request.profile.current]
     matcher, request = OfflineMatcher(embedder), material.request.replace(sources=sentences)
     ideas, options = {}, list(request.options)
     for issue, limit in material.idea_limits.items():
@@ -28,11 +28,20 @@ async def outline_offline(embedder: Embedder, material: DraftMaterial) -> Outlin
     request = request.replace(options=options)
 
     reasons = await _list_reasons(matcher, request)
-    related = await _list_related(SimilarityService(embedder), request)
+    is_on_point = any(not isinstance(entry.value, Opinion) for entry in reasons)  # the options are things that it knows
+    min_cosine = MIN_RELATED_COSINE if is_on_point else MIN_DRAFT_COSINE
+    related = await _list_related(SimilarityService(embedder), request, min_cosine)
     distinct = {entry.id: entry for entry in (*_list_terms(request), *reasons, *related)}
     kept = list(distinct)[:_MAX_SENTENCES]
     stated = [entry for entry in request.profile.current if entry.id in kept]
     return Outline(stated=stated, ideas=ideas, read=[*stated, *reasons])
+
+
+def _word_view(entry: ProfileEntry) -> str:
+    """An option holds the view itself, without "I think" and without the reason."""
+    if isinstance(entry.value, Opinion) and not entry.value.condition:
+        return entry.value.statement
+    return entry.quote
 
 
 def _list_terms(request: MatchRequest) -> list[ProfileEntry]:
@@ -57,8 +66,8 @@ async def _list_reasons(matcher: OfflineMatcher, request: MatchRequest) -> list[
     return [entry for entry in request.profile.current if entry.id in cited]
 
 
-async def _list_related(similarity: SimilarityService, request: MatchRequest) -> list[ProfileEntry]:
+async def _list_related(similarity: SimilarityService, request: MatchRequest, min_cosine: float) -> list[ProfileEntry]:
     """Return the entries whose sentences are close to the question, the closest first."""
     entries = request.profile.current[-_MAX_SEARCHED:]
     (cosines,) = await similarity.compare([request.question or request.plan_title], [each.quote for each in entries])
-    return [entries[index] for index in (-cosines).argsort(kind="stable") if cosines[index] >= _MIN_COSINE]
+    return [entries[index] for index in (-cosines).argsort(kind="stable") if cosines[index] >= min_cosine]

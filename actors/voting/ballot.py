@@ -62,9 +62,11 @@ class Voter:
     ) -> tuple[SealedCandidates, DisclosureRecord]:
         """Return candidates for the open issues, and what sending them to the room discloses.
 
-        Comments are left to the mediator, and a position's own ideas are on the ballot already.
+        Comments are left to the mediator, and a position proposes only the ideas that its person left in it.
         """
-        skipped = {each.id for each in proposal.comments if each.proposed or not each.is_position}
+        skipped = {each.id for each in proposal.comments}
+        for comment in proposal.comments:
+            skipped.update(each.id for each in comment.released)
         material = await self._gather_material(policy, proposal, {})
         sources = [each for each in material.selected if each.id not in skipped]
         evaluator = replace(self._evaluator.restrict(policy), nameable=policy.list_nameable(), sources=sources)

@@ -48,6 +48,9 @@ MAX_SUBJECT_WORDS = 6
 MIN_SIMILAR_COSINE = 0.55
 """The cosine from which a preference says something about an option that it does not name."""
 
+MIN_DRAFT_COSINE = 0.2
+"""Generous, because the person reads a draft, and a line is easier to delete than to write."""
+
 MIN_RELATED_COSINE = 0.35
 """The cosine from which a text is shown to the stance model, and from which a skill helps with a task."""
 
@@ -140,7 +143,8 @@ class OfflineMatcher:
         sentences = [each.text for each in request.sources if each.id in views]
         cosines = (await self._similarity.compare([request.question], sentences))[0]
         ranked = sorted(zip(cosines, sentences, strict=True), reverse=True)
-        return [quote_candidate(sentence) for cosine, sentence in ranked if cosine >= MIN_RELATED_COSINE]
+        least = MIN_DRAFT_COSINE if request.for_owner else MIN_RELATED_COSINE
+        return [quote_candidate(sentence) for cosine, sentence in ranked if cosine >= least]
 
 
 def _find_shared_categories(options: Sequence[MatchOption]) -> Terms:
