@@ -80,7 +80,7 @@ class Conversation:
         return remark.replace(
             headline=move.text,
             text=argument.text,
-            quotes=[source.text for source in argument.citations if source.text not in move.text or move.claim is None],
+            quotes=[text for text in argument.quotes if text not in move.text or move.claim is None],
             sources=sorted({*move.evidence, *argument.source_ids}) if remark.is_yours else (),
             proposals=[Wording(label=each.label, text=each.text) for each in proposed if each.text],
             option=move.option or (derive_option_id(move.choices) if move.choices else None),

@@ -44,9 +44,14 @@ class Argument(Value):
     read: tuple[str, ...] = ()
 
     @property
+    def quotes(self) -> tuple[str, ...]:
+        """The cited texts, once each. Several entries can share a sentence."""
+        return tuple(dict.fromkeys(each.text for each in self.citations))
+
+    @property
     def words(self) -> str:
         """The prose or, without any, the quotes."""
-        return self.text or " ".join(dict.fromkeys(each.text for each in self.citations))
+        return self.text or " ".join(self.quotes)
 
     @property
     def source_ids(self) -> tuple[str, ...]:

@@ -77,7 +77,7 @@ _VALUES: dict[str, ProfileValue] = {
     "closure": Knowledge(subject="Aquarium", text="is closed for repairs", available=False),
     "van": Offer(text="take passengers in my van", kind="lift"),
     "drill": Offer(text="lend a drill", kind="equipment"),
-    "cages": Preference(subject="the zoo, because its cages are small", score=-1),
+    "cages": Preference(subject="the zoo, because cages make me sad", score=-1),
 }
 
 

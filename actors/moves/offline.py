@@ -113,7 +113,7 @@ def _meets(offer: Offer, need: Need, candidate: Candidate) -> bool:
 
 
 def _respond(request: MoveRequest) -> Iterator[Move]:
-    """Object to a disliked leader or draft, accept a draft that is as good as the leader, and ask if in doubt."""
+    """Object to a disliked leader or draft, and accept a draft that is as good as the leader."""
     turn, person = request.turn, request.person
     drafts = {move.package for move in turn.moves if move.speaker != person and move.version == turn.version}
     for option in turn.options:
@@ -124,11 +124,6 @@ def _respond(request: MoveRequest) -> Iterator[Move]:
             parts = (request.stances.get(each) for each in _list_plain_parts(request, option))
             disliked = tuple(each.option for each in parts if each and _is_against(each))
             yield Move(speaker=person, kind="object", option=option.id, candidates=disliked)
-        elif stance.unknown_constraints:
-            parts = (request.stances.get(each) for each in _list_plain_parts(request, option))
-            needs = {each.id for each in request.entries if isinstance(each.value, Conditional)}
-            if unsure := tuple(each.option for each in parts if each and each.obstacles - needs):
-                yield Move(speaker=person, kind="ask", candidates=unsure)
         elif option.id in drafts and _is_worth_accepting(stance, request):
             yield Move(speaker=person, kind="accept", option=option.id)
 

@@ -20,8 +20,8 @@ type _Point = tuple[Side | None, tuple[str, ...]]
 def add_quotes(moves: Sequence[Move], request: MoveRequest) -> list[Move]:
     """Attach the new quotes to the moves that they explain, and put the others in `argue` moves, one per point."""
     points = defaultdict[_Point, list[Source]](list)
-    for sentence in _list_new_sentences(request, moves):
-        points[_find_point(sentence, request)] += sentence
+    for quote, sources in _collect_new_quotes(request, moves).items():
+        points[_find_point(sources, request)].append(quote)
     explained = list[Move]()
     for move in moves:
         citations = points.pop((move.leaning, move.candidates), None) if move.leaning else None
@@ -34,8 +34,8 @@ def add_quotes(moves: Sequence[Move], request: MoveRequest) -> list[Move]:
     return explained
 
 
-def _list_new_sentences(request: MoveRequest, planned: Sequence[Move]) -> list[list[Source]]:
-    """Group the sources by their text. An offer is left out: as a quote, it would read like a promise."""
+def _collect_new_quotes(request: MoveRequest, planned: Sequence[Move]) -> dict[Source, list[Source]]:
+    """Return each quote with the sources that it contains. An offer is left out: it would read like a promise."""
     heard = [each.text for each in request.turn.proposal.comments if each.person == request.person]
     skipped = {each.id for each in request.entries if isinstance(each.value, Offer)}
     for move in (*request.turn.moves, *planned):
@@ -43,17 +43,18 @@ def _list_new_sentences(request: MoveRequest, planned: Sequence[Move]) -> list[l
             skipped.add(move.claim.evidence_id)
         if move.argument and move.speaker == request.person:
             heard += [each.text for each in move.argument.citations]
-    sentences = defaultdict[str, list[Source]](list)
-    for source in islice(request.material.relevant, MAX_QUOTES):
-        if source.id not in skipped and not any(source.text in text for text in heard):
-            sentences[source.text].append(source)
-    return list(sentences.values())
+    relevant = [each for each in request.material.relevant if each.id not in skipped]
+    quotes = defaultdict[Source, list[Source]](list)
+    for source in relevant:
+        containing = [each for each in relevant if source.text in each.text]
+        quotes[max(containing, key=lambda each: len(each.text))].append(source)
+    return {each: quotes[each] for each in islice(quotes, MAX_QUOTES) if each.text not in "\n".join(heard)}
 
 
-def _find_point(sentence: Sequence[Source], request: MoveRequest) -> _Point:
-    """A sentence takes a side only where an open ballot gives it as the reason for a clear opinion."""
+def _find_point(sources: Sequence[Source], request: MoveRequest) -> _Point:
+    """A quote takes a side only where an open ballot gives it as the reason for a clear opinion."""
     about = defaultdict[Side | None, set[str]](set)
-    for source in sentence:
+    for source in sources:
         for target in request.material.relevant[source]:
             stance, side = request.open_stances.get(target), None
             if stance and stance.is_clear and source.id in collect_named([stance]):

@@ -1,6 +1,6 @@
 """Select the sources that a twin brings to a debate, and find those that bear on its question."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from actors.matching.similarity import SimilarityService
@@ -45,18 +45,12 @@ async def gather_material(
         similarity: Finds sources on the topic that name no candidate and that no stance cites.
     """
     sources = list(_split_comments(allowed, proposal))
-    topics = [proposal.question, *(each.label for issue in proposal.issues for each in issue.list_subjects())]
     essential = {id for stance in stances.values() for id in stance.evidence}
     essential.update(each.id for each in proposal.comments)
-    stems = collect_stems(" ".join(topics))
-
-    def rank(source: Source) -> tuple[bool, int, str]:
-        return source.id not in essential, -len(stems & collect_stems(source.text)), source.text
-
-    selected = list(_fit_budget(sorted(sources, key=rank)))
+    selected = select_sources(sources, proposal, essential)
     close = set[Source]()
     if similarity:
-        cosines = await similarity.compare([each.text for each in selected], topics)
+        cosines = await similarity.compare([each.text for each in selected], _list_topics(proposal))
         close = {each for each, row in zip(selected, cosines, strict=True) if row.max() >= _MIN_COSINE}
     relevant = dict[Source, Sequence[Target]]()
     for source in selected:
@@ -67,20 +61,31 @@ async def gather_material(
     return Material(sources, selected, relevant)
 
 
+def select_sources(sources: Iterable[Source], proposal: Proposal, essential: Collection[str]) -> list[Source]:
+    """Fill a prompt's budget: first those with `essential` IDs, then those that share most words with the question."""
+    stems = collect_stems(" ".join(_list_topics(proposal)))
+
+    def rank(source: Source) -> tuple[bool, int, str]:
+        return source.id not in essential, -len(stems & collect_stems(source.text)), source.text
+
+    selected, space = list[Source](), MAX_SOURCE_CHARS
+    for source in sorted(sources, key=rank):
+        if len(source.text) <= space:
+            selected.append(source)
+            space -= len(source.text)
+    return selected
+
+
+def _list_topics(proposal: Proposal) -> list[str]:
+    return [proposal.question, *(each.label for issue in proposal.issues for each in issue.list_subjects())]
+
+
 def _split_comments(sources: Iterable[Source], proposal: Proposal) -> Iterator[Source]:
     comments = {each.id for each in proposal.comments}
     for source in sources:
         if source.id in comments:
             yield from (source.replace(text=line) for line in source.text.splitlines() if line.strip())
         else:
-            yield source
-
-
-def _fit_budget(sources: Iterable[Source]) -> Iterator[Source]:
-    room = MAX_SOURCE_CHARS
-    for source in sources:
-        if len(source.text) <= room:
-            room -= len(source.text)
             yield source
 
 

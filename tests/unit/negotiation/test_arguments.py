@@ -192,6 +192,14 @@ async def test_offline_twins_quote_each_relevant_sentence_once(
     ]
 
 
+async def test_shared_paragraph_is_quoted_in_place_of_its_sentences() -> None:
+    paragraph = "I hate sushi. Last time half of it ended up in the bin."
+    group = await Group.create(ana="I love pizza.", ben="I love sushi.")
+    await group.world.upload("ana", "notes.md", paragraph, shared=True)
+    remarks = (await group.read(await group.decide("Pizza", "Sushi"), "ben")).conversation
+    assert [(each.label, each.headline, each.quotes) for each in remarks] == [("Ana's twin", "On Sushi.", (paragraph,))]
+
+
 class Relay:
     """A resumed debate in which every turn adds a signed and an anonymous move."""
 
