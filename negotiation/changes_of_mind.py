@@ -27,17 +27,24 @@ def announce_changes(visibility: Visibility, history: RoomHistory, moves: Sequen
             continue
         direction = "more" if change.after > change.before else "less"
         yield Remark(
-            id=str(derive_id("change", person, change.issue, change.candidate, *causes)),
+            id=derive_change_id(person, change),
             author=person,
             voice="twin",
             label=f"{visibility.config.format_names([person])}'s twin",
             kind="answer",
             headline=f"That bears on my reasons. I am now {direction} in favour of {escape_label(subject.label)}.",
             quotes=tuple(dict.fromkeys(each.text for each in cited if each.id in change.reasons)),
+            is_yours=person == visibility.reader.person,
+            sources=change.reasons if person == visibility.reader.person else (),
             candidates=(change.candidate,),
             replies_to=tuple(causes),
             version=max(move.version for move in moves if move.id in causes),
         )
+
+
+def derive_change_id(person: str, change: ChangeOfMind) -> str:
+    """Return the ID of the remark that announces a change of mind."""
+    return str(derive_id("change", person, change.issue, change.candidate, *change.terms))
 
 
 def _list_open_changes(visibility: Visibility) -> Iterator[tuple[str, ChangeOfMind]]:

@@ -1,9 +1,11 @@
 """Check what people say or take back in a room, and build its events. Nothing here reads a store."""
 
+from collections.abc import Iterator
 from uuid import uuid4
 
+from negotiation.changes_of_mind import derive_change_id
 from negotiation.journal import build_submission_drafts
-from negotiation.state import RoomHistory
+from negotiation.state import RoomHistory, RoundRecord
 from parley.arguments import Comment, Withdrawal
 from parley.ballots import Move
 from parley.debate import MEDIATOR
@@ -48,10 +50,17 @@ def find_own_remark(history: RoomHistory, id: str, person: str | None) -> Commen
         if comment.id == id and person in (None, comment.person):
             return comment
     for record in reversed(history.rounds):
-        for move in record.moves:
+        for move in (*record.moves, *_list_announcements(record)):
             if move.id == id and move.speaker != MEDIATOR and person in (None, move.speaker):
                 return move
     return None
+
+
+def _list_announcements(record: RoundRecord) -> Iterator[Move]:
+    """A change of mind is not journaled as a move, but is shown and withdrawn like one."""
+    for person, position in record.positions.items():
+        for change in position.changes:
+            yield Move(id=derive_change_id(person, change), speaker=person, kind="answer", evidence=change.reasons)
 
 
 def write_withdrawal(remark: Comment | Move) -> Withdrawal:

@@ -209,7 +209,7 @@ class Visibility:
     @cached_property
     def _named(self) -> frozenset[str]:
         """The evidence IDs that the reader may see: the named ones, and their own."""
-        named = set[str]()
+        named = {x.term.evidence_id for x in self.record.moves if x.term and x.speaker == self.reader.person}
         for answer in self._visible_answers:
             if answer.person == self.reader.person:
                 named |= collect_evidence(list_stances(answer))

@@ -3,7 +3,7 @@
 import { h, redraw } from "../lib/dom.js";
 import { actions, field, form, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
 import { offerEntryEdits } from "./entries.js";
-import { renderRemark, summarise } from "./remark.js";
+import { describeReply, renderRemark } from "./remark.js";
 
 const MAX_LENGTH = 4000;
 
@@ -50,6 +50,7 @@ export function createConversation(me, channel) {
       const [index, answered] = [people.indexOf(author), replies_to.map((each) => remarks.get(each))];
       if (!rows.has(id)) rows.set(id, h(".stack"));
       const row = rows.get(id);
+      row.classList.toggle("continued", continuesTurn(lines[position - 1], line));
       if (log.children[position] !== row) log.insertBefore(row, log.children[position] ?? null);
       redraw(row, [line, index, answered, mayWrite], () => [
         renderRemark(line.remark, { index, answered, status: line.status }, renderControls(line.remark, mayWrite)),
@@ -60,6 +61,17 @@ export function createConversation(me, channel) {
     composer.refresh(remarks);
   };
   return { log, composer: composer.element, show };
+}
+
+/**
+ * The moves of one twin share a bubble.
+ * @param {Line | undefined} before @param {Line} line
+ */
+function continuesTurn(before, { remark }) {
+  if (!before || before.dividers.length || !remark.author) return false;
+  return [before.remark, remark].every(
+    (each) => each.voice === "twin" && each.author === remark.author && !each.is_withdrawn,
+  );
 }
 
 /** @param {string} text */
@@ -77,8 +89,7 @@ function createComposer(channel) {
     redraw(
       reference,
       remark,
-      () =>
-        remark && [h("span.reference", `To ${summarise(remark)}`), quietButton("Cancel reply", () => setAnswered())],
+      () => remark && [h("span.reference", describeReply(remark)), quietButton("Cancel reply", () => setAnswered())],
     );
   };
   const send = async () => {

@@ -19,18 +19,18 @@ export function renderRemark(remark, { index, answered, status }, controls) {
     h(
       ".speech",
       h("header", h("b", label), h("small", describeOrigin(remark)), extras),
-      answered.map((earlier) => renderReference(remark, earlier)),
+      renderReferences(remark, answered),
       renderWords(remark),
     ),
   );
 }
 
 /** @param {Api.Remark} remark */
-function describeOrigin({ voice, kind, author, text, proposals, is_yours, is_withdrawn }) {
+function describeOrigin({ voice, kind, author, text, is_yours, is_withdrawn }) {
   if (is_withdrawn) return "withdrawn";
   if (voice === "person") return kind === "position" ? "sent this position" : "in person";
   if (is_yours && !author) return "yours, shown without your name";
-  return (text || proposals.length > 0) && "written by AI";
+  return text && "written by AI";
 }
 
 /**
@@ -49,13 +49,25 @@ function renderWords({ id, headline, text, proposals, quotes }) {
 }
 
 /** @param {Api.Remark} remark */
-export const summarise = ({ label, text, headline, quotes }) =>
-  `${label}: ${text || quotes[0] || headline || "(withdrawn)"}`;
+export const describeReply = ({ label, text, headline, quotes }) =>
+  `Replying to ${label} · ${text || quotes[0] || headline || "withdrawn"}`;
+
+/** @param {Api.Remark} remark @param {Api.Remark[]} answered */
+function renderReferences(remark, answered) {
+  const references = answered.map((earlier) => renderReference(remark, earlier));
+  if (references.length < 3) return references;
+  return h(
+    "details",
+    { id: `references-${remark.id}` },
+    h("summary", `Builds on ${references.length} remarks`),
+    references,
+  );
+}
 
 /** @param {Api.Remark} remark @param {Api.Remark} earlier */
 function renderReference(remark, earlier) {
   const isCorrection = remark.voice === "person" && earlier.is_withdrawn && earlier.author === remark.author;
-  const label = isCorrection ? "Corrects an earlier remark" : `To ${summarise(earlier)}`;
+  const label = isCorrection ? "Corrects an earlier remark" : describeReply(earlier);
   return button(label, () => revealRemark(earlier.id), { class: "reference" });
 }
 

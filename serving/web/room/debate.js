@@ -2,8 +2,8 @@
 
 import { createConversation } from "../conversation/conversation.js";
 import { del, path, post, put } from "../lib/api.js";
-import { h, redraw } from "../lib/dom.js";
-import { tag } from "../lib/widgets.js";
+import { fill, h, redraw } from "../lib/dom.js";
+import { button, tag } from "../lib/widgets.js";
 import { announceChange } from "./status.js";
 
 /**
@@ -22,7 +22,7 @@ const STATUSES = {
 };
 
 /**
- * Return the `element` and `update(state)`.
+ * Return the `element`, a `shortcut` to it for narrow screens, and `update(state)`.
  * @param {Room} first
  */
 export function createDebate({ room_id: id, me, secret }) {
@@ -35,14 +35,16 @@ export function createDebate({ room_id: id, me, secret }) {
   });
   const note = h("p.hint");
   const element = h("section.stack.debate", h("h2", "Conversation"), conversation.log, note, conversation.composer);
+  const shortcut = button("", () => element.scrollIntoView(), { class: "to-debate" });
   /** @param {Room} state */
   const update = (state) => {
     const mayWrite = state.isParticipant && state.status !== "cancelled";
     element.hidden = !state.conversation.length && (!mayWrite || state.status === "draft");
+    fill(shortcut, `Read the conversation (${state.conversation.length}) ↓`).hidden = !state.conversation.length;
     conversation.show(listLines(state), state.participants, mayWrite);
     redraw(note, state.fingerprint, () => mayWrite && explainSilence(state));
   };
-  return { element, update };
+  return { element, shortcut, update };
 }
 
 /**

@@ -43,6 +43,7 @@ export function createScreen(first, remove) {
     renderBackLink(first),
     h("h1", first.question),
     shared.status,
+    debate.shortcut,
     h(
       ".room-columns",
       h(
@@ -64,9 +65,10 @@ export function createScreen(first, remove) {
         shared.opinions,
         shared.grid,
         shared.controls,
+        nextSteps.element,
       ),
       debate.element,
-      h(".stack.cards", nextSteps.element, !isAlone && participation.invitation, participation.people),
+      h(".stack.cards", !isAlone && participation.invitation, participation.people),
     ),
     renderOwnerSwitcher(first),
     details.element,

@@ -147,9 +147,14 @@ def test_changes_are_attributed_and_a_commitment_is_approved(
     tab.press("Post comment")
     theo = log.get_by_role("article", name="Theo", exact=True)
     expect(theo).to_contain_text("Until <b>when</b>?")
-    expect(theo).to_contain_text("To Omar's twin")
+    expect(theo).to_contain_text("Replying to Omar's twin")
     client.http.delete(f"/rooms/{room}/remarks/{posted['id']}").raise_for_status()
     expect(log).not_to_contain_text("towels")
+
+    said = client.api.get_room(room, person="page-rina").conversation
+    (change_of_mind,) = (each for each in said if each.is_yours and "more in favour" in each.headline)
+    client.api.withdraw_remark(room, change_of_mind.id)
+    expect(log).not_to_contain_text("more in favour")
 
     tab.press("Correct", log.get_by_role("article", name="Theo's twin").first)
     tab.type("What you want to say", "I mainly want to be outside.")
