@@ -50,6 +50,15 @@ def is_transient(error: Exception) -> bool:
     return isinstance(error, (Fenced, ServerFailed)) or (isinstance(error, TwinError) and error.retryable)
 
 
+def _list_concerned(history: RoomHistory) -> set[str]:
+    """Return whose permissions a new round checks: those of everybody, or of who has spoken in a large room."""
+    last = history.current
+    people = {move.speaker for move in last.moves} | {each.person for each in history.get_config().proposal.comments}
+    if not history.get_config().is_large:
+        people.update(last.candidates, last.positions)
+    return people
+
+
 class Room:
     """One group decision.
 
@@ -124,7 +133,7 @@ class Room:
     async def _begin_round(self) -> None:
         """Start the next round. If anything was taken back, it starts afresh, so that no LLM reads that again."""
         history = self._journal.history
-        taken_back = await load_taken_back(history, self._find_resolver)
+        taken_back = await load_taken_back(history, self._find_resolver, _list_concerned(history))
         for comment in history.get_config().proposal.comments:
             if comment.id in taken_back.remarks:
                 await self._journal.write(Submitted(submission=Withdrawal(person=comment.person, remark=comment.id)))

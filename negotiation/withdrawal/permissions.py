@@ -20,11 +20,14 @@ type PermissionResolver = Callable[[str, Sequence[Collection[str]]], Awaitable[l
 """A twin's `resolve_permissions`."""
 
 
-async def load_permissions(history: RoomHistory, find_resolver: Callable[[str], PermissionResolver]) -> RoomPermissions:
+async def load_permissions(
+    history: RoomHistory, find_resolver: Callable[[str], PermissionResolver], among: Collection[str] | None = None
+) -> RoomPermissions:
     """Ask each twin that has disclosed anything, once for all rounds. An unavailable twin is left out.
 
     Args:
         find_resolver: Takes a person's ID.
+        among: Ask only these people.
     """
     project = history.get_config().proposal.project
     permissions: dict[int, dict[str, Permissions]] = {record.number: {} for record in history.rounds}
@@ -40,19 +43,21 @@ async def load_permissions(history: RoomHistory, find_resolver: Callable[[str], 
         for number, ids in cited.items():
             permissions[number][person] = allowed[unique.index(ids)]
 
-    await asyncio.gather(*(ask(person) for person in _list_disclosing(history) if not is_pseudonym(person)))
+    await asyncio.gather(*(ask(person) for person in _list_disclosing(history) if among is None or person in among))
     return permissions
 
 
-async def load_taken_back(history: RoomHistory, find_resolver: Callable[[str], PermissionResolver] | None) -> TakenBack:
-    """Find what people are known to have taken back. Unlike a reader, a room must not act on a twin's outage."""
-    known = await load_permissions(history, find_resolver) if find_resolver else None
+async def load_taken_back(
+    history: RoomHistory, find_resolver: Callable[[str], PermissionResolver] | None, among: Collection[str]
+) -> TakenBack:
+    """Find what these people are known to have taken back. Unlike a reader, a room must not act on a twin's outage."""
+    known = await load_permissions(history, find_resolver, among) if find_resolver else None
     return TakenBack(history, assume_permissions(history, known))
 
 
 def assume_permissions(history: RoomHistory, known: RoomPermissions | None = None) -> RoomPermissions:
     """Complete the `known` permissions as if everybody else, unless erased, still allowed all that they once did."""
-    people = [person for person in _list_disclosing(history) if not is_pseudonym(person)]
+    people = _list_disclosing(history)
     permissions = {}
     for record in history.rounds:
         allowed = dict(known[record.number]) if known else {}
@@ -71,7 +76,7 @@ def _list_disclosing(history: RoomHistory) -> set[str]:
         people.update(each.person for each in record.candidates.values() if each.sources or not each.secret)
         people.update(each.person for each in record.positions.values() if not each.secret)
         people.update(each.person for each in record.sealed_ballots.values() if not each.secret)
-    return people - {MEDIATOR}
+    return {person for person in people if person != MEDIATOR and not is_pseudonym(person)}
 
 
 def list_cited_evidence(history: RoomHistory, record: RoundRecord, person: str) -> frozenset[str]:

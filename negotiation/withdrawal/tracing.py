@@ -113,7 +113,8 @@ class TakenBack:
         for proposed in record.candidates.values():
             self._trace_ideas(record, proposed)
         is_stale |= not self.candidates.isdisjoint(each.id for each in find_candidates(record.candidates))
-        is_stale |= any(self._has_closed_ballot(record, person) for person in record.sealed_ballots)
+        if record.moves or record.closed_by:  # the mediator and the record read open ballots
+            is_stale |= any(self._has_closed_ballot(record, person) for person in record.sealed_ballots)
         listed = _list_first_candidates(record)
         for move in record.moves:
             allowed = self._get_allowed(record, move.speaker)

@@ -18,8 +18,6 @@ from parley.events.room import (
     PositionTaken,
     RoomOpened,
     Submitted,
-    VerdictReached,
-    VotesTallied,
 )
 from parley.journal import Episode, select
 from parley.text.times import parse_time_pattern
@@ -65,7 +63,8 @@ class RoomRedaction:
         self, room: Sequence[Episode], person: str, is_erased: Callable[[str], bool], pseudonym: str | None = None
     ) -> None:
         self._person, self._is_erased, self._pseudonym = person, is_erased, pseudonym
-        self._taken_back = self._trace(RoomHistory(room))
+        history = RoomHistory(room)
+        self._taken_back = self._trace(history)
         self._payloads = [dump_event(remove_words(each.event, self._taken_back)) for each in room]
         self._has_lost_words = self._payloads != [dump_event(each.event) for each in room]
         self._issue_names = {issue.name for issue in room[0].narrow(RoomOpened).event.config.proposal.issues}
@@ -74,7 +73,7 @@ class RoomRedaction:
         self._own_texts = {
             text for part in self._find_affected_parts(self._payloads) for text in _collect_phrases(part)
         }
-        withdrawn = self._find_withdrawn(room)
+        withdrawn = self._find_withdrawn(room, _list_chosen(history))
         self._ids = {id: f"withdrawn-{number}" for number, (id, _) in withdrawn.items()}
         self._replacements = {
             spelling: f"Withdrawn option {number}"
@@ -161,16 +160,14 @@ class RoomRedaction:
             replacements |= {other: other for other in names.values() if other != name}
         return replacements
 
-    def _find_withdrawn(self, room: Sequence[Episode]) -> dict[int, tuple[str, str]]:
+    def _find_withdrawn(self, room: Sequence[Episode], chosen: set[str]) -> dict[int, tuple[str, str]]:
         """Return (ID, label) by placeholder number for losing candidates that rest on what is erased."""
-        proposed, kept = list[Payload](), set(self._participants)
+        proposed, kept = list[Payload](), self._participants | chosen
         for person, candidates in _list_proposals(room):
             if person == self._person:
                 proposed += candidates
             else:
                 kept.update(each["id"] for each in candidates)
-        chosen = _list_chosen(room)
-        kept |= chosen
         judged = {part.get("option") for part in self._find_affected_parts(self._payloads)}
         all_ids = sorted({candidate["id"] for candidate in _find_candidates(self._payloads)})
         first = 1 + max((int(id[10:]) for id in all_ids if re.fullmatch(r"withdrawn-\d+", id)), default=0)
@@ -186,13 +183,13 @@ class RoomRedaction:
         return dict(enumerate(sorted(own.items()), first))
 
 
-def _list_chosen(room: Sequence[Episode]) -> set[str]:
-    """Return the IDs of the candidates that won a count."""
+def _list_chosen(history: RoomHistory) -> set[str]:
+    """Return the IDs of the candidates with which a room has closed, or that lead now."""
     chosen = set[str]()
-    for episode in select(room, VotesTallied, VerdictReached):
-        winner = episode.event.verdict.winner
-        if winner:
-            chosen.update(id for _, id in winner.parts)
+    for record in (*history.closings, history.last_count, history.current):
+        verdict = record.verdict or record.tally
+        if verdict and verdict.winner:
+            chosen.update(id for _, id in verdict.winner.parts)
     return chosen
 
 

@@ -178,7 +178,7 @@ class RecountScheduler:
         if record is None:
             return False
         twin = self.twin(person)
-        taken_back = await load_taken_back(history, lambda uid: self.twin(uid).resolve_permissions)
+        taken_back = await load_taken_back(history, lambda _: twin.resolve_permissions, [person])
         if taken_back.needs_fresh_debate:
             return True
         if record.moves and affects_terms(history, record, await twin.call(Twin.profile)):
