@@ -25,6 +25,7 @@ from negotiation.outcomes.questions import keep_most_urgent
 from negotiation.probing.consent import list_consent_questions
 from negotiation.round import VotingRound
 from negotiation.round_context import ProjectRecords, RoundContext
+from negotiation.state import RoomHistory
 from negotiation.tally.certificate import build_blank_certificate
 from negotiation.withdrawal.permissions import PermissionResolver, load_taken_back
 from parley.arguments import Withdrawal

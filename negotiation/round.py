@@ -223,6 +223,7 @@ class VotingRound:
                 importing=position.importing,
                 fallback=position.fallback,
                 sources=position.sources,
+                read=position.read,
                 secret=position.secret,
             )
             return CandidatesProposed(proposed=proposed)

@@ -135,6 +135,7 @@ class RoundRecord:
     tally: Verdict | None = None
     verdict_episode: Episode[VerdictReached] | None = None
     written: RecordWritten | None = None
+    written_at: int = 0  # a stream version
 
     @property
     def version(self) -> int:
@@ -549,7 +550,7 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             record.verdict_episode = episode.narrow(VerdictReached)
             record.questions |= {each.id: each for each in verdict.questions}
         case RecordWritten():
-            record.written = event
+            record.written, record.written_at = event, episode.version
         case ActionRecorded():
             pass
         case Submitted(submission=submission):

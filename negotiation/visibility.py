@@ -12,7 +12,7 @@ from functools import cached_property
 from negotiation.context.guests import hide_context
 from negotiation.people.submissions import Submissions
 from negotiation.state import RoundRecord
-from parley.arguments import Argument
+from parley.arguments import Argument, Comment
 from parley.ballots import Move, SealedBallot, SealedPosition
 from parley.debate import MEDIATOR
 from parley.disclosure import Permissions, collect_evidence, collect_named, list_stances, seal_stances
@@ -102,7 +102,10 @@ class Visibility:
         """Return whether the reader may know who made a move. With a secret ballot, only an argument is signed."""
         if move.speaker in (MEDIATOR, self.reader.person):
             return True
-        is_argued = move.argument is not None and move.kind not in ("object", "accept")  # those show the ballot
+        is_argued = self.get_argument(move) is not None and move.kind not in (
+            "object",
+            "accept",
+        )  # those show the ballot
         return not move.secret and (is_argued or self.is_open(move.speaker))
 
     def get_argument(self, move: Move) -> Argument | None:
@@ -111,14 +114,21 @@ class Visibility:
         if argument is None or move.secret or not self._may_follow(move):
             return None
         text = argument.text if self.shows_prose else ""
-        if not (text or argument.citations):
+        quotes = tuple(each for each in argument.citations if self._may_read(move.speaker, each.id))
+        if not (text or quotes):
             return None
-        return Argument(text=text, citations=argument.citations, replies_to=argument.replies_to)
+        return Argument(text=text, citations=quotes, replies_to=argument.replies_to)
 
-    @property
+    @cached_property
     def shows_prose(self) -> bool:
         """Whether the reader may see what LLMs wrote, which may repeat the debate and the project's notes."""
-        return self.reader.insider and not (self.reader.is_guest and self.config.proposal.background)
+        if not (self.reader.insider and self.reader.is_guest):
+            return self.reader.insider
+        for move in self.record.moves:
+            read = (*move.argument.read, *move.argument.source_ids) if move.argument else ()
+            if not all(self._may_read(move.speaker, id) for id in read):
+                return False
+        return not self.config.proposal.background
 
     def may_name(self, term: Term) -> bool:
         """Return whether the reader may see the words of a claim, a need or a commitment."""
@@ -183,6 +193,12 @@ class Visibility:
         voters = [each for each in electors if self.config.get_autonomy(each) != "advise"]
         fewest = min((sum(map(issue.concerns, voters)) for issue in self.config.proposal.issues), default=0)
         return next((step for least, step in _TOTAL_STEPS if fewest >= least), None)
+
+    def _may_read(self, person: str, source: str) -> bool:
+        """What somebody only shared with the project's members is not for its guests, unlike what they sent here."""
+        if not self.reader.is_guest or self.shows(person):
+            return True
+        return any(source == each.id or source in each.entry_ids for each in self.submissions.select(Comment))
 
     def _may_follow(self, move: Move) -> bool:
         """Somebody who has left still sees their twin's moves, so that they can withdraw them."""

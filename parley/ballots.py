@@ -261,6 +261,7 @@ class SealedCandidates(Value):
 
     Attributes:
         candidates: Best first, by name of the open issue.
+        read: The IDs of the evidence that an LLM was given to write them.
         importing: The person's files are still being imported.
         secret: Nobody else is told who proposed them.
     """
@@ -268,6 +269,7 @@ class SealedCandidates(Value):
     person: PersonId
     candidates: dict[str, tuple[Candidate, ...]] = Field(default_factory=dict)
     sources: tuple[CandidateSource, ...] = ()
+    read: tuple[str, ...] = ()
     importing: bool = False
     fallback: Fallback | None = None
     secret: bool = False

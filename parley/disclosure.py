@@ -169,6 +169,11 @@ class Permissions(Value):
         """Return the permissions of somebody whose ballot is open, and who allows any use of this evidence."""
         return cls(open_ballot=True, named=evidence, quotable=evidence, releasable=evidence, speaks=True)
 
+    @property
+    def usable(self) -> frozenset[str]:
+        """The IDs of all that may be put into words, with or without the person's name."""
+        return self.named | self.quotable
+
     def may_explain(self, evidence_id: str) -> bool:
         """Return whether a ballot may give this evidence as a reason. A secret ballot gives none."""
         return self.open_ballot and evidence_id in self.named

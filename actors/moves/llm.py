@@ -131,8 +131,15 @@ class _LlmTurn:
             text=trim_prose(call.text) if len(citations) == len(call.evidence) else "",
             citations=tuple(citations),
             replies_to=self.prompt.resolve_replies(call.replies_to),
-            read=tuple(dict.fromkeys(each.source.id for each in self._evidence)),
+            read=self._list_read(),
         )
+
+    def _list_read(self) -> tuple[str, ...]:
+        """A sentence that states several entries is taken back with any of them."""
+        shown = [each.source for each in self._evidence]
+        texts = {each.text for each in shown}
+        shown += (each for each in self._request.material.sources if each.text in texts)
+        return tuple(dict.fromkeys(each.id for each in shown))
 
     def _convert_statement(self, call: Say) -> Move:
         cited = make_option(self.prompt.build_choices(DraftTool(listed=call.candidates)) if call.candidates else ())

@@ -45,6 +45,7 @@ async def propose_candidates(
         person=profile.person,
         secret=secret,
         sources=tuple(each for each in sources if each.evidence),
+        read=tuple(sorted({id for ideas in found if ideas.candidates for id in ideas.read})),
         candidates={issue.name: each.candidates for issue, each in zip(issues, found, strict=True) if each.candidates},
         fallback=next((each.fallback for each in found if each.fallback), None),
     )

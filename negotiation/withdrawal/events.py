@@ -7,7 +7,7 @@ from negotiation.withdrawal.placeholders import Placeholders
 from negotiation.withdrawal.tracing import TakenBack, find_candidates
 from parley.arguments import Comment
 from parley.events import JournalEvent
-from parley.events.room import MoveMade, ProposalAmended, Submitted
+from parley.events.room import MoveMade, ProposalAmended, RecordWritten, Submitted
 from parley.journal import Episode
 
 
@@ -36,6 +36,8 @@ def remove_words(event: JournalEvent, taken_back: TakenBack) -> JournalEvent:
             return event.replace(move=taken_back.reduce_move(move))
         case ProposalAmended(version=version):
             return event.replace(version=version.replace(changes=tuple(map(taken_back.reduce_move, version.changes))))
+        case RecordWritten(minutes=minutes) if minutes and not taken_back.keeps_minutes(minutes):
+            return RecordWritten()
         case _:
             return event
 

@@ -73,7 +73,9 @@ def _list_disclosing(history: RoomHistory) -> set[str]:
     people = {each.person for each in history.get_submissions().select(Comment) if each.entry_ids}
     for record in history.ballot_records:
         people.update(move.speaker for move in record.moves)
-        people.update(each.person for each in record.candidates.values() if each.sources or not each.secret)
+        people.update(
+            each.person for each in record.candidates.values() if each.sources or each.read or not each.secret
+        )
         people.update(each.person for each in record.positions.values() if not each.secret)
         people.update(each.person for each in record.sealed_ballots.values() if not each.secret)
     return {person for person in people if person != MEDIATOR and not is_pseudonym(person)}
@@ -90,7 +92,7 @@ def list_cited_evidence(history: RoomHistory, record: RoundRecord, person: str) 
             cited.update(move.evidence, move.argument.read if move.argument else ())
     for answer in record.list_answers(person):
         if isinstance(answer, SealedCandidates):
-            cited.update(id for source in answer.sources for id in source.evidence)
+            cited.update(answer.read, *(source.evidence for source in answer.sources))
         else:
             cited |= collect_evidence(list_stances(answer))
     return frozenset(cited)

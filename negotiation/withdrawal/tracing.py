@@ -4,7 +4,7 @@ An LLM may repeat anything that it has read, whatever it cites. So once a debate
 back, all that an LLM writes is *stale*, until a round starts afresh.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import cached_property
 
 from negotiation.state import RoomHistory, RoundRecord
@@ -13,6 +13,7 @@ from parley.arguments import WITHDRAWN, Argument, Comment, Source
 from parley.ballots import Move, SealedCandidates
 from parley.debate import MEDIATOR
 from parley.disclosure import Permissions, collect_named, list_stances
+from parley.minutes import Minutes
 from parley.options import Candidate
 from parley.profile.withheld import fingerprint_sentence
 from parley.records import Value
@@ -38,7 +39,7 @@ class TakenBack:
         self.remarks.update(
             each.id for each in self._comments if each.person == erased or not self._is_still_released(each)
         )
-        self._arguments: dict[tuple[str, Argument], Argument | None] = {}  # what remains, by speaker and original
+        self._arguments: dict[tuple[str, Argument], Argument] = {}  # what remains, by speaker and original
         self.stale_rounds = set[int]()
         self._kept_ideas = set[tuple[str, str]]()  # a candidate's ID and its paragraph
         self._lost_ideas = set[tuple[str, str]]()
@@ -59,6 +60,14 @@ class TakenBack:
     def paragraphs(self) -> set[str]:
         """The wording of those candidates, and the earlier wording of any that was written again under its title."""
         return {text for _, text in self._lost_ideas - self._kept_ideas if text}
+
+    @property
+    def has_lost_wording(self) -> bool:
+        """Whether the latest ballot may have been about options, facts or offers whose words are taken back."""
+        record = self._history.last_count
+        if record.number not in self.stale_rounds:
+            return False
+        return bool(self.candidates or self.paragraphs) or any(move.term for move in record.moves)
 
     @property
     def needs_fresh_debate(self) -> bool:
@@ -87,6 +96,15 @@ class TakenBack:
             return comment
         return comment.replace(text=WITHDRAWN, released=(), evidence=(), is_withdrawn=True)
 
+    def keeps_minutes(self, minutes: Minutes) -> bool:
+        """Return whether an LLM's part of the record stands. It also read the comments that no round has included."""
+        said_at = [self._history.said_at[each.id] for each in self._comments if each.id in self.remarks]
+        for record in self._history.closings:
+            is_fresh = not any(record.input_version < version < record.written_at for version in said_at)
+            if record.written and record.written.minutes == minutes and record.number not in self.stale_rounds:
+                return is_fresh
+        return False
+
     def _apply_remarks(self, person: str, granted: Permissions) -> Permissions:
         written = set[str]()
         for comment in self._comments:
@@ -107,31 +125,41 @@ class TakenBack:
         return self.permissions.get(record.number, {}).get(person, Permissions())
 
     def _trace_round(self, record: RoundRecord) -> None:
-        """A restated move is traced again, but stays as fresh as it was when it was written."""
         is_stale = record.number - 1 in self.stale_rounds and not record.is_afresh
         is_stale |= any(each.id in self.remarks for each in self._history.get_config(record).proposal.comments)
+        for candidate in find_candidates(record.slate):
+            self._note_idea(candidate, is_lost=False)
         for proposed in record.candidates.values():
             self._trace_ideas(record, proposed)
-        is_stale |= not self.candidates.isdisjoint(each.id for each in find_candidates(record.candidates))
+        lost = self._lost_ideas - self._kept_ideas
+        is_stale |= any((each.id, each.text) in lost for each in find_candidates(record.candidates))
         if record.moves or record.closed_by:  # the mediator and the record read open ballots
             is_stale |= any(self._has_closed_ballot(record, person) for person in record.sealed_ballots)
-        listed = _list_first_candidates(record)
+        if self._trace_moves(record, is_stale=is_stale):
+            self.stale_rounds.add(record.number)
+
+    def _trace_moves(self, record: RoundRecord, *, is_stale: bool) -> bool:
+        """Return whether the debate is stale at its end. A restated move stays as fresh as when it was written."""
+        listed, has_llm = _list_first_candidates(record), bool(self._history.get_config(record).model)
         for move in record.moves:
             allowed = self._get_allowed(record, move.speaker)
             is_stale |= self._is_taken_back(move, allowed)
             self._note_argument(move, allowed, is_stale=is_stale)
+            is_written = has_llm or move.speaker == MEDIATOR or bool(move.argument and move.argument.read)
+            is_lost = move.id in self.remarks or (is_stale and is_written)
             for candidate in find_candidates(move.choices):
                 if candidate.id not in listed:
                     listed.add(candidate.id)
-                    self._note_idea(candidate, is_lost=self._loses_ideas(move, allowed, is_stale=is_stale))
-        if is_stale:
-            self.stale_rounds.add(record.number)
+                    self._note_idea(candidate, is_lost=is_lost or _has_lost_sources(candidate, move.evidence, allowed))
+        return is_stale
 
     def _trace_ideas(self, record: RoundRecord, proposed: SealedCandidates) -> None:
-        named = self._get_allowed(record, proposed.person).named
-        unnamed = {source.candidate for source in proposed.sources if named.isdisjoint(source.evidence)}
+        allowed = self._get_allowed(record, proposed.person)
+        is_stale = not allowed.usable.issuperset(proposed.read)
+        evidence = {source.candidate: source.evidence for source in proposed.sources}
         for candidate in find_candidates(proposed):
-            self._note_idea(candidate, is_lost=candidate.id in unnamed)
+            is_lost = is_stale or _has_lost_sources(candidate, evidence.get(candidate.id, ()), allowed)
+            self._note_idea(candidate, is_lost=is_lost)
 
     def _note_idea(self, candidate: Candidate, *, is_lost: bool) -> None:
         if is_lost:
@@ -158,15 +186,9 @@ class TakenBack:
         if move.speaker == MEDIATOR:
             return False
         if move.argument is None:
-            return not allowed.named.issuperset(move.evidence)
+            return not allowed.usable.issuperset(move.evidence)
         is_quotable = all(self._may_quote(each, allowed) for each in move.argument.citations)
         return not (allowed.speaks and is_quotable and allowed.quotable.issuperset(move.argument.read))
-
-    def _loses_ideas(self, move: Move, allowed: Permissions, *, is_stale: bool) -> bool:
-        is_written = move.speaker == MEDIATOR or bool(move.argument and (move.argument.text or move.argument.read))
-        if move.id in self.remarks or (is_stale and is_written):
-            return True
-        return bool(move.evidence) and (allowed.named | allowed.quotable).isdisjoint(move.evidence)
 
     def _note_argument(self, move: Move, allowed: Permissions, *, is_stale: bool) -> None:
         """A stale argument keeps its speaker's quotes, so that nobody can silence others by withdrawing."""
@@ -185,6 +207,12 @@ class TakenBack:
         if not sent_in and fingerprint_sentence(source.text) in allowed.unquotable:
             return False
         return source.id in allowed.quotable and not (sent_in and sent_in <= self.remarks)
+
+
+def _has_lost_sources(candidate: Candidate, evidence: Sequence[str], allowed: Permissions) -> bool:
+    """Return whether none of an idea's evidence may be used, or it is a sentence that may no longer be quoted."""
+    is_unquotable = fingerprint_sentence(candidate.text or candidate.label) in allowed.unquotable
+    return bool(evidence) and (is_unquotable or allowed.usable.isdisjoint(evidence))
 
 
 def _list_first_candidates(record: RoundRecord) -> set[str]:

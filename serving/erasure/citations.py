@@ -7,7 +7,7 @@ from parley.events import JournalEvent
 from parley.journal import Episode
 from serving.erasure.dependents import replace_room_event
 from serving.erasure.payloads import dump_event, map_texts, walk_objects
-from serving.erasure.redaction import ERASED
+from serving.erasure.redaction import ERASED, remove_prose
 
 
 async def erase_citations(rewrite: JournalRewrite, projects: list[str], sources: Collection[str]) -> None:
@@ -24,7 +24,7 @@ async def erase_citations(rewrite: JournalRewrite, projects: list[str], sources:
     for room in {each.stream for each in citing}:
         events = await rewrite.fetch_events("stream_events", stream=room)
         for episode, redacted in zip(events, _redact(events, sources), strict=True):
-            await replace_room_event(rewrite, episode, redacted)
+            await replace_room_event(rewrite, episode, remove_prose(redacted))
 
 
 def _redact(events: Sequence[Episode], sources: Collection[str]) -> list[JournalEvent]:

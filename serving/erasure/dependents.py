@@ -15,7 +15,7 @@ from parley.profile.decisions import INTERVIEW_PREFIX
 from parley.profile.entries import Statement
 from parley.records import Evidence
 from serving.erasure.payloads import collect_strings, dump_event, get_event_id
-from serving.erasure.redaction import RoomRedaction
+from serving.erasure.redaction import RoomRedaction, remove_prose
 
 ERASED_ANSWER = "(This answer was based on something that was erased.)"
 
@@ -158,6 +158,9 @@ async def redact_room_notes(rewrite: JournalRewrite, rooms: list[str], notes: Co
         description = "" if config.proposal.description in notes else config.proposal.description
         redacted = config.replace(proposal=config.proposal.replace(context=context, description=description))
         await replace_room_event(rewrite, episode, RoomOpened(config=redacted))
+        if description != config.proposal.description:  # every LLM of the debate has read it
+            for each in await rewrite.fetch_events("stream_events", stream=episode.stream):
+                await rewrite.replace(each, remove_prose(each.event))
 
 
 async def replace_room_event(rewrite: JournalRewrite, episode: Episode, event: JournalEvent) -> None:

@@ -59,6 +59,7 @@ class JournalErasure:
         self._person = ""
         self._projects: list[str] = []  # addresses
         self._notes: set[str] = set()  # Texts of erased project notes.
+        self._authors: set[str] = set()  # Of those notes. Their twins may have quoted them.
         self._forgotten_ids: list[str] = []
         self.remains: list[str] = []
         """What the journal keeps, for the receipt."""
@@ -101,9 +102,10 @@ class JournalErasure:
     async def _propagate(self, rooms: list[str]) -> PendingErasure:
         rewrite, pending = self._rewrite, self._pending
         await redact_room_notes(rewrite, rooms, self._notes)
-        if self._person:
-            for room in await rewrite.fetch_ids("rooms_naming", rooms=rooms, person=self._person):
-                await redact_room(rewrite, room, self._person, self._forgotten_ids, pseudonymise=pending.gone)
+        for person in {self._person, *self._authors} - {""}:
+            is_gone = pending.gone and person == self._person
+            for room in await rewrite.fetch_ids("rooms_naming", rooms=rooms, person=person):
+                await redact_room(rewrite, room, person, self._forgotten_ids, pseudonymise=is_gone)
         redacted = [room for room in rooms if room in rewrite.touched]
         changed = (id for ids in rewrite.touched.values() for id, kind in ids.items() if kind in _CITED_KINDS)
         await erase_citations(rewrite, self._projects, set(changed))
@@ -169,6 +171,7 @@ class JournalErasure:
     async def _erase_notes(self, project: str, id: str | None = None) -> None:
         notes = await self._rewrite.fetch_events("notes_of_project", project=project, id=id)
         self._notes |= {note.text for note in select_events(notes, NoteAdded)}
+        self._authors |= {note.by for note in select_events(notes, NoteAdded) if note.by}
         await self._rewrite.blank([str(note.id) for note in notes])
 
     async def _erase_source(self, kind: str, name: str) -> None:

@@ -16,6 +16,7 @@ from parley.events.room import (
     CandidatesProposed,
     MoveMade,
     PositionTaken,
+    RecordWritten,
     RoomOpened,
     Submitted,
 )
@@ -27,7 +28,7 @@ FORMER_MEMBER = "A former member"
 ERASED = "(erased)"
 
 _AUTHOR_FIELDS = ("person", "speaker", "by")
-_TEXT_FIELDS = ("reasons", "unknowns", "reason", "text", "why", "note", "suggestion", "excerpt", "excerpt")
+_TEXT_FIELDS = ("reasons", "unknowns", "reason", "text", "why", "note", "suggestion", "excerpt")
 _CODE_FIELDS = frozenset(
     (
         "rule",
@@ -104,7 +105,7 @@ class RoomRedaction:
             if part.get("fact"):
                 part["fact"] = None
         for candidate in list(_find_candidates(payload)):
-            if candidate["id"] in self._ids or candidate.get("text") in (ERASED, *self._taken_back.paragraphs):
+            if candidate["id"] in self._ids or candidate.get("text") in self._taken_back.paragraphs:
                 candidate.pop("text", None)
             if candidate["id"] in self._ids:
                 candidate.pop("attributes", None)
@@ -141,6 +142,8 @@ class RoomRedaction:
         for part in walk_objects(
             [each for each in walk_objects(tree) if self._person in map(each.get, _AUTHOR_FIELDS)]
         ):
+            if _is_candidate(part):  # a move can hold those of others
+                continue
             evidence = collect_strings([part.get("evidence"), part.get("evidence_id")])
             if self._pseudonym or any(self._is_erased(get_event_id(id)) for id in evidence):
                 yield part
@@ -181,6 +184,17 @@ class RoomRedaction:
             if each["id"] in lost and not (_is_date(each) or each["id"].startswith("withdrawn-")):
                 own[each["id"]] = each["label"]
         return dict(enumerate(sorted(own.items()), first))
+
+
+def remove_prose(event: JournalEvent) -> JournalEvent:
+    """Return a room's event without the arguments and the record that an LLM wrote. Quotes and options stay."""
+    if isinstance(event, RecordWritten):
+        return RecordWritten()
+    payload = dump_event(event)
+    for part in walk_objects(payload):
+        if part.get("argument"):
+            part["argument"]["text"] = ""
+    return event.model_validate(payload)
 
 
 def _list_chosen(history: RoomHistory) -> set[str]:
@@ -244,4 +258,8 @@ def _collect_phrases(part: Payload) -> Iterable[str]:
 
 
 def _find_candidates(tree: object) -> Iterable[Payload]:
-    return (each for each in walk_objects(tree) if "id" in each and "label" in each)
+    return filter(_is_candidate, walk_objects(tree))
+
+
+def _is_candidate(part: Payload) -> bool:
+    return "id" in part and "label" in part

@@ -46,6 +46,7 @@ from serving.views.room_view import RoomView
 from serving.workers.hosts import build_recount_scheduler
 
 _MAX_CHECKED_ROOMS = 10
+_UNDESCRIBED = "A post or comment of yours, an appointment, or something since removed"
 
 
 @operation(is_self("uid"))
@@ -117,6 +118,8 @@ async def list_own_stances(view: RoomView, uid: str, replica: Replica) -> list[O
     descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     evidence = await replica.twin(uid).call(Twin.remove_forgotten, evidence)
     explanations = await replica.twin(uid).call(Twin.load_explanations, history.get_config().proposal.room)
+    if view.has_lost_wording:  # an explanation may repeat it
+        explanations = {}
     reasons = [OwnReason(description=descriptions.get(each.id, ""), evidence=each) for each in evidence]
     return [
         _present_stance(
@@ -233,7 +236,7 @@ async def _summarise_room(
     opening = await find_opening(replica.adapters.journal, room_address(records[0].room))
 
     def describe(ids: Iterable[str]) -> list[str]:
-        return sorted({descriptions.get(id, "An appointment, or something since removed") for id in ids})
+        return sorted({descriptions.get(id, _UNDESCRIBED) for id in ids})
 
     return LoggedDisclosure(
         room_id=records[0].room,

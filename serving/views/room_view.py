@@ -73,6 +73,7 @@ class RoomView:
     Attributes:
         episodes: The room's events, without what has been taken back.
         history: The same events, parsed. It still holds every ballot, so it is not for the reader.
+        has_lost_wording: An option or a report that twins have judged has been taken back.
     """
 
     def __init__(
@@ -83,6 +84,7 @@ class RoomView:
         self._reader, self._permissions = reader or Reader(), taken_back.permissions
         self.episodes = remove_taken_back(episodes, stored, taken_back)
         self.history = stored if self.episodes is episodes else RoomHistory(self.episodes)
+        self.has_lost_wording = taken_back.has_lost_wording
         self._rounds: dict[tuple[int, int], RoundView] = {}
 
     @classmethod
@@ -259,6 +261,8 @@ class RoomView:
                 event = MoveMade.model_validate({"move": shown.publish_move(move)}, from_attributes=True)
             case MoveMade():
                 return None
+            case TurnTaken() as turn:
+                event = turn.replace(cues=())
             case _:
                 return episode
         return episode.with_event(event)
