@@ -62,6 +62,7 @@ nav:
       - reference/times.md
       - reference/large-rooms.md
       - reference/debate.md
+      - reference/reasons.md
       - reference/conversation.md
       - reference/drafts.md
       - reference/decision-graph.md

@@ -77,7 +77,7 @@ class Question(Value):
     `opinion`: which candidate of `issue` they want. `unknown`: whether `candidate` is all right for them, or
     all of `parts` if there are any. If their twin is unsure of a veto, `disputed_evidence` is the ID that it cites.
     `approval`: whether their twin may vote as it would.
-    `claim`: whether another twin's report on `candidate` is true. `commitment`: whether they will give some help.
+    `claim`: whether a twin's report is true. `commitment`: whether they will give some help.
     `consent`: whether their twin may take part in a room that could reveal or book a lot.
     """
 

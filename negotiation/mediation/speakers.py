@@ -9,6 +9,7 @@ cues, and no cue calls a speaker twice. So a restart or a recount repeats nothin
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import takewhile
 from typing import NamedTuple
 
 from negotiation.mediation.standing import Standing
@@ -91,6 +92,7 @@ class Agenda:
             return None
         position, news = self._list_position(person), self._list_news(person)
         remarks = [*self._list_moves_to_answer(person), *self._list_comments(person), *self._list_needs(person)]
+        remarks += self._list_facts_to_check(person)
         is_critic = self._is_critic(person)
         if not (position or news or remarks or is_critic):
             return None
@@ -113,6 +115,17 @@ class Agenda:
         if person not in self.positions or not self.positions[person].has_news or self._is_large_recount:
             return []
         return self._keep_unheard(person, [_make_cue("news", self._contents, self._count_updates(person))])
+
+    def _list_facts_to_check(self, person: str) -> list[str]:
+        """An LLM looks for facts and offers in its person's comments, and may deny a fact that has moved somebody."""
+        if not (self.config.model and person in self.positions and self.positions[person].has_argument):
+            return []
+        cues = [_make_cue("own", each.id) for each in self.proposal.list_comments(person)]
+        moving = {key for position in self.positions.values() for change in position.changes for key in change.terms}
+        for turn in takewhile(lambda each: each.speaker != person, reversed(self.thread.new_turns)):
+            moves = [self.thread.record.moves[number - 1] for number in turn.moves]
+            cues += [move.id for move in moves if move.claim and move.claim.key in moving]
+        return self._keep_unheard(person, cues)
 
     def _list_needs(self, person: str) -> list[str]:
         moves = () if self._is_large_recount else self.thread.record.moves

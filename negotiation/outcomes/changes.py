@@ -82,7 +82,8 @@ def _has_moved(old: SealedStance, new: SealedStance) -> bool:
 def affects_terms(history: RoomHistory, record: RoundRecord, profile: Profile) -> bool:
     """Return whether a person took back a claim or an offer, or has since offered help that a round asked for."""
     person, began = profile.person, history.get_config().proposal.asked_at
-    cited = {move.term.evidence_id for move in record.moves if move.term and move.speaker == person}
+    terms = [move.term for move in record.moves if move.term and move.speaker == person]
+    cited = {term.evidence_id for term in terms if not term.excerpt}  # an excerpt is taken back with its quote
     met = {move.commitment.need for move in record.moves if move.commitment}
     needed = {x.need.kind for x in record.moves if x.need and x.speaker != person and x.need.key not in met}
     offers = (each.value for each in profile.current if each.stated_at > began and each.id not in cited)

@@ -165,6 +165,8 @@ def _audit_claim(claim: Claim, entry: Statement, known_since: datetime, proposal
 
 def _audit_commitment(commitment: Commitment, entry: Statement, earlier: Sequence[Move]) -> Commitment:
     offer = entry.value if isinstance(entry.value, Offer) else None
+    if offer is None and not commitment.need:
+        raise MoveRejected("move_without_evidence")
     made = sum(move.commitment.key == commitment.key for move in earlier if move.commitment and move.commitment.need)
     if offer and offer.capacity and made >= offer.capacity:
         raise MoveRejected("move_without_mandate")

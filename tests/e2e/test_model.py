@@ -78,6 +78,7 @@ SCRIPTS = {
     "ContextDraft": read_context,
     "QuestionDraft": draft_question,
     "Judgements": judge_options,
+    "JudgementsAndChanges": judge_options,
     "ExtractionResponse": extract_claims,
     "WrittenValues": lambda _: {"values": [{"text": VALUE, "cites": [1]}]},
 }

@@ -151,11 +151,11 @@ def repeat_prompt(request: Request) -> ChatReply:
     if request.schema_name == "DraftQuestions":
         questions = draft_interview(request.prompt)["questions"]
         return ChatReply({"questions": [each | {"question": f"{each['question']} {marks}"} for each in questions]})
-    if request.schema_name not in ("Ideas", "Judgements"):
+    if request.schema_name not in ("Ideas", "Judgements", "JudgementsAndChanges"):
         return ChatReply(request.prompt, unchecked=True)
     data = json.loads(request.body["messages"][-1]["content"])
     shown = " ".join(str(text) for source in data["evidence"].values() for text in source.values()) or "Nothing"
-    if request.schema_name == "Judgements":
+    if request.schema_name.startswith("Judgements"):
         judgements = judge_all(data, weigh=lambda *_: 0.6)["judgements"]
         reasons = cycle(shown[start : start + 250] for start in range(0, len(shown), 200))
         return ChatReply(

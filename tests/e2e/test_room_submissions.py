@@ -239,6 +239,9 @@ def test_secret_twins_share_a_closure_and_arrange_a_lift(client: ApiClient) -> N
     state = wait_for_phase(client, room, verdicts=2)
     assert (state["winner"], state["verdict"]["provisional"]) == ("Lake", False)
     assert [(each["person"], each["status"]) for each in state["verdict"]["commitments"]] == [(ben, "approved")]
+    (notice,) = client.api.list_notices(ana)
+    assert notice.kind == "moved" and "give a lift" in notice.text and "somebody drives me" in notice.text
+    assert "Zastava" not in notice.text and not client.api.list_notices(ben)
     enter_values(client, ben, {"type": "knowledge", "subject": "Lake", "text": "has algae", "available": False})
     state = client.reopen(room)
     assert len(state["verdict"]["claims"]) == 1 and state["winner"] != "Lake"

@@ -164,7 +164,7 @@ async def test_closed_venue_is_dropped_and_the_claim_can_be_disputed() -> None:
     assert [(each.person, each.status) for each in verdict.claims] == [("cara", "supported")]
     assert "asbestos" not in str(await room.journal.read("twin/ana"))
     assert summarise(await room.answer("ana", "claim", "no")) == ("Museum", "provisional")
-    assert summarise(await room.answer("cara", "claim", "yes")) == ("Museum", "provisional")
+    assert [each.person for each in (await room.history()).list_open_questions()] == ["cara"]
 
 
 async def test_closure_on_one_weekday_moves_the_day() -> None:

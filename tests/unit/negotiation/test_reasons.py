@@ -79,7 +79,9 @@ def inform(word: str, **arguments: object) -> Script:
 
 def make_room(model: ScriptedModel, *also: ProfileValue, **ana: Any) -> Negotiation:
     twins = [make_twin("ana", TOO_DEAR, *also, model=model, **ana), make_twin("ben", GRANT, model=model)]
-    return Negotiation([*twins, make_twin("cara", model=model)], HEATING)
+    room = Negotiation([*twins, make_twin("cara", model=model)], HEATING)
+    room.config = room.config.replace(model="scripted")
+    return room
 
 
 async def list_asked(room: Negotiation) -> list[str]:
@@ -233,7 +235,7 @@ async def test_a_twin_disputes_what_its_own_source_contradicts() -> None:
 async def comment_and_run(text: str, script: Script) -> Negotiation:
     room = make_room(make_model(ben=lambda data: script(data) if "Hello" in str(data["evidence"]) else []))
     await room.run()
-    await room.submit(Comment(id=COMMENT_ID, person="ben", text=f"Hello. {text} Be reasonable!", is_position=True))
+    await room.submit(Comment(id=COMMENT_ID, person="ben", text=f"Hello. {text} Be reasonable!"))
     await room.run()
     return room
 
