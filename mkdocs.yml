@@ -63,6 +63,7 @@ nav:
       - reference/large-rooms.md
       - reference/debate.md
       - reference/reasons.md
+      - reference/mediation.md
       - reference/conversation.md
       - reference/drafts.md
       - reference/decision-graph.md

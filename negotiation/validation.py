@@ -107,7 +107,7 @@ def names_participant(candidate: Candidate, proposal: Proposal) -> bool:
     known = set(WORD.findall(" ".join([proposal.question, *listed])))
     names = (WORD.findall(proposal.get_name(person)) for person in proposal.participants)
     first_names = {words[0] for words in names if words} - known
-    return not first_names.isdisjoint(WORD.findall(candidate.description))
+    return not first_names.isdisjoint(WORD.findall(candidate.description.replace("'", " ")))
 
 
 def validate_ballot(ballot: SealedBallot, person: str, options: Sequence[Option]) -> SealedBallot:

@@ -417,6 +417,7 @@ class RoundView:
             next_step = f"{next_step} {COUNTS_REMOVED}".strip()
         return VerdictSummary(
             decision=decision,
+            wording=verdict.winner.text if verdict.winner else "",
             works_for=describe_reach(inputs, self.votes, verdict),
             why=explanation.summarise(self._cite_views(verdict)),
             assumption=self._describe_assumption(result, explanation.ruled_out),

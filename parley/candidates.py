@@ -20,13 +20,6 @@ def build_candidate(label: str, attributes: OptionAttributes | None = None, text
     return Candidate(id=id, label=label, text=text, attributes=attributes or OptionAttributes())
 
 
-def quote_candidate(sentence: str) -> Candidate:
-    """Build a candidate from a person's own sentence. Its ID keeps every word, so that opposites are never merged."""
-    label = sentence.rstrip(".")
-    candidate = build_candidate(label, text=sentence if len(label) > _MAX_TITLE_LENGTH else "")
-    return candidate.replace(id=candidate.fingerprint)
-
-
 def _fit(text: str, length: int) -> str:
     line = " ".join(text.split())
     return line if len(line) <= length else f"{line[: length - 1]}…"

@@ -3,7 +3,7 @@
 from typing import Literal
 
 from parley.arguments import Source
-from parley.candidates import build_candidate, quote_candidate
+from parley.candidates import build_candidate
 from parley.errors import RequestError
 from parley.fallback import Fallback
 from parley.options import MAX_PROPOSAL_LENGTH, Candidate
@@ -69,9 +69,10 @@ class DraftTopic(Value):
 
 def build_idea(label: str, details: str) -> Candidate:
     """Build a candidate that holds nothing but these words. "No dogs" must not get the ID of "Dogs"."""
+    idea = build_candidate(label, text=details)
     if details or len(list_content_words(label)) == len(label.split()):
-        return build_candidate(label, text=details)
-    return quote_candidate(label)
+        return idea
+    return idea.replace(id=idea.fingerprint, label=idea.label.rstrip(".") or idea.label)
 
 
 def split_lines(text: str) -> list[str]:

@@ -53,9 +53,7 @@ async def propose_candidates(
 
 def _trace_candidate(candidate: Candidate, profile: Profile, evaluator: Evaluator) -> CandidateSource:
     """Find the sentence that a proposed candidate quotes, or else the entries and sources that share a word with it."""
-    quoted = [
-        each.id for each in evaluator.sources if each.text == candidate.text or each.text.rstrip(".") == candidate.label
-    ]
+    quoted = [each.id for each in evaluator.sources if each.text == candidate.text]
     texts = [
         (each.id, each.value.describe(profile.timezone)) for each in profile.current if each.id in evaluator.nameable
     ]

@@ -26,10 +26,7 @@ class OfflineMediator:
         scores = {id: _score(each, opinions) for id, each in options.items()}
         drafts = [move.package for move in request.moves if move.speaker == MEDIATOR]
         last = drafts[-1] if drafts else None
-        opposed = last or request.leader.id
-        objectors = {x.speaker for x in request.moves if x.kind == "object" and x.option == opposed} & {
-            *opinions.people
-        }
+        objectors = {x.speaker for x in request.moves if x.kind == "object" and x.option == last} & {*opinions.people}
         suitable = [id for id in options if all(scores[id][person] >= DISLIKED_BELOW for person in objectors)]
         best = max(suitable, key=lambda id: round(prod(scores[id].values()), 9), default=None)
         if best is None or any(best in (x.package, x.option if x.kind == "object" else None) for x in request.moves):

@@ -72,7 +72,10 @@ class Agenda:
                 replies.append(call)
             elif self._list_needs(call.speaker) and not self.is_amended:  # or else it is called on the next version
                 helpers.append(call)
-        return [*first, *replies, *filter(None, [self._mediator_call]), *helpers]
+        mediator = [self._mediator_call] if self._mediator_call else []
+        if self.config.proposal.open_issues and not (self.config.model or self.thread.current_turns):
+            return [*mediator, *first]  # Offline it reads no arguments, and its draft gives twins something to answer.
+        return [*first, *replies, *mediator, *helpers]
 
     @cached_property
     def is_closing(self) -> bool:

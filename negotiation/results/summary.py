@@ -160,6 +160,8 @@ def suggest_next_step(config: RoomConfig, verdict: PublicResult, *, is_open: boo
         return "The organiser can reopen the poll." if is_final else "A vote or an answer will reopen the room."
     if verdict.outcome == "no_candidates" and is_open and config.proposal.open_issues:
         return "Anybody in the room can suggest an option."
+    if verdict.outcome == "no_candidates" and config.proposal.open_issues:
+        return "Suggest an option on your ballot, send your twin's draft, or let your twin speak for you."
     if verdict.outcome == "all_vetoed" and config.proposal.tasks:
         return "The organiser can drop a task, or add somebody."
     return _NEXT_STEPS.get(verdict.outcome, "")

@@ -44,7 +44,7 @@ def quote_briefly(text: str) -> str:
 
 def name_part(issue: Issue, candidate: Candidate) -> str:
     """Return a candidate as it reads inside a sentence."""
-    if isinstance(issue, Motion):
+    if isinstance(issue, Motion) or candidate.text:
         return f"“{candidate.label}”"
     return issue.describe_choice(issue.choose(candidate))
 

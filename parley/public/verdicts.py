@@ -226,6 +226,7 @@ class VerdictSummary(Public):
 
     Attributes:
         decision: The result and how firm it is or, in an open room, what leads and what the room waits for.
+        wording: The winner's full text, if it is a written proposal.
         works_for: For how many people the winner works. Empty without a winner.
         why: A few sentences. What makes the verdict provisional comes first.
         assumption: What winning means, if in doubt. The organiser reverses it by changing the room's `goal`.
@@ -235,6 +236,7 @@ class VerdictSummary(Public):
     """
 
     decision: str
+    wording: str = ""
     works_for: str = ""
     why: tuple[str, ...] = ()
     assumption: str = ""
@@ -245,9 +247,8 @@ class VerdictSummary(Public):
     @property
     def lines(self) -> list[str]:
         """Its texts, in the order in which to show them."""
-        return list(
-            filter(None, (self.decision, self.works_for, *self.why, self.assumption, self.next_step, self.for_you))
-        )
+        texts = (self.decision, self.wording, self.works_for, *self.why, self.assumption, self.next_step, self.for_you)
+        return list(filter(None, texts))
 
 
 class PublicVerdict(PublicResult):

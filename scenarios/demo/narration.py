@@ -100,7 +100,9 @@ class Narrator:
             self._console.print(Panel(result, title="A plain poll", title_align="left", border_style="dim"))
         tasks = [_build_task_table(summary.tasks)] if summary.tasks else []
         body = Group(
-            _plain(summary.decision, "bold"), *tasks, *map(_plain, filter(None, (*summary.why, summary.next_step)))
+            _plain(summary.decision, "bold"),
+            *tasks,
+            *map(_plain, filter(None, (summary.wording, *summary.why, summary.next_step))),
         )
         title = "After the debate" if record.poll else "Verdict"
         colour = "green" if verdict.winner and not (verdict.provisional or verdict.best_guess) else "yellow"

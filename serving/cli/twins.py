@@ -300,6 +300,7 @@ def list_questions(room: RoomId, person: Person, url: Url = None, as_json: Json 
     """List the questions that a room has for a person."""
     with open_client(url) as client:
         questions = client.list_room_questions(room, person)
+        wordings = _index_wordings(client.get_room(room, person=person))
         has_draft = not as_json and client.get_draft(room, person).status == "unsent"
     lines = []
     for question in questions:
@@ -307,6 +308,8 @@ def list_questions(room: RoomId, person: Person, url: Url = None, as_json: Json 
         if question.kind == "rating":
             answers = f"yes, if_need_be, no, cannot or 0 to 5 for each, separated by commas / {answers}"
         lines.append(f"{question.id}  {question.text} ({answers})")
+        about = (question.candidate, *(part.candidate for part in question.parts))
+        lines += [wording for id, wording in wordings.items() if id in about]
         for id, quote in question.suspected.items():
             lines.append(f"  If “{quote}” is no limit of yours, answer with --not-limit {id}")
     lines = lines or ["No open questions."]
@@ -387,9 +390,17 @@ def _report_room(client: "Client", room_id: str, explain: bool, as_json: bool, r
     if reader:
         room = client.get_room(room_id, person=reader)
     lines = [*_describe_room(room, explain), *_describe_wait(room), *_describe_conversation(room, explain)]
+    wordings = _index_wordings(room)
+    if wordings and (explain or room.status == "open"):
+        lines += ["\nProposals", *wordings.values()]
     report(as_json, room, *lines, *describe_fallbacks(room))
     if not as_json:
         print(f"Room: {room_id}", file=sys.stderr)
+
+
+def _index_wordings(room: "models.RoomState") -> dict[str, str]:
+    """Return a line for each written proposal, by candidate ID."""
+    return {each.id: f"  {each.label}: {each.text}" for issue in room.issues for each in issue.candidates if each.text}
 
 
 def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Table]:
@@ -398,9 +409,9 @@ def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Ta
         return
     summary = verdict.summary
     if explain:
-        yield verdict.explanation
+        yield from filter(None, (verdict.explanation, summary.wording))
     else:
-        yield summary.decision
+        yield from filter(None, (summary.decision, summary.wording))
         if summary.tasks:
             rows = (
                 (each.name, "\n".join(each.tasks) or "-", f"{each.hours:g}" if each.hours else "")

@@ -16,7 +16,8 @@ from actors.matching.offline.weighing import Signal, SignalKind, weigh_signals
 from actors.matching.proposals import select_candidates
 from actors.matching.similarity import SimilarityService
 from memory.encoders.foreign import is_foreign
-from parley.candidates import build_candidate, quote_candidate
+from parley.candidates import build_candidate
+from parley.drafts import build_idea
 from parley.estimates import add_up, quote_person
 from parley.inference.stance import StanceInput, load_stance_model
 from parley.matching import (
@@ -138,13 +139,23 @@ class OfflineMatcher:
         return select_candidates(request, issue, placeholders, limit, screen_option)
 
     async def _quote_opinions(self, request: MatchRequest) -> list[Candidate]:
-        """Return the disclosed sentences in which the person holds a view on the question, the closest first."""
-        views = {x.id for x in request.profile.current if isinstance(x.value, Opinion) and x.value.agreement > 0}
-        sentences = [each.text for each in request.sources if each.id in views]
-        cosines = (await self._similarity.compare([request.question], sentences))[0]
-        ranked = sorted(zip(cosines, sentences, strict=True), reverse=True)
+        """Return the person's disclosed views on the question, the closest first, each with their own sentence."""
+        views = {}
+        for entry in request.profile.current:
+            if isinstance(entry.value, Opinion) and entry.value.agreement > 0:
+                views[entry.id] = entry.value.statement
+        quotes = [(views[each.id], each.text) for each in request.sources if each.id in views]
+        (cosines,) = await self._similarity.compare([request.question], [sentence for _, sentence in quotes])
+        ranked = sorted(zip(cosines, quotes, strict=True), reverse=True)
         least = MIN_DRAFT_COSINE if request.for_owner else MIN_RELATED_COSINE
-        return [quote_candidate(sentence) for cosine, sentence in ranked if cosine >= least]
+        return [_quote_view(*quote) for cosine, quote in ranked if cosine >= least]
+
+
+def _quote_view(statement: str, sentence: str) -> Candidate:
+    """The bare statement is the title only if the disclosed sentence contains it."""
+    if statement != sentence and statement.casefold() in sentence.casefold():
+        return build_idea(statement.rstrip("."), sentence)
+    return build_idea(sentence, "")
 
 
 def _find_shared_categories(options: Sequence[MatchOption]) -> Terms:

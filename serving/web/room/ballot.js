@@ -17,12 +17,28 @@ export const ANSWERS = [
 /** The label of a day that the server generated: "Monday 4 January 2027, 18:00 to 22:00". */
 const GENERATED_DAY = /^\w+day \d+ \w+ \d{4}(, [\d:]+ to [\d:]+)?$/;
 
+/** @param {Api.Candidate} candidate */
+export const isLong = ({ label, text }) => label.length > 60 || Boolean(text);
+
+/**
+ * What an answer is about. That of a "yes" or of a person's name is the issue's subject.
+ * @param {Room["issues"][number] | undefined} issue @param {string} id
+ */
+export function findSubject(issue, id) {
+  const candidate = issue?.candidates.find((each) => each.id === id);
+  return issue && "subject" in issue && !candidate?.text ? issue.subject : candidate;
+}
+
 /** @param {Api.Candidate} candidate @param {string} timezone */
-export const describeOption = ({ label, facts = [], start, end }, timezone) => {
+export const describeOption = ({ label, text, facts = [], start, end }, timezone) => {
   const when = start && formatInterval(start, end, timezone);
   const generated = start && GENERATED_DAY.exec(label);
   const title = generated ? formatWeekday(start, generated[1] ? getViewerZone() : timezone) : capitalise(label);
-  return [h("b", title), h("small", joinParts(when && !title.includes(when) && when, ...facts))];
+  return [
+    h("b", title),
+    text && h("p.proposal-text", text),
+    h("small", joinParts(when && !title.includes(when) && when, ...facts)),
+  ];
 };
 
 /**
@@ -75,7 +91,7 @@ export function createBallot() {
     };
     return h(
       ".mark-row",
-      { class: row.option.label.length > 60 && "long", role: "radiogroup", "aria-label": row.option.label, onchange },
+      { class: isLong(row.option) && "long", role: "radiogroup", "aria-label": row.option.label, onchange },
       h("div", describeOption(row.option, timezone), hint),
       renderMarks(name, findAnswer(issue, row)),
     );

@@ -3,7 +3,7 @@
 import { Problem, post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, form, quietButton, toast } from "../lib/widgets.js";
-import { ANSWERS, describeOption, renderMarks } from "./ballot.js";
+import { ANSWERS, describeOption, findSubject, isLong, renderMarks } from "./ballot.js";
 import { createSuspicions } from "./questions.js";
 import { announceChange } from "./status.js";
 
@@ -30,12 +30,12 @@ export function renderCard({ room_id, me, issues, config }, card) {
   /** @param {Api.QuestionPart} part */
   const renderRow = ({ issue: name, candidate, label }) => {
     const issue = issues.find((each) => each.name === name);
-    const option = issue && "subject" in issue ? issue.subject : issue?.candidates.find(({ id }) => id === candidate);
+    const option = { ...findSubject(issue, candidate), label };
     return h(
       ".mark-row",
-      { class: label.length > 60 && "long", role: "radiogroup", "aria-label": label },
-      h("div", describeOption({ ...option, label }, config.proposal.timezone)),
-      renderMarks(label, undefined, option?.given_up ? ANSWERS : RATINGS),
+      { class: isLong(option) && "long", role: "radiogroup", "aria-label": label },
+      h("div", describeOption(option, config.proposal.timezone)),
+      renderMarks(label, undefined, option.given_up ? ANSWERS : RATINGS),
     );
   };
   const terms = card.text.split("\n").at(-1); // The rows replace the line that lists them.

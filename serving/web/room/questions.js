@@ -1,5 +1,6 @@
 // The questions that a room has for the reader.
 
+import { findSubject } from "./ballot.js";
 import { post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { checkbox, toast } from "../lib/widgets.js";
@@ -20,11 +21,9 @@ export function renderQuestions(state, questions) {
   /** @param {Api.OwnQuestion} question */
   const localise = (question) => {
     const issue = issues.find(({ name }) => name === question.issue);
-    const about =
-      issue && "subject" in issue && issue.subject
-        ? [issue.subject]
-        : (issue?.candidates.filter(({ id }) => id === question.candidate) ?? []);
-    return { ...question, text: withLocalTimes(question.text, about, state) };
+    const about = findSubject(issue, question.candidate);
+    const text = withLocalTimes(question.text, about ? [about] : [], state);
+    return { ...question, text: about?.text ? `${text} It reads: “${about.text}”` : text };
   };
   /** @param {Api.OwnQuestion} question */
   const render = (question) => {

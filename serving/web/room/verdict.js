@@ -30,6 +30,10 @@ export function renderStanding(state) {
   return h(
     ".card.stack.turnout",
     h("h2", headline),
+    hasSummary &&
+      verdict.outcome !== "tied" &&
+      verdict.summary.wording &&
+      h("p.proposal-text", verdict.summary.wording),
     turnout?.expected > 0 && bar(Math.min(1, turnout.answered / turnout.expected)),
     hasSummary && [
       renderSummary(verdict),
@@ -106,7 +110,8 @@ function renderWinner(state) {
   /** @param {Api.Candidate} candidate @param {number} index @param {Api.Candidate[]} all */
   const renderCandidate = (candidate, index, all) => {
     const [time, next] = [candidate, all[index + 1] ?? {}].map((each) => describeTime(each, state));
-    return h("dd", candidate.label, time && time !== next && h("small", capitalise(time)));
+    const wording = candidate.text && h("p.proposal-text", candidate.text);
+    return h("dd", candidate.label, wording, time && time !== next && h("small", capitalise(time)));
   };
   const entries = [];
   for (const { issue, candidates } of listChoices(state))

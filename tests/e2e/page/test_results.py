@@ -43,6 +43,25 @@ def test_a_card_turns_a_best_guess_into_a_decision(server: RunningServer, client
     expect(tab.page.get_by_role("definition")).to_contain_text("sushi")
 
 
+def test_a_proposal_is_read_in_full(
+    server: RunningServer, client: ApiClient, tab: Tab, capsys: pytest.CaptureFixture[str]
+) -> None:
+    wording = "New members send a selfie, which we compare with their photos. Until then, they cannot write to anybody."
+    uma, vic = people = client.create_group("page-wording", {"uma": {}, "vic": {}})
+    room = client.decide("page-wording", "How should we handle fakes?", people, wait_for_people=True)["room_id"]
+    client.api.change_disclosure(uma, "page-wording", mode="show_me_first")
+    client.api.send_draft(room, uma, text=f"I propose: Verify every photo — {wording}")
+    assert run_cli(["rooms", "show", room, "--url", server.url]) == 0
+    assert f"Verify every photo: {wording}" in capsys.readouterr().out
+    tab.open_as(vic, f"{server.url}/#/rooms/{room}")
+    expect(tab.page.get_by_role("radiogroup", name="Verify every photo").first).to_contain_text(wording)
+    tab.check_layout("wording")
+    for person in people:
+        client.api.cast_vote(room, person, option="Verify every photo")
+    expect(tab.page.get_by_role("definition").first).to_contain_text(wording)
+    tab.check_layout("wording-decided")
+
+
 def test_drafts_are_sent_from_the_page_and_the_cli(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     ilse, jon = people = client.create_group("page-drafts", {"ilse": {}, "jon": {}})
     client.api.chat(ilse, message="I love sushi, because it is light. I like tacos.")

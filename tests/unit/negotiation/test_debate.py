@@ -129,6 +129,7 @@ def lake_fans(offer: Offer = CAN_DRIVE, **options: Any) -> list[ProfileTwin]:
 
 async def test_deadlock_ends_in_a_third_option_that_survives_a_recount() -> None:
     room = Negotiation(deadlock(), DINNER)
+    room.config = room.config.replace(model="scripted")
     verdict = await room.run()
     assert (verdict.outcome, summarise(verdict)) == ("decided", ("Tacos", "firm"))
     (version,) = view_openly(await room.events()).build_state().versions
@@ -151,10 +152,10 @@ async def test_closed_options_stay_closed(terms: dict[str, Any]) -> None:
     assert (await Negotiation(deadlock(policy=policy), DINNER, **terms).run()).outcome == "tied"
 
 
-async def test_no_debate_if_all_agree() -> None:
+async def test_twins_that_agree_speak_once() -> None:
     policy = ScriptedPolicy()
     room = Negotiation([make_twin(each, *likes(pizza=1, tacos=1), policy=policy) for each in ("ana", "ben")], DINNER)
-    assert (summarise(await room.run()), policy.calls) == (("Pizza", "firm"), 0)
+    assert (summarise(await room.run()), policy.calls) == (("Pizza", "firm"), 2)
 
 
 async def test_closed_venue_is_dropped_and_the_claim_can_be_disputed() -> None:

@@ -58,7 +58,9 @@ def make_model(**speakers: Script) -> ScriptedModel:
             script = speakers.get(data.get("you", "mediator").lower())
             return {"calls": (script and script(data)) or [call("stay_silent")]}
         if "limit" in data:
-            return {"ideas": [{"label": each["entry"].split()[-1]} for each in data["evidence"].values()]}
+            return {
+                "ideas": [{"label": each["entry"].split()[-1]} for each in data["evidence"].values() if "entry" in each]
+            }
         return judge_all(data, lambda option: "violated" if option["text"] == "Lake" else "met", weigh_by_name)
 
     return ScriptedModel(answer)
@@ -75,11 +77,11 @@ async def decide(twins: Sequence[ProfileTwin], model: ScriptedModel, *issues: An
     return await simulate_room(twins, issues=issues, now=OPENED_AT, mediator=build_mediator(model))
 
 
-async def test_four_who_agree_make_one_call_each() -> None:
+async def test_four_who_agree_vote_once_and_speak_once() -> None:
     model = make_model()
     twins = [make_twin(name, *likes(pizza=1), model=model) for name in ("ana", "ben", "cara", "dev")]
     assert summarise((await decide(twins, model, DINNER)).verdict) == ("Pizza", "firm")
-    assert len(model.prompts) == 4
+    assert len(model.prompts) == 8
 
 
 async def test_proposal_ends_a_deadlock_and_only_it_is_matched_again() -> None:
