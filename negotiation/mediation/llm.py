@@ -32,8 +32,9 @@ on a disputed or unknown fact, and then say what is checked and what holds until
 consent nor an objection. What is `ruled_out` is impossible for somebody, so avoid its like. If nobody has spoken, \
 search: try a better variant of what leads, and something unlike all that is listed.
 - If the `task` is "draft", make {MAX_DRAFTS} drafts that differ in substance. If it is "revise", make one or two: \
-rewrite the leading proposal in full, keep what its supporters need, and change what the latest remarks ask for. Stay \
-silent if you could only reword it, or if the choice is a matter of taste and something listed suits everybody.
+rewrite the leading proposal in full, keep what its supporters need, and change what the latest remarks ask for. Give \
+it a label of its own, and let it refer to no earlier draft.
+- Stay silent if you could only reword what is listed, or if one of the listed things suits everybody's taste.
 - A draft has exactly one candidate for each issue, `listed` or `new`. For a `subset` issue it has the whole set, \
 without synonyms or what somebody rejects. A new answer to a `yes_no` issue is a course of action whose label makes \
 clear what is and is not done. A `text` is one paragraph of at most 110 words.

@@ -30,10 +30,14 @@ def keep_compromises(opinions: Opinions) -> Proposal:
     return proposal.with_issues(_Comparison(issue, opinions).keep_compromises() for issue in proposal.issues)
 
 
-def divide_alike(one: Iterable[SealedStance], other: Iterable[SealedStance]) -> bool:
-    """Return whether everybody has an opinion on two options, and the same people are in favour of both."""
-    for first, second in zip(one, other, strict=True):
-        if not (first.is_opinion and second.is_opinion) or (first.score > NO_OPINION) != (second.score > NO_OPINION):
+def keeps_supporters(stances: Iterable[SealedStance], on_rival: Iterable[SealedStance]) -> bool:
+    """Return whether everybody has an opinion on an option, and whoever would rather have its rival still favours it.
+
+    Both arguments have one stance for each person, in the same order.
+    """
+    for own, other in zip(stances, on_rival, strict=True):
+        is_in_favour = own.is_clear and own.score > NO_OPINION
+        if not own.is_opinion or (other.score > max(NO_OPINION, own.score) and not is_in_favour):
             return False
     return True
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from negotiation.options.compromises import divide_alike
+from negotiation.options.compromises import keeps_supporters
 from negotiation.tally.inputs import TallyInput
 from negotiation.voting.rules import APPROVAL_THRESHOLD
 from negotiation.voting.uncertainty import FloatArray, form_beliefs
@@ -94,8 +94,8 @@ class _Contest:
         count = min(_MAX_DRAWS, max(_MIN_DRAWS, _MAX_DRAWN_SCORES // beliefs.scores.size))
         duels = self._list_duels(candidates, beliefs.scores.mean(axis=0))
         guessed = set(np.flatnonzero(beliefs.spreads.any(axis=0)).tolist())
-        variants = self._find_variants(candidates, voters)
-        open_duels = [duel for duel in duels if guessed.intersection(duel) and not variants.issuperset(duel)]
+        absorbed = self._find_absorbed(candidates, voters)
+        open_duels = [duel for duel in duels if guessed.intersection(duel) and not absorbed.issuperset(duel)]
         regrets = self._measure_regrets(beliefs.draw_scores(count, rng), open_duels)
         values = regrets * beliefs.spreads**2
         for row, column in np.argwhere(values).tolist():
@@ -105,17 +105,19 @@ class _Contest:
         stance = self.inputs.opinions.find_stance(person, self.issue.name, candidate.id)
         return stance or SealedStance(option=candidate.id, score=NO_OPINION, confidence=EVEN_ODDS, basis="unknown")
 
-    def _find_variants(self, candidates: Sequence[Candidate], voters: Sequence[str]) -> set[int]:
-        """Return the columns of the written proposals that the same people favour as the chosen one, itself included.
+    def _find_absorbed(self, candidates: Sequence[Candidate], voters: Sequence[str]) -> set[int]:
+        """Return the column of a chosen written proposal, and those of the rivals whose supporters all favour it too.
 
-        Their errors go together, and the few answers of a card could not tell them apart.
+        It is written from those rivals, so their errors go together, and a card's few answers would not separate them.
         """
-        stances: dict[int, list[SealedStance]] = {}
-        for column, candidate in enumerate(candidates):
-            if candidate.text and not self.issue.picks_several:
-                stances[column] = [self._get_stance(person, candidate) for person in voters]
-        chosen = next((each for column, each in stances.items() if candidates[column].id in self.chosen), None)
-        return {column for column, each in stances.items() if chosen and divide_alike(chosen, each)}
+        chosen = next((each for each in candidates if each.text and each.id in self.chosen), None)
+        if chosen is None or self.issue.picks_several:
+            return set()
+        own, columns = [self._get_stance(person, chosen) for person in voters], set[int]()
+        for column, rival in enumerate(candidates):
+            if keeps_supporters(own, [self._get_stance(person, rival) for person in voters]):
+                columns.add(column)
+        return columns
 
     def _could_win(self, candidate: Candidate, voters: Sequence[str]) -> bool:
         """What the first to answer refuse can still win, until they are most of all voters."""

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 import numpy as np
 
-from negotiation.options.compromises import divide_alike
+from negotiation.options.compromises import keeps_supporters
 from negotiation.tally.bargain import build_table
 from negotiation.tally.inputs import TallyInput
 from negotiation.tally.turn_taking import take_turns_on_tie
@@ -75,15 +75,15 @@ def _apply_rule(
 
 
 def _prefer_revision(inputs: TallyInput, result: RuleResult) -> RuleResult:
-    """A draw among written proposals that the same people favour is no dispute: the latest wording wins."""
+    """A draw among written proposals is no dispute if the latest keeps the others' supporters: then it wins."""
     drawn = [option for option in inputs.options if option.id in result.drawn]
     if not drawn or not all(option.text for option in drawn):
         return result
     ballots = [ballot for ballot in inputs.ballots if any(each.is_opinion for each in ballot.stances)]
-    stances = [list(filter(None, (ballot.find_stance(option.id) for ballot in ballots))) for option in drawn]
-    if not all(divide_alike(stances[0], each) for each in stances):
-        return result
+    stances = {x.id: list(filter(None, (ballot.find_stance(x.id) for ballot in ballots))) for x in drawn}
     latest = max(drawn, key=lambda option: [x.candidates.index(each) for x, each in inputs.proposal.list_parts(option)])
+    if not all(keeps_supporters(stances[latest.id], each) for each in stances.values()):
+        return result
     return replace(result, winner=latest.id, drawn=())
 
 

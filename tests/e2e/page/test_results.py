@@ -48,7 +48,7 @@ def test_a_proposal_is_read_in_full(
 ) -> None:
     wording = "New members send a selfie, which we compare with their photos. Until then, they cannot write to anybody."
     uma, vic = people = client.create_group("page-wording", {"uma": {}, "vic": {}})
-    room = client.decide("page-wording", "How should we handle fakes?", people, wait_for_people=True)["room_id"]
+    room = client.decide("page-wording", "How should we handle fakes?", people, expected=2)["room_id"]
     client.api.change_disclosure(uma, "page-wording", mode="show_me_first")
     client.api.send_draft(room, uma, text=f"I propose: Verify every photo — {wording}")
     assert run_cli(["rooms", "show", room, "--url", server.url]) == 0

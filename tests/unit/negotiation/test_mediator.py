@@ -165,6 +165,12 @@ async def test_equally_rated_revision_is_no_tie() -> None:
     assert (read_result(verdict), verdict.outcome) == (REVISION, "decided")
 
 
+@pytest.mark.parametrize(("ratings", "is_best_guess"), [((4.3, 4.2, 4.0, 3.4), False), ((2.8, 3.6, 3.4, 3.4), True)])
+async def test_people_are_asked_if_a_compromise_may_lose_one(ratings: Sequence[float], is_best_guess: bool) -> None:
+    verdict = await Dispute(OPEN, {DRAFT: ratings, "plan 1": (4.8, 3.5, 3.0, 1.5), "": (2,) * 4}, [[DRAFT]]).run()
+    assert (read_result(verdict), verdict.is_best_guess) == (DRAFT, is_best_guess)
+
+
 async def test_closed_options_get_no_proposal() -> None:
     room = revise(MOTION, rules={"options_closed": True})
     assert read_result(await room.run()) == "yes"
