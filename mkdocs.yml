@@ -66,6 +66,7 @@ nav:
       - reference/mediation.md
       - reference/conversation.md
       - reference/drafts.md
+      - reference/record.md
       - reference/decision-graph.md
       - Hard constraints: reference/constraints.md
       - reference/privacy.md

@@ -37,7 +37,7 @@ from serving.services.recommendations import recommend
 from serving.services.room_lifecycle import reopen_room
 from serving.services.room_submissions import answer_room, cast_vote, check_vote
 from serving.services.room_views import view_own_room, view_person_rooms, view_room
-from serving.services.rooms import ask_project
+from serving.services.rooms import ask_project, get_room
 from serving.views.room_view import RoomView
 from serving.views.unsent_drafts import count_unsent_drafts
 
@@ -65,7 +65,7 @@ class ChatWorkspace:
     async def report_room(self, person: str, room: str | None) -> OwnBallotReport:
         """Report on a room, by default the newest with a verdict."""
         view = await self._load_room(person, room)
-        state = view.build_state()
+        state = await get_room(self._replica, self._act_as(person), view.history.get_config().proposal.room)
         outcome = " ".join(state.verdict.summary.lines) if state.verdict else state.headline
         if state.phase == "recount":
             outcome += " It is being counted again."

@@ -70,7 +70,9 @@ def _list_points(proceedings: Proceedings, minutes: Minutes | None, unsent_draft
     views = Views(proceedings, minutes)
     reasons, dissent = list(views.list_reasons()), list(views.list_dissent())
     explanation = proceedings.explanation
-    grounds = [each for each in explanation.grounds if each != explanation.vote]
+    grounds = [each for each in explanation.grounds if each not in (explanation.vote, explanation.promises)]
+    if minutes and minutes.reasons and proceedings.chosen:
+        grounds = []  # the LLM has read the same moves
     excluded = describe_checks(each for each in proceedings.verdict.context if each.status == "violated")
     return {
         "decision": list(state_decision(proceedings)),

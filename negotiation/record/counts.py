@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from negotiation.record.proceedings import Dissent, Proceedings
 from negotiation.results.sides import Sides
-from negotiation.results.wording import join_all, join_some
+from negotiation.results.wording import capitalise, join_all, join_some
 from negotiation.tally.explanation import describe_pending
 from parley.context import describe_checks
 from parley.public.record import RecordPoint
@@ -17,32 +17,42 @@ def state_decision(proceedings: Proceedings) -> Iterator[RecordPoint]:
     yield RecordPoint(text=verdict.summary.decision)
     for sides in chosen:
         drafts = [id for id, each in proceedings.remarks.items() if each.proposals and sides.key[1] in each.candidates]
-        yield RecordPoint(subject=sides.label if chosen[1:] else "", text=sides.candidate.text, remarks=drafts[:1])
+        yield RecordPoint(subject=sides.label if len(chosen) > 1 else "", text=sides.candidate.text, remarks=drafts[:1])
     if plan:
         yield RecordPoint(subject="The plan", text="; ".join(each.label for each in plan.items))
     for share in verdict.summary.tasks:
         yield RecordPoint(subject=share.name, text=", ".join(share.tasks))
     yield RecordPoint(text=" ".join([*proceedings.explanation.notes, verdict.changed]).strip())
-    count = verdict.summary.works_for
-    if len(chosen) == 1 and chosen[0].scores:
-        count = count_sides(proceedings, chosen[0])
-    elif any(each.scores for each in chosen) and not verdict.summary.tasks:
-        count = ""  # the reasons have a count for each part
-    sentences = [count, proceedings.explanation.vote, *_describe_voters(proceedings)]
+    yield RecordPoint(text=proceedings.explanation.promises)
+    sentences = [*_describe_count(proceedings), *_describe_voters(proceedings)]
     yield RecordPoint(subject="Vote", text=" ".join(filter(None, sentences)))
+
+
+def _describe_count(proceedings: Proceedings) -> list[str]:
+    verdict, chosen, how = proceedings.verdict, proceedings.chosen, proceedings.explanation.vote
+    if not any(each.scores for each in chosen):
+        return [verdict.summary.works_for, how]
+    if len(chosen) > 1:  # the reasons have a count for each part
+        return [how]
+    (winner,) = chosen
+    has_majority = 2 * len(winner.supporters) > len(proceedings.config.electors)
+    is_ahead = all(len(winner.supporters) > len(each.supporters) for each in proceedings.rejected)
+    count = count_sides(proceedings, winner)
+    is_ordinary = not (verdict.accepted or verdict.outcome == "tied" or verdict.certificate.turn_taking)
+    if has_majority and is_ordinary and (is_ahead or winner.candidate.text):  # `how` ignores what a proposal replaced
+        return [count]
+    return [count, how]
 
 
 def count_sides(proceedings: Proceedings, sides: Sides) -> str:
     """Return the public votes on a candidate, or "": "2 for (Ana and Ben), 1 against (Cleo)."."""
     in_favour, against = "for", "against"
-    if sides.issue.declines(sides.candidate):
-        in_favour, against = "for “no”", "against “no”"
-        if not any(each.issue.name == sides.issue.name for each in proceedings.rejected):
-            against = "for “yes”"
+    if sides.is_chosen and sides.issue.declines(sides.candidate):
+        in_favour, against = "for “no”", "for “yes”"
     neutral = sorted(sides.scores.keys() - {*sides.supporters, *sides.opponents})
     groups = {in_favour: sides.supporters, against: sides.opponents}
     if len(proceedings.chosen) == 1 and sides.is_chosen:
-        groups["neutral"] = neutral
+        groups["without a clear view"] = neutral
     counts = []
     for side, people in groups.items():
         if people and proceedings.config.is_large:
@@ -73,25 +83,34 @@ def _describe_voters(proceedings: Proceedings) -> Iterator[str]:
         yield f"Secret ballots: {secret} of {len(by_hand | by_twin)}."
 
 
-def describe_rejection(proceedings: Proceedings, sides: Sides) -> str:
-    """Say what kept a candidate from winning, as far as the count shows. It may be ""."""
-    verdict, candidate = proceedings.verdict, sides.candidate
-    barred = {each.reason for each in verdict.ineligible if (each.issue, each.id) == sides.key}
+def describe_obstacle(proceedings: Proceedings, sides: Sides) -> str:
+    """Say why a candidate could not win, or return ""."""
+    barred = {each.reason for each in proceedings.verdict.ineligible if (each.issue, each.id) == sides.key}
+    ruled_out = proceedings.explanation.ruled_out
     if "past" in barred:
         return "Already past."
-    if candidate in proceedings.config.proposal.list_over_budget():
+    if sides.candidate in proceedings.config.proposal.list_over_budget():
         return "Over budget."
-    count, ruled_out = count_sides(proceedings, sides), proceedings.explanation.ruled_out
     if ruled_out.proposal.find_candidate(*sides.key) is None:
-        return "It was not on the last ballot."
+        return "Ruled out before the last ballot."
     if sides.key in ruled_out.parts:
-        return f"Not possible for somebody. {count}".strip()
-    if "refused" in barred and not count:
-        return "Most who answered refuse it."
-    content = set(proceedings.list_preferring(sides)) - proceedings.dissent.keys()
-    if content and proceedings.chosen:
-        return f"{count} First choice of {proceedings.config.format_names(content)}."
-    return count
+        return "Not possible for somebody."
+    return "Most who answered refuse it." if "refused" in barred and not sides.scores else ""
+
+
+def describe_rejection(proceedings: Proceedings, sides: Sides) -> str:
+    """Say what the count shows of a candidate that lost. It may be ""."""
+    obstacle = describe_obstacle(proceedings, sides)
+    if sides.issue.picks_several or not proceedings.chosen:
+        return f"{obstacle} {count_sides(proceedings, sides)}".strip()
+    preferring = set(proceedings.list_preferring(sides))
+    groups = {
+        "first choice of": preferring,
+        "acceptable to": set(sides.supporters) - preferring,
+        "opposed by": set(sides.opponents),
+    }
+    votes = [f"{words} {proceedings.config.format_names(people)}" for words, people in groups.items() if people]
+    return f"{obstacle} {capitalise('; '.join(votes))}.".strip() if votes else obstacle
 
 
 def describe_dissent(proceedings: Proceedings, dissent: Dissent) -> str:
@@ -113,9 +132,13 @@ def _name_parts(proceedings: Proceedings, parts: Sequence[Sides]) -> str:
 
 def name_option(proceedings: Proceedings, sides: Sides) -> str:
     """Return a candidate's label. Among several issues, "yes" and "no" say what they answer."""
-    if isinstance(sides.issue, Motion) and proceedings.config.proposal.issues[1:]:
+    if sides.candidate.text:
+        return f"“{sides.candidate.label}”"
+    if not isinstance(sides.issue, Motion):
+        return sides.label
+    if len(proceedings.config.proposal.issues) > 1:
         return f"{sides.label} to {sides.issue.name}"
-    return sides.label
+    return f"the answer {sides.label}"
 
 
 def qualify_dissent(proceedings: Proceedings, *, is_listed: bool) -> Iterator[RecordPoint]:
@@ -125,14 +148,16 @@ def qualify_dissent(proceedings: Proceedings, *, is_listed: bool) -> Iterator[Re
         return
     refusing = {person for person, answer in view.votes.collect_answers(winner).items() if answer == "no"}
     refusing -= proceedings.dissent.keys()
-    if refusing and proceedings.chosen[1:]:
+    if refusing and len(proceedings.chosen) > 1:
         is_listed = True
         yield RecordPoint(subject=proceedings.config.format_names(refusing), text="Against this result as a whole.")
     hidden = view.visibility.hidden.difference(proceedings.config.removed)
     if any(hidden - sides.scores.keys() for sides in proceedings.chosen):
         yield RecordPoint(text="Votes that are not shown here may be against this result.")
     elif not is_listed:
-        yield RecordPoint(text="No vote was against this result.")
+        is_unanimous = all(len(each.supporters) == len(each.scores) for each in proceedings.chosen)
+        against = "against" if is_unanimous else "clearly against"
+        yield RecordPoint(text=f"No vote was {against} this result.")
 
 
 def list_unsettled(proceedings: Proceedings, unsent_drafts: int) -> Iterator[RecordPoint]:
@@ -154,7 +179,8 @@ def list_unsettled(proceedings: Proceedings, unsent_drafts: int) -> Iterator[Rec
     if heard and silent:
         yield RecordPoint(text=f"No reasons are on record from {config.format_names(silent)}.")
     if unsent_drafts:
-        yield RecordPoint(text=f"Positions that twins drafted, but their people have not sent: {unsent_drafts}.")
+        people = "1 person has" if unsent_drafts == 1 else f"{unsent_drafts} people have"
+        yield RecordPoint(text=f"{people} not sent the position that their twin drafted.")
 
 
 def _list_unsettled_terms(proceedings: Proceedings) -> Iterator[RecordPoint]:

@@ -37,9 +37,9 @@ a public vote whose objection the chosen option does not meet. An objection that
 still matter after this result.
 A point is one or two plain sentences in the question's language. State the argument itself, with its figures, dates \
 and examples, not "Ana says that": the names in `people` are printed beside it. `people` are only those who hold that \
-view; where you mention the other side, name its speaker in the text. `cites` has a remark of everybody whom you list \
-or mention. Keep hedges, and add nothing. A person's own words outrank their twin's, and later words earlier ones. \
-Say each thing once, in at most 400 words in all. A list may be empty."""
+view; where you mention the other side, name its speaker in the text. `cites` has the best remark of everybody whom \
+you list or mention. Keep hedges, and add nothing. A person's own words outrank their twin's, and later words \
+earlier ones. Say each thing once, in at most 400 words in all. A list may be empty."""
 
 _MAX_CONVERSATION_LENGTH = 60_000  # characters; the latest remarks are kept
 _MAX_NOTES = 12
@@ -48,7 +48,7 @@ _ANSWER_TIMES = 3  # a record is longer than a twin's answer
 
 
 class Point(Value):
-    """`options` and `cites` are the numbers (`n`) of the options and remarks that it is about. `people` are names."""
+    """`options` and `cites` are the numbers (`n`) of the options and remarks that it is about. `people`: full names."""
 
     options: tuple[int, ...] = ()
     cites: tuple[int, ...]
@@ -139,15 +139,15 @@ class MinutesPrompt:
         return tuple(notes[:_MAX_NOTES])
 
     def _resolve(self, point: Point) -> Note | None:
-        """Return None unless the point cites real remarks, and one of everybody whom it lists or mentions."""
+        """Return the point as the view of those of its people who wrote its remarks, or None if none did."""
         if not (point.text.strip() and point.cites and self._remarks.keys() >= set(point.cites)):
             return None
         cited = [self._remarks[number] for number in sorted(set(point.cites))]
         authors = {each.label: each.author for each in cited}
         authors |= {self._proceedings.get_name(each.author): each.author for each in cited if each.author}
-        if not authors.keys() >= set(point.people) or self._mentions_others(point.text, cited):
+        people = dict.fromkeys(authors[name] for name in point.people or authors if name in authors)
+        if not people or self._mentions_others(point.text, cited):
             return None
-        people = dict.fromkeys(authors[name] for name in point.people or authors)
         return Note(
             text=abridge(point.text, _MAX_NOTE_LENGTH),
             people=tuple(filter(None, people)),

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from negotiation.record.counts import count_sides, describe_dissent, describe_rejection, name_option
+from negotiation.record.counts import count_sides, describe_dissent, describe_obstacle, describe_rejection, name_option
 from negotiation.record.proceedings import Proceedings
 from negotiation.results.sides import Reason, Sides
 from negotiation.results.wording import MAX_LISTED, join_all, quote_briefly
@@ -52,9 +52,16 @@ class Views:
         for note in notes:
             group = [left.pop(key) for key in note.options if key in left]
             yield self._reject(group, [self._attribute(note)])
+        others = []
         for sides in sorted(left.values(), key=lambda each: (-len(each.reasons), -len(each.supporters))):
-            point = self._reject([sides], self._quote(sides.list_reasons(is_for=False)))
-            yield point.replace(text=point.text or "Not chosen; no reason is on record.")
+            quotes = [] if notes else self._quote(sides.list_reasons(is_for=False))
+            point = self._reject([sides], quotes)
+            if quotes or describe_obstacle(proceedings, sides) or (point.text and not notes):
+                yield point
+            else:
+                others.append(point.subject)
+        if others:
+            yield RecordPoint(text=f"Also considered: {'; '.join(others)}.")
 
     def _reject(self, group: Sequence[Sides], views: Sequence[RecordPoint]) -> RecordPoint:
         if not group:
@@ -77,7 +84,7 @@ class Views:
             if dissent:
                 vote = describe_dissent(proceedings, dissent)
             elif views:
-                vote = "Raised an objection, which is not a vote."
+                vote = "Objected in the discussion."
             else:
                 continue
             people.setdefault(_join("", [RecordPoint(text=vote), *views]), []).append(person)

@@ -136,18 +136,20 @@ class SideFinder:
 
 
 def _join_yes_and_no(found: Sequence[Sides]) -> Sequence[Sides]:
-    """Whoever is against "yes" is for "no", so one of the two says it all."""
-    refusals = [each for each in found if each.issue.declines(each.candidate)]
-    if len(found) != 2 or len(refusals) != 1:
+    """Whoever is against "yes" is for "no", so one of the two says it all, unless a written proposal has won."""
+    written = [each for each in found if each.candidate.text]
+    plain = [each for each in found if not each.candidate.text]
+    refusals = [each for each in plain if each.issue.declines(each.candidate)]
+    if len(plain) != 2 or len(refusals) != 1 or any(each.is_chosen for each in written):
         return found
     (no,) = refusals
-    (yes,) = (each for each in found if each is not no)
+    (yes,) = (each for each in plain if each is not no)
     reasons = {each.person: each for each in _reverse(no).reasons if each.person not in yes.scores}
     reasons |= {each.person: each for each in yes.reasons}
     yes = replace(yes, reasons=list(reasons.values()))
     if no.is_chosen:
-        return [replace(_reverse(yes), candidate=no.candidate, is_chosen=True)]
-    return [yes]
+        return [replace(_reverse(yes), candidate=no.candidate, is_chosen=True), *written]
+    return [yes, *written]
 
 
 def _reverse(sides: Sides) -> Sides:

@@ -59,6 +59,7 @@ class Explanation:
         notes: What else a reader must know to understand the result.
         grounds: The facts, offers and votes that decided it, the most informative first.
         vote: The one of `grounds` that says how the winner came out on top.
+        promises: The one that says who has promised what, or "".
         losers: What could not win. Some of it is `ruled_out`.
     """
 
@@ -66,6 +67,7 @@ class Explanation:
     notes: tuple[str, ...]
     grounds: tuple[str, ...]
     vote: str
+    promises: str
     losers: tuple[str, ...]
     ruled_out: RuledOut
 
@@ -98,6 +100,7 @@ def explain_count(
         notes=tuple(filter(None, notes)),
         grounds=tuple(filter(None, grounds)),
         vote=vote,
+        promises=_describe_commitments(inputs, verdict),
         losers=tuple(filter(None, _describe_losers(inputs, verdict, ruled_out))),
         ruled_out=ruled_out,
     )
@@ -120,9 +123,8 @@ def cite_views(config: RoomConfig, candidates: Sequence[Sides], remarks: Sequenc
 
 
 def _cite_opponents(config: RoomConfig, winner: Sides) -> Iterator[str]:
-    """`describe_reach` has named those who refuse a thing, but not those who dislike it or who lost to a "no"."""
-    dislikes = any(winner.scores[person] >= REFUSED_BELOW for person in winner.opponents)
-    if dislikes or (winner.opponents and winner.issue.declines(winner.candidate)):
+    """`describe_reach` has named those who refuse the winner, but not those who only dislike it."""
+    if any(winner.scores[person] >= REFUSED_BELOW for person in winner.opponents):
         yield f"Against this result: {config.format_names(winner.opponents)}."
     objection = _cite_reasons(config, winner.list_reasons(is_for=False), 1)
     if objection:

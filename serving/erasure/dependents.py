@@ -7,7 +7,7 @@ from parley.answers import Answer
 from parley.events import JournalEvent
 from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
-from parley.events.room import RoomOpened
+from parley.events.room import RoomOpened, VerdictReached
 from parley.events.twin import Corrected, EntriesReviewed, Forgotten, PreferenceStated, Retracted, ValuesWritten
 from parley.identity import new_pseudonym, parse_owner, project_address, twin_address
 from parley.journal import Episode, select, select_events
@@ -141,6 +141,8 @@ async def redact_room(
     for episode in room:
         await replace_room_event(rewrite, episode, redaction.redact(episode.event))
     twins = await rewrite.fetch_ids("twins_of_room", stream=stream)
+    verdicts = [str(each.id) for each in select(room, VerdictReached)]
+    await erase_answers(rewrite, twins, verdicts)  # a twin explains a decision with the reasons of others
     copies = await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins)
     twins += await rewrite.fetch_ids("twins_in", projects=[project_address(proposal.project)])
     copies += await rewrite.fetch_events(

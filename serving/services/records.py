@@ -15,6 +15,7 @@ from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.services.operation import operation
 from serving.services.rooms import load_history, load_room
+from serving.views.unsent_drafts import count_unsent_drafts
 
 _MAX_WAIT_S = 50
 
@@ -30,7 +31,9 @@ async def get_record(replica: Replica, access: Access, id: Uid, wait_s: WaitForL
             await _wait_for_record(id, wait_s, replica)
         await access.require(in_room("id"), id=id)
         view = await load_room(id, replica, access)
-    return view.build_record()
+    people = view.history.get_config().proposal.participants
+    unsent = await count_unsent_drafts(view.history, people, replica.twin, replica.adapters.clock.now())
+    return view.build_record(unsent or 0)
 
 
 @operation(in_room("id"))

@@ -196,9 +196,9 @@ class RoomView:
             moves |= {move.id: move for move in self.get_round(self.history.current).list_moves()}
         return shown.conversation.list_remarks(list(moves.values()), shown.visibility)
 
-    def build_record(self) -> DecisionRecord:
+    def build_record(self, unsent_drafts: int = 0) -> DecisionRecord:
         """Return the decision record. It is meant to be passed on, so it lacks the reader's own secret ballot."""
-        return build_record(self.history, self._get_shared_round(), 0)
+        return build_record(self.history, self._get_shared_round(), unsent_drafts)
 
     async def write_record(self, model: ChatModel) -> RecordWritten:
         """Have an LLM sum up the conversation of a closed room."""

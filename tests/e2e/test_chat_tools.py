@@ -49,6 +49,16 @@ def test_a_room_is_opened_explained_voted_in_and_erased(client: ApiClient) -> No
     assert "satay" not in client.http.get(f"/twin/{jonas}/sessions/tools").text
 
 
+def test_an_explanation_gives_disclosed_reasons_and_is_erased_with_them(client: ApiClient) -> None:
+    notes = {"olga": {"notes.md": "I love pizza because it is easy to share."}, "piet": {"notes.md": "I like pizza."}}
+    olga, piet = people = client.create_group("chat-reasons", notes)
+    client.opt_in(olga, "chat-reasons")
+    client.decide("chat-reasons", "Dinner: pizza or sushi?", people)
+    assert "easy to share" in use(client, piet, "explain_decision")["answer"]
+    client.http.delete(f"/people/{olga}").raise_for_status()
+    assert "easy to share" not in client.http.get(f"/twin/{piet}/sessions/tools").text
+
+
 def test_a_vote_on_several_issues_is_explained_as_it_was_marked(client: ApiClient) -> None:
     people = client.create_group("chat-marks", {"mira": {"notes.md": "I'm allergic to peanuts."}, "noel": {}})
     labels = {"food": ["Peanut satay", "Pizza", "Sushi"], "film": ["Alien", "Heat", "Up"]}

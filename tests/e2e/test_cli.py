@@ -53,6 +53,7 @@ def test_decide_and_confirm_a_provisional_verdict(parley: Parley) -> None:
     parley("chat cli-ben 'I love Thai food.'")
     room = json.loads(parley(f"decide Dinner? --option satay --option 'Thai food' {group} --json"))["room_id"]
     assert parley(f"rooms show {room}").startswith("Provisional: Thai food.\n")
+    assert "## Decision\n\nProvisional: Thai food." in parley(f"rooms record {room}")
     assert "2 ballots counted" in parley(f"rooms show {room} --explain")
     [question] = json.loads(parley(f"rooms questions {room} cli-ana --json"))
     assert parley(f"rooms answer {room} cli-ana {question['id']} yes").startswith("Decided: Thai food.\n")

@@ -73,7 +73,13 @@ def extract_claims(request: Request) -> dict[str, Any]:
     return answer_extraction(request.prompt, CLAIMS) | {"waste": "a " * BUDGET * ("I ramble." in request.prompt)}
 
 
+def sum_up(request: Request) -> dict[str, Any]:
+    point = {"cites": [1], "people": [], "text": "Freshness matters."}
+    return {"reasons": [], "alternatives": [], "dissent": [], "open_points": [point]}
+
+
 SCRIPTS = {
+    "RecordPoints": sum_up,
     "DraftQuestions": lambda request: draft_interview(request.prompt),
     "ContextDraft": read_context,
     "QuestionDraft": draft_question,
@@ -234,6 +240,16 @@ def test_llm_mediator_ends_a_deadlock(client: ApiClient, endpoint: ModelEndpoint
     state = client.decide("stuck", "What shall we eat?", ["ana-stuck", "ben-stuck"], issues=issues)
     assert (get_winner(state), [move["speaker"] for move in state["debate"]]) == ("Sushi", ["@mediator"])
     assert any("offer_trade" in each.tool_names for each in endpoint.requests)
+
+
+def test_llm_sums_up_a_room_when_it_closes(client: ApiClient) -> None:
+    people = client.create_group("minutes", {"ana": {"a.md": LIKES_SUSHI}, "ben": {}})
+    issues = [{"name": "Dinner", "options": make_options("Sushi", "Kare-kare")}]
+    room = client.open_room("minutes", "What shall we eat?", people, issues=issues, expected=3)["room_id"]
+    client.api.post_comment(room, person=people[1], text="Is the fish fresh?")
+    client.api.close_room(room)
+    client.api.wait_for_room(room)
+    assert "Freshness matters (Ben" in client.api.get_record_markdown(room)
 
 
 def test_ungrounded_question_parse_falls_back_to_offline(client: ApiClient) -> None:

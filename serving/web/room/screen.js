@@ -18,6 +18,7 @@ import { createOwnReasons } from "./reasons.js";
 import { createParticipation } from "./participation.js";
 import { renderPlan } from "./plan.js";
 import { renderQuestions } from "./questions.js";
+import { createRecord } from "./record.js";
 import { isActive, renderStatus } from "./status.js";
 import { renderDecision, renderStanding } from "./verdict.js";
 
@@ -39,6 +40,7 @@ export function createScreen(first, remove) {
   ballot.element.addEventListener("toggle", () => (own.card.hidden = ballot.element.open));
   const [reasons, seatRequests] = [createOwnReasons(), h("div")];
   const debate = createDebate(first);
+  const record = createRecord();
   const children = [
     renderBackLink(first),
     h("h1", first.question),
@@ -59,6 +61,7 @@ export function createScreen(first, remove) {
         own.questions,
         shared.standing,
         own.notices,
+        record.element,
         reasons.element,
         seatRequests,
         shared.plan,
@@ -76,7 +79,8 @@ export function createScreen(first, remove) {
   ];
   /** @param {Room} state */
   const update = (state) => {
-    for (const part of [shared, ballot, reasons, own, participation, debate, nextSteps, details]) part.update(state);
+    for (const part of [shared, record, ballot, reasons, own, participation, debate, nextSteps, details])
+      part.update(state);
   };
   return { children, seatRequests, update };
 }

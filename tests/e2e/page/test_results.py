@@ -25,6 +25,24 @@ def test_a_task_split_is_a_table_of_people(server: RunningServer, client: ApiCli
     tab.check_layout("tasks")
 
 
+def test_the_record_links_to_its_sources_and_is_exported(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    notes = {"uma": "I love pizza because it is easy to share.", "vic": "I like pizza.", "wim": "I hate pizza."}
+    people = client.create_group("page-record", {name: {"notes.md": text} for name, text in notes.items()})
+    for person in people:
+        client.opt_in(person, "page-record")
+    room = client.decide("page-record", "Shall we order pizza?", people)["room_id"]
+    tab.open_as(people[1], f"{server.url}/#/rooms/{room}")
+    tab.unfold("Decision record")
+    expect(tab.page.get_by_role("list", name="Reasons")).to_contain_text("easy to share")
+    expect(tab.page.get_by_role("list", name="Dissent")).to_contain_text("I hate pizza.")
+    tab.check_layout("record")
+    source = client.api.get_record(room).sources[0]
+    tab.press(f"Source 1: {source.label}")
+    expect(tab.page.locator(f"#remark-{source.remark}")).to_be_in_viewport()
+    markdown = tab.download("Download as Markdown").read_text()
+    assert markdown.startswith("# Shall we order pizza?") and "easy to share" in markdown
+
+
 def test_a_card_turns_a_best_guess_into_a_decision(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = client.create_group("page-card", {"quinn": {"notes.md": "I like pizza. I love sushi."}, "rosa": {}})
     room = client.decide("page-card", "Dinner: pizza or sushi?", people)["room_id"]
