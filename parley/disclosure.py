@@ -117,7 +117,8 @@ class ListAddition(Value):
                 quoted.append(f"and {len(self.words) - len(quoted)} more.")
             sentences.append(f"Added to what may be said for you in “{self.title}”: {' '.join(quoted)}")
         if self.unknown:
-            sentences.append(f"Waiting for your release in “{self.title}”, as it may be sensitive: {self.unknown} new.")
+            waiting = "One sentence waits" if self.unknown == 1 else f"{self.unknown} sentences wait"
+            sentences.append(f"{waiting} for you to check and release in “{self.title}”.")
         return " ".join(sentences)
 
 

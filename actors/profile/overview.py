@@ -70,7 +70,8 @@ def build_addition(policy: DisclosurePolicy, title: str, entry_ids: Collection[s
     entries = [each for each in policy.whole.current if each.id in entry_ids]
     words = dict.fromkeys(policy.find_words(each) for each in entries if policy.is_attributable(each))
     unknown = _list_unknown(policy, entries, ()) if policy.mode == "speak_for_me" else ()
-    return ListAddition(project=policy.project, title=title, words=tuple(words), unknown=len(unknown))
+    waiting = {each.text for each in unknown}
+    return ListAddition(project=policy.project, title=title, words=tuple(words), unknown=len(waiting))
 
 
 def _list_unknown(

@@ -31,7 +31,7 @@ def import_files(
     with open_client(url) as client:
         result = FileImport(client, person, project, dry_run)
         result.run(paths)
-    report(as_json, {"files": result.files, "left_out": result.skipped}, *result.describe())
+    report(as_json, {"files": result.files, "left_out": result.skipped, "added": result.added}, *result.describe())
     raise Exit(0 if result.succeeded else 1)
 
 

@@ -12,6 +12,7 @@ from rich.table import Table
 from typer import Argument, Option, Typer
 
 from serving.cli.console import Json, Url, build_table, open_client, report
+from serving.cli.modes import ask_to_choose
 
 if TYPE_CHECKING:
     from parley.client import Client, models
@@ -169,6 +170,8 @@ def decide(
                 raise
             client.put_project(project_id, title=", ".join(participants)[:100], members=participants)
             room = open_room()
+        if not as_json:
+            ask_to_choose(client, project_id, participants)
         _report_room(client, room.room_id, explain, as_json)
 
 

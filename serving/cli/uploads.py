@@ -12,6 +12,7 @@ from rich.table import Table
 
 from ingestion.folders import format_path, list_files
 from parley.client import Client, Problem, models
+from parley.disclosure import ListAddition
 from serving.cli.console import build_table
 
 _MAX_BATCH_FILES = 100
@@ -38,6 +39,7 @@ class FileImport:
         dry_run: Whether the server only parses the files and stores nothing.
         files: The result for each file, filled by `run`. An archive has one per member.
         skipped: The server's notes on what it skipped, such as the images in an archive.
+        added: What the twin may now repeat, by project.
     """
 
     client: Client
@@ -46,6 +48,7 @@ class FileImport:
     dry_run: bool = False
     files: list[models.FileStatus] = field(default_factory=list)
     skipped: list[str] = field(default_factory=list)
+    added: list[ListAddition] = field(default_factory=list)
 
     def run(self, paths: Sequence[Path]) -> None:
         """Upload files and folders, and wait until the server has processed them.
@@ -93,6 +96,9 @@ class FileImport:
                 )
             yield from (f"{file.name}: {note}" for note in file.left_out)
         yield from self.skipped
+        yield from (
+            f"{each.describe()} To change that: parley mode {self.person} {each.project}" for each in self.added
+        )
         outcome = "can be imported; nothing was stored" if self.dry_run else "ingested"
         yield f"{len(parsed)} of {len(self.files)} files {outcome}."
 
@@ -132,6 +138,7 @@ class FileImport:
     def _record(self, status: models.UploadStatus) -> None:
         self.files += status.files
         self.skipped += status.left_out
+        self.added += status.added or ()
 
     def _record_failure(self, name: str, error: OSError | Problem) -> None:
         if isinstance(error, Problem):

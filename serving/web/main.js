@@ -15,7 +15,7 @@ import { actions, button, personBadge, toast } from "./lib/widgets.js";
 import { confirmEmailView, unsubscribeView } from "./notifications/email.js";
 import { inboxView, renderBadge } from "./notifications/inbox.js";
 import { privacyView } from "./privacy/privacy.js";
-import { sharingView } from "./privacy/sharing.js";
+import { roomSharingView, sharingView } from "./privacy/sharing.js";
 import { projectView } from "./projects/project.js";
 import { projectListView } from "./projects/projects.js";
 import { roomView } from "./room/room.js";
@@ -36,6 +36,7 @@ const VIEWS = new Map([
   ["advice", { draw: adviceView, under: "chat", tab: "Advice" }],
   ["sources", { draw: sourcesView, under: "chat", tab: "Sources" }],
   ["privacy", { draw: privacyView, under: "chat", tab: "Privacy" }],
+  ["room-sharing", { draw: roomSharingView }],
   ["sharing", { draw: sharingView }],
   ["limits", { draw: firstRunView, under: "chat" }],
   [

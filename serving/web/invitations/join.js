@@ -69,7 +69,8 @@ function renderJoinForm(me, token, invitation) {
     if (joined.role === "waiting") return navigate();
     if (vote && !joined.vote_counts) toast("The vote closed before your answer arrived, so it was not counted.", "bad");
     else toast(vote ? "Your answer is in." : "You have joined.");
-    enter(invitation);
+    if (invitation.room) enter(invitation);
+    else location.replace(path`#/sharing/${invitation.project}`);
   };
   if (invitation.status === "open") showBallot(invitation);
   return form(

@@ -1,14 +1,17 @@
 // Privacy in one project: the settings, each entry's own level, and what the twin has disclosed.
 
-import { Problem, get, patch, path } from "../lib/api.js";
+import { Problem, get, path } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
-import { checkbox, form, input, section, select, submitButton, tag, toast } from "../lib/widgets.js";
+import { checkbox, input, quietButton, section, select, tag } from "../lib/widgets.js";
 import { formatNames } from "../lib/people.js";
 import { formatDate, joinParts } from "../lib/format.js";
 import { listGuestProjects } from "../projects/guest-rooms.js";
-import { CATEGORIES, LEVELS, readSettings, settingsFields } from "./controls.js";
+import { renderChoice } from "./choice.js";
+import { loadSettings } from "./settings.js";
 
-const MAX_ROWS = 40; // per category: the search finds the others
+/** The most private first, so that arrow keys never pass a permission on the way to another level. */
+const LEVELS = { unused: "Not used", counts: "Counts, never named", named: "May be named", quoted: "May be quoted" };
+const MAX_ROWS = 40; // the search finds the others
 const MAX_LOGGED_ROOMS = 50;
 
 /** @param {ViewContext} context */
@@ -33,18 +36,7 @@ export async function privacyView({ me, id }) {
       former,
     ];
   }
-  const [overview, profile] = await Promise.all([
-    get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project.id }),
-    get("/twin/{uid}/profile", { uid: me.uid }),
-  ]);
-  const entries = createEntryLevels(me, project, overview, profile);
-  /** @param {Fields} data */
-  const save = async (data) => {
-    const trusted = data.has("trusted");
-    const stored = await get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project.id });
-    // Sending `trusted` makes the twin review its rooms, so it is sent only if it changes.
-    await entries.change({ ...readSettings(data), trusted: trusted === stored.trusted ? undefined : trusted });
-  };
+  const [settings, profile] = await Promise.all([loadSettings(me, project.id), get("/twin/{uid}/profile", { uid: me.uid })]);
   /** @param {{id: string, title: string}} project */
   const projectLink = ({ id, title }) =>
     h("a", { href: path`#/privacy/${id}`, "aria-current": id === project.id && "page" }, title);
@@ -64,20 +56,8 @@ export async function privacyView({ me, id }) {
       ".columns.privacy",
       h(
         "div",
-        h(
-          ".card",
-          form(
-            save,
-            settingsFields(overview.settings),
-            h("p.hint", "A private allergy or other limit still counts, unnamed. Only “Not used” turns it off."),
-            checkbox("My private tastes and opinions may count here too, without being named", {
-              name: "trusted",
-              checked: overview.trusted,
-            }),
-            submitButton("Save"),
-          ),
-        ),
-        entries.element,
+        h(".card", renderChoice(settings, "Save")),
+        renderExceptions(settings, profile),
       ),
       h(
         "aside",
@@ -90,80 +70,44 @@ export async function privacyView({ me, id }) {
   ];
 }
 
-/**
- * The list of entries, and `change(body)`, which saves changes in the order they were made and redraws the list.
- * @param {Session} me
- * @param {{id: string, title: string}} project
- * @param {Api.DisclosureOut} overview
- * @param {Api.ProfileOut} profile
- */
-function createEntryLevels(me, project, overview, profile) {
+/** @param {import("./settings.js").Settings} settings @param {Api.ProfileOut} profile */
+function renderExceptions(settings, profile) {
   const described = new Map(profile.entries.map((entry) => [entry.id, entry.description]));
   const list = h(".entries");
-  let [saving, unsaved, failures] = [Promise.resolve(), 0, 0];
-  /** @param {Api.DisclosureIn} body */
-  const change = (body) => {
-    unsaved++;
-    const saved = saving.then(async () => {
-      try {
-        overview = await patch("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project.id, body });
-        toast("Saved.");
-      } catch (error) {
-        failures++; // redraws the control with the level that is stored
-        throw error;
-      } finally {
-        if (--unsaved === 0) draw();
-      }
-    });
-    saving = saved.catch(() => {});
-    return saved;
-  };
   /** @param {Api.EntryDisclosure} disclosure */
-  const row = ({ id, level, chosen, sensitive }) => {
-    const text = described.get(id);
-    /** @param {{ target: { value: Api.EntryDisclosure["level"] | "" } }} event */
-    const onchange = ({ target }) => change({ entries: { [id]: target.value || null } });
+  const row = ({ id, level, sensitive }) => {
+    const [text, chosen] = [described.get(id), settings.overview.settings.entries[id]];
+    /** @param {{ target: { value: keyof typeof LEVELS | "" } }} event */
+    const onchange = ({ target }) => settings.change({ entries: { [id]: target.value || null } });
     return h(
       "li.level",
       { "aria-label": text },
-      h("div", text, " ", sensitive && tag("named only if you choose"), !chosen && h("small", LEVELS[level])),
-      select("", [["", "As set above"], ...Object.entries(LEVELS)], {
-        chosen: chosen ? level : "",
-        "aria-label": `Level of ${text}`,
-        onchange,
-      }),
+      h("div", text, " ", sensitive && tag("sensitive"), !chosen && h("small", LEVELS[level])),
+      select("", [["", "No exception"], ...Object.entries(LEVELS)], { chosen, "aria-label": `Level of ${text}`, onchange }),
     );
   };
-  const draw = () => {
+  /** @param {[Api.DisclosureIn["lift"][number], keyof typeof LEVELS]} restriction */
+  const restriction = ([name, level]) =>
+    h("p.spread", `Your earlier setting for ${name} holds: “${LEVELS[level]}”.`, quietButton("Lift it", () => settings.change({ lift: [name] })));
+  /** @param {number} [version] */
+  const draw = (version) => {
+    const { entries, trusted } = settings.overview;
     const wanted = search.value.trim().toLowerCase();
-    const found = overview.entries.filter(({ id }) => described.get(id)?.toLowerCase().includes(wanted));
-    /** @param {[string, { title: string, sensitive?: boolean }]} entry */
-    const group = ([name, { title }]) => {
-      const subset = found.filter(({ category }) => category === name);
-      return (
-        subset.length > 0 &&
-        section(
-          title,
-          subset.length > MAX_ROWS && `${MAX_ROWS} of ${subset.length}: search for the others.`,
-          h("ul.rows", subset.slice(0, MAX_ROWS).map(row)),
-        )
-      );
-    };
-    redraw(list, [found, failures], () =>
-      found.length ? Object.entries(CATEGORIES).map(group) : h("p.hint", "No entries."),
-    );
+    const found = entries.filter(({ id }) => described.get(id)?.toLowerCase().includes(wanted));
+    redraw(list, [wanted, version], () => [
+      Object.entries(settings.overview.settings.categories).map(restriction),
+      found.length ? h("ul.rows", found.slice(0, MAX_ROWS).map(row)) : h("p.hint", "No entries."),
+      found.length > MAX_ROWS && h("p.hint", `${MAX_ROWS} of ${found.length}: search for the others.`),
+      checkbox("My private tastes and opinions may count here too, without being named", {
+        checked: trusted,
+        onchange: () => settings.change({ trusted: !trusted }),
+      }),
+    ]);
   };
-  const search = input("search", {
-    type: "search",
-    placeholder: "Search",
-    "aria-label": "Search entries",
-    oninput: draw,
-  });
-  draw();
-  return {
-    change,
-    element: section("Individual entries", "A choice here overrides its category, and is saved at once.", search, list),
-  };
+  const search = input("search", { type: "search", placeholder: "Search", "aria-label": "Search entries", oninput: () => draw() });
+  settings.watch(draw);
+  const lead = "These are saved at once. A private allergy or other limit still counts, unnamed. Only “Not used” turns it off.";
+  return section("Exceptions", lead, search, list);
 }
 
 /** @param {Api.LoggedDisclosure[]} log @param {Record<string, string>} names */

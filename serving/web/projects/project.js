@@ -4,6 +4,7 @@ import { askQuestion, questionField } from "../question/ask.js";
 import { Problem, get, poll } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { form, quietButton, section, submitButton } from "../lib/widgets.js";
+import { renderChoiceOffer } from "../privacy/choice.js";
 import { renderRoomRow } from "../room/list.js";
 import { renderInterviewOffer } from "../twin/interview.js";
 import { renderContext } from "./context.js";
@@ -41,7 +42,7 @@ export async function projectView({ me, id, signal }) {
     description && h("p", description),
     h(
       ".columns",
-      h("div", roomForm, rooms, renderInterviewOffer(me, id)),
+      h("div", renderChoiceOffer(me, id), roomForm, rooms, renderInterviewOffer(me, id)),
       h("aside.stack", people, contextCard, planners),
     ),
   ];

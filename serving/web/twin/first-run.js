@@ -38,7 +38,7 @@ const DAY_PARTS = {
 export async function firstRunView({ me, id }) {
   const schemas = await loadValueSchemas();
   const diets = listChoices(schemas.diet.properties.name).filter(([name]) => name);
-  const next = id ? path`#/rooms/${id}` : "#/sharing";
+  const next = id ? path`#/rooms/${id}` : "#/chat";
   const absences = h(".stack", absence());
   /** @param {Fields} data */
   const save = async (data) => {

@@ -16,6 +16,7 @@ import {
   toast,
 } from "../lib/widgets.js";
 import { capitalise, formatList, formatNumber, formatTime, joinParts, pluralise } from "../lib/format.js";
+import { renderAddition } from "../privacy/list.js";
 import { describeCost, renderRereading } from "../settings/rereading.js";
 import { CONNECTORS, renderConnectors } from "./connectors.js";
 
@@ -132,7 +133,7 @@ function renderDropZone(me, projects, reload) {
 }
 
 /** @param {Api.UploadStatus} status @param {Action} reload */
-function renderUpload({ upload_id, files, left_out }, reload) {
+function renderUpload({ upload_id, files, left_out, added }, reload) {
   const label = files.length > 3 ? pluralise(files.length, "file") : formatList(files.map(({ name }) => name));
   const erase = () =>
     confirmErasure(
@@ -147,6 +148,7 @@ function renderUpload({ upload_id, files, left_out }, reload) {
     h(
       ".stack",
       files.map(renderFile),
+      added?.map(renderAddition),
       left_out.map((why) => h("small", why)),
     ),
     quietButton("Erase", erase),

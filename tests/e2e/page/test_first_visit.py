@@ -13,7 +13,6 @@ def test_registration_gives_a_namesake_a_separate_twin(server: RunningServer, cl
     tab.check_layout("welcome")
     tab.press("Get started")
     tab.press("Skip")
-    tab.press("Continue")
     tab.expect_text("Offline mode")
     tab.send_message("I love rhubarb.")
     tab.page.reload()

@@ -55,7 +55,6 @@ def test_the_first_run_form_rules_out_options(server: RunningServer, client: Api
         tab.type(label, text)
     tab.check_layout("limits", height=1100)
     tab.press("Save")
-    tab.press("Continue")
     tab.expect_text("Hello, Fern.")
 
     impossible = ["Peanut stew", "Omelette", "Attic (no lift)", "16 June 19:00", "12 June 20:00", "Opera (€80 each)"]
@@ -68,7 +67,6 @@ def test_a_provisional_verdict_asks_and_becomes_firm(server: RunningServer, clie
     begin(tab, server, "Pilar")
     tab.page.get_by_label("Sesame").check()
     tab.press("Save")
-    tab.press("Continue")
     tab.send_message("I love zelnik.")
     client.create_person("quim")
     client.create_project("pilars-lunch", "pilar", "quim")
@@ -99,7 +97,6 @@ def test_an_unused_part_of_a_question_is_shown_and_can_be_dropped(
 def test_every_type_can_be_created_and_edited(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Edith")
     tab.press("Skip")
-    tab.press("Continue")
     tab.follow("Profile")
     types = [model.model_fields["type"].default for model in get_args(get_args(ProfileValue)[0])]
     for name in types:
@@ -128,7 +125,6 @@ def test_every_type_can_be_created_and_edited(server: RunningServer, client: Api
 def test_a_reason_becomes_a_value_that_can_be_rewritten(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Valerie")
     tab.press("Skip")
-    tab.press("Continue")
     tab.follow("Profile")
     tab.press("Add an entry")
     tab.page.get_by_role("dialog").get_by_label("Type").select_option("preference")
@@ -156,7 +152,6 @@ def test_fallbacks_are_shown(tab: Tab, tmp_path: Path) -> None:
     ):
         begin(tab, server, "Falk")
         tab.press("Skip")
-        tab.press("Continue")
         tab.expect_text("not tested yet")
         tab.send_message("I love rhubarb.")
         tab.expect_text("Offline mode was used for reading your text")
