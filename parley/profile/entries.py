@@ -45,7 +45,7 @@ class Statement(Value):
         about_person: It says what they think of somebody. None unless an LLM judged that.
         unused: The person said not to use it, so it counts in no room.
         reason: Why, in the person's words, which are part of `quote`. It can be more sensitive than the value, so
-            only they and their twin's judgement may read it.
+            others read it only through `DisclosurePolicy.find_words`.
         only_for: If it holds "only this time", the IDs of the rooms in which it counts. Empty while it waits for the
             person's next decision. None if it is lasting.
     """

@@ -18,7 +18,7 @@ _IMPORTANCE_FACTORS = {None: 1.0, "high": 1.5, "low": 0.5}
 
 
 class Leaning(BaseValue):
-    """What preferences and opinions share. Their reason is private, so it is on the `Statement` instead.
+    """What preferences and opinions share. Their reason may be private, so it is on the `Statement` instead.
 
     Attributes:
         condition: It holds only if this does, such as "it is dry".

@@ -12,7 +12,6 @@ from parley.disclosure import EntryChoice, SpeakingMode
 from parley.estimates import Basis
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, RoomId
-from parley.profile.base import DisclosureCategory
 from parley.records import Evidence
 from serving.schemas.base import Schema
 
@@ -26,7 +25,7 @@ class DisclosureIn(Schema):
         {}, max_length=2_000, description="Exceptions by entry ID: `counts` unticks, `quoted` ticks, null ends one."
     )
     trusted: bool | None = Field(None, description="Your private tastes count here, unnamed, as constraints do.")
-    lift: list[DisclosureCategory] = Field([], description="Restrictions in `settings.categories` to end.")
+    lift_categories: bool = Field(False, description="End the earlier restrictions in `settings.categories`.")
 
     @model_validator(mode="before")
     @classmethod

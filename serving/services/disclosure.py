@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
-from typing import Annotated
+from typing import Annotated, get_args
 
 from pydantic import Field
 
@@ -19,6 +19,7 @@ from parley.fallback import Fallback
 from parley.identity import new_transaction, room_address, sanitize_title, twin_address
 from parley.journal import Draft, Episode
 from parley.options import Option
+from parley.profile.base import DisclosureCategory
 from parley.profile.entries import Profile
 from parley.proposals import Proposal, format_option
 from parley.records import Evidence
@@ -74,11 +75,13 @@ async def change_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid,
     the information in earlier rooms.
     """
     await replica.adapters.registry.get_person(uid)
-    if body.mode == "speak_for_me" or body.trusted or body.lift or {"named", "quoted"} & {*body.entries.values()}:
+    names_entry = any(each in ("named", "quoted") for each in body.entries.values())
+    if body.mode == "speak_for_me" or body.trusted or body.lift_categories or names_entry:
         await require_member_or_guest(replica, uid, id)  # Somebody who has left may only restrict.
     fallback = None
     if body.model_fields_set != {"trusted"}:
-        change = DisclosureChange(project=id, mode=body.mode, entries=body.entries, categories=dict.fromkeys(body.lift))
+        lifted = get_args(DisclosureCategory) if body.lift_categories else ()
+        change = DisclosureChange(project=id, mode=body.mode, entries=body.entries, categories=dict.fromkeys(lifted))
         fallback = await replica.twin(uid).call(Twin.change_disclosure, change, new_transaction())
     if body.trusted is not None:
         adapters, transaction = replica.adapters, new_transaction()

@@ -487,3 +487,18 @@ def test_an_erased_persons_idea_leaves_the_ratings_of_others(offline: RunningSer
         assert "minestrone" in str(rated).lower()
         club.ana.http.delete(f"/people/{club.uid('ana')}").raise_for_status()
         assert not club.read_bens_export().count("minestrone")
+
+
+def test_only_the_person_chooses_and_each_import_says_what_it_added(offline: RunningServer) -> None:
+    with create_club(offline, "I love sushi.") as club:
+        ana, ben = club.uid("ana"), club.uid("ben")
+        path = f"/people/{ben}/projects/{club.project}/disclosure"
+        for other in (club.ana, club.planner):  # Ana owns the project.
+            assert other.http.patch(path, json={"mode": "speak_for_me"}).status_code == 403
+        assert "`mode` has replaced" in club.ben.http.patch(path, json={"open_ballot": True}).text
+
+        club.allow(mode="speak_for_me")
+        upload = club.ana.post_upload(ana, {"more.md": "I love pizza.\n\nI am allergic to eggs."}).json()["upload_id"]
+        club.ana.wait_for_upload(upload)
+        (added,) = club.ana.api.get_upload(upload).added
+        assert (added.project, added.words) == (club.project, ("I love pizza.",))

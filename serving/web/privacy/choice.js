@@ -52,7 +52,9 @@ export function renderChoiceOffer(me, project, room) {
     { hidden: true },
     h("h2", QUESTION),
     h("p", "We recommend “Speak for me”, so that your reasons are heard. You first see what it would say."),
-    actions(h("a.button", { href: room ? path`#/room-sharing/${room}` : path`#/sharing/${project}` }, "See the choices")),
+    actions(
+      h("a.button", { href: room ? path`#/room-sharing/${room}` : path`#/sharing/${project}` }, "See the choices"),
+    ),
   );
   get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project, review: false }).then(
     ({ settings }) => (card.hidden = Boolean(settings.mode)),

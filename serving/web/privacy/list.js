@@ -23,10 +23,16 @@ export function renderList({ overview: { entries, unknown, fallback }, change })
   /** @param {string} text */
   const offer = (text) => {
     const stated = offered.filter((each) => each.text === text);
-    return h("li.spread", h("span", text), quietButton("Leave out", () => set(stated, "counts")));
+    return h(
+      "li.spread",
+      h("span", text),
+      quietButton("Leave out", () => set(stated, "counts")),
+    );
   };
   const own = entries.filter(({ words, listed, chosen }) => words && (listed || chosen));
-  const others = entries.filter((each) => each.words && !own.includes(each) && !unknown.some(({ id }) => id === each.id));
+  const others = entries.filter(
+    (each) => each.words && !own.includes(each) && !unknown.some(({ id }) => id === each.id),
+  );
   const sentences = [...new Set(offered.map(({ text }) => text))];
   return [
     h("h3", "What it may repeat"),
@@ -57,6 +63,9 @@ export const renderAddition = ({ project, title, words, unknown }) =>
       `Your twin may repeat ${pluralise(words.length, "sentence")} of this in ${title}`,
       unknown > 0 && `, and ${unknown} more if you release them`,
     ),
-    h("ul", words.map((text) => h("li", text))),
+    h(
+      "ul",
+      words.map((text) => h("li", text)),
+    ),
     h("a", { href: path`#/privacy/${project}` }, "Change the list"),
   );

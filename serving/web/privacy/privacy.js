@@ -36,7 +36,10 @@ export async function privacyView({ me, id }) {
       former,
     ];
   }
-  const [settings, profile] = await Promise.all([loadSettings(me, project.id), get("/twin/{uid}/profile", { uid: me.uid })]);
+  const [settings, profile] = await Promise.all([
+    loadSettings(me, project.id),
+    get("/twin/{uid}/profile", { uid: me.uid }),
+  ]);
   /** @param {{id: string, title: string}} project */
   const projectLink = ({ id, title }) =>
     h("a", { href: path`#/privacy/${id}`, "aria-current": id === project.id && "page" }, title);
@@ -54,11 +57,7 @@ export async function privacyView({ me, id }) {
     projects.length > 1 && h("nav.tabs.projects", { "aria-label": "Projects" }, projects.map(projectLink)),
     h(
       ".columns.privacy",
-      h(
-        "div",
-        h(".card", renderChoice(settings, "Save")),
-        renderExceptions(settings, profile),
-      ),
+      h("div", h(".card", renderChoice(settings, "Save")), renderExceptions(settings, profile)),
       h(
         "aside",
         h("h2", "What your twin has disclosed"),
@@ -83,19 +82,28 @@ function renderExceptions(settings, profile) {
       "li.level",
       { "aria-label": text },
       h("div", text, " ", sensitive && tag("sensitive"), !chosen && h("small", LEVELS[level])),
-      select("", [["", "No exception"], ...Object.entries(LEVELS)], { chosen, "aria-label": `Level of ${text}`, onchange }),
+      select("", [["", "No exception"], ...Object.entries(LEVELS)], {
+        chosen,
+        "aria-label": `Level of ${text}`,
+        onchange,
+      }),
     );
   };
-  /** @param {[Api.DisclosureIn["lift"][number], keyof typeof LEVELS]} restriction */
-  const restriction = ([name, level]) =>
-    h("p.spread", `Your earlier setting for ${name} holds: “${LEVELS[level]}”.`, quietButton("Lift it", () => settings.change({ lift: [name] })));
+  /** @param {[string, keyof typeof LEVELS]} restriction */
+  const restriction = ([name, level]) => `${name}: ${LEVELS[level].toLowerCase()}`;
   /** @param {number} [version] */
   const draw = (version) => {
     const { entries, trusted } = settings.overview;
+    const earlier = Object.entries(settings.overview.settings.categories).map(restriction).join("; ");
     const wanted = search.value.trim().toLowerCase();
     const found = entries.filter(({ id }) => described.get(id)?.toLowerCase().includes(wanted));
     redraw(list, [wanted, version], () => [
-      Object.entries(settings.overview.settings.categories).map(restriction),
+      earlier &&
+        h(
+          "p.spread",
+          `Your earlier settings still hold (${earlier}).`,
+          quietButton("Lift them", () => settings.change({ lift_categories: true })),
+        ),
       found.length ? h("ul.rows", found.slice(0, MAX_ROWS).map(row)) : h("p.hint", "No entries."),
       found.length > MAX_ROWS && h("p.hint", `${MAX_ROWS} of ${found.length}: search for the others.`),
       checkbox("My private tastes and opinions may count here too, without being named", {
@@ -104,9 +112,15 @@ function renderExceptions(settings, profile) {
       }),
     ]);
   };
-  const search = input("search", { type: "search", placeholder: "Search", "aria-label": "Search entries", oninput: () => draw() });
+  const search = input("search", {
+    type: "search",
+    placeholder: "Search",
+    "aria-label": "Search entries",
+    oninput: () => draw(),
+  });
   settings.watch(draw);
-  const lead = "These are saved at once. A private allergy or other limit still counts, unnamed. Only “Not used” turns it off.";
+  const lead =
+    "These are saved at once. A private allergy or other limit still counts, unnamed. Only “Not used” turns it off.";
   return section("Exceptions", lead, search, list);
 }
 
