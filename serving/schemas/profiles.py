@@ -68,7 +68,7 @@ class ProfileEntryOut(Schema):
         description="A rough weight, not a probability: it grows with repetition, and is 1 if confirmed."
     )
     confirmed: bool = Field(description="Whether the person has confirmed or corrected it.")
-    reason: str | None = Field(default=None, description="Why, in the person's words. Nobody else sees it.")
+    reason: str | None = Field(default=None, description="Why, in the person's words.")
     only_for: tuple[str, ...] | None = Field(default=None, description=_ONLY_FOR)
     private: bool
     unused: bool = Field(False, description="Its person said not to use it, so it counts in no room.")
@@ -194,7 +194,7 @@ class EntryIn(Schema):
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"value": EXAMPLE_VALUES[0]}]})
     value: ProfileValue
-    reason: ShortText | None = Field(None, description="Why they hold a preference or an opinion. Nobody else sees it.")
+    reason: ShortText | None = Field(None, description="Why they hold this view. `speak_for_me` may cover it.")
     only_for: list[Uid] | None = Field(None, max_length=50, description=_ONLY_FOR)
     valid_from: Timestamp | None = Field(None, description="Defaults to now.")
     valid_until: Timestamp | None = Field(None, description="Exclusive. Defaults to no end.")

@@ -296,7 +296,7 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
 
 def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi.\n\nI hate pizza.\n\nI am allergic to peanuts.\n") as club:
-        club.allow(mode="speak_for_me", entries={club.find_entry("sushi"): "named"})
+        club.allow(mode="speak_for_me", entries={club.find_entry("pizza"): "counts"})
         room = club.decide("Sushi", "Pizza", "Peanut curry")
         ballot = club.ana.http.get(f"/rooms/{room}/ballots/{club.uid('ana')}?reasons=true").json()
         own = {each["label"]: each for each in ballot["stances"]}

@@ -4,6 +4,7 @@ import { renderPersonSwitcher } from "../account/welcome.js";
 import { get, path } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { actions } from "../lib/widgets.js";
+import { createRoomChoiceOffer } from "../privacy/choice.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderCard } from "./card.js";
 import { renderConflict } from "./conflicts.js";
@@ -36,6 +37,7 @@ export function createScreen(first, remove) {
   const isAlone = first.participants.length === 1; // The organiser has come for the link.
   const [shared, ballot, participation] = [createSharedParts(remove), createOwnBallot(), createParticipation(isAlone)];
   const [own, nextSteps, details] = [createPrivateParts(ballot.unfold), createNextSteps(), createDetails()];
+  const choice = createRoomChoiceOffer();
   // The whole ballot asks what the card does.
   ballot.element.addEventListener("toggle", () => (own.card.hidden = ballot.element.open));
   const [reasons, seatRequests] = [createOwnReasons(), h("div")];
@@ -61,6 +63,7 @@ export function createScreen(first, remove) {
         own.questions,
         shared.standing,
         own.notices,
+        choice.element,
         record.element,
         reasons.element,
         seatRequests,
@@ -79,7 +82,7 @@ export function createScreen(first, remove) {
   ];
   /** @param {Room} state */
   const update = (state) => {
-    for (const part of [shared, record, ballot, reasons, own, participation, debate, nextSteps, details])
+    for (const part of [shared, record, ballot, choice, reasons, own, participation, debate, nextSteps, details])
       part.update(state);
   };
   return { children, seatRequests, update };

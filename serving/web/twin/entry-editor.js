@@ -54,7 +54,11 @@ export async function editEntry(me, entry, onSaved) {
   const showType = () => {
     const type = types.value;
     editor = buildForm(schemas[type], entry?.value.type === type ? entry.value : {});
-    fill(fields, editor.element, hasReason() && field("Why", reason, "Only you see the reason."));
+    fill(
+      fields,
+      editor.element,
+      hasReason() && field("Why", reason, "Your twin may repeat it where it speaks for you."),
+    );
   };
   const save = async () => {
     const body = {

@@ -8,7 +8,7 @@ import { actions, bar, button, checkbox, field, form, toast } from "../lib/widge
 
 const INTERVIEW = "/people/{uid}/projects/{id}/interview";
 const PURPOSE = "Up to eight questions help your twin to vote as you would. Skip any, and stop whenever you like.";
-const PRIVACY = "Only you see this interview. Your twin uses your answers as far as your privacy settings allow.";
+const PRIVACY = "Only you see this interview. Where your twin speaks for you, it says which answers it may repeat.";
 
 /**
  * A card that loads in the background, and stays hidden if there is nothing to ask.

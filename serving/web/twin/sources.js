@@ -68,7 +68,7 @@ export async function sourcesView({ me, id, signal }) {
     h("h1", "What your twin reads"),
     h(
       "p.lead",
-      "Preferences are learned only from what you wrote yourself. Nobody else sees a file unless you share it with a project.",
+      "Preferences are learned only from what you wrote yourself. Nobody else sees a file unless you share it with a project. Where your twin speaks for you, each file shows what it may repeat.",
     ),
     h(
       ".columns",
