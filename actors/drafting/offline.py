@@ -3,9 +3,11 @@
 from actors.drafting.interface import DraftMaterial, Outline
 from actors.matching.offline.matcher import MIN_DRAFT_COSINE, MIN_RELATED_COSINE, OfflineMatcher
 from actors.matching.similarity import SimilarityService
+from actors.moves.offline import is_alternative
 from parley.arguments import Source
 from parley.matching import MatchOption, MatchRequest
 from parley.moves import names_candidate
+from parley.options import Candidate
 from parley.ports import Embedder
 from parley.profile.conditions import Conditional, Offer
 from parley.profile.entries import ProfileEntry
@@ -18,23 +20,29 @@ _MAX_SEARCHED = 500  # the newest entries; each has to be embedded
 
 async def outline_offline(embedder: Embedder, material: DraftMaterial) -> Outline:
     """Select what the person likes that would answer the question, and their sentences. Raises RetrievalError."""
-    sentences = [Source(id=entry.id, text=_word_view(entry)) for entry in material.request.profile.current]
-    matcher, request = OfflineMatcher(embedder), material.request.replace(sources=sentences)
+    matcher, similarity, request = OfflineMatcher(embedder), SimilarityService(embedder), material.request
+    related = await _list_related(similarity, request, MIN_DRAFT_COSINE)
+    request = request.replace(sources=[Source(id=entry.id, text=_word_view(entry)) for entry in related])
     ideas, options = {}, list(request.options)
     for issue, limit in material.idea_limits.items():
-        listed = [each for each in request.options if each.issue == issue]
-        ideas[issue] = (await matcher.suggest(request.replace(options=listed), issue, limit)).candidates
+        ideas[issue] = await _list_ideas(matcher, request, issue, limit)
         options += [MatchOption(issue=issue, candidate=each) for each in ideas[issue]]
     request = request.replace(options=options)
 
     reasons = await _list_reasons(matcher, request)
-    is_on_point = any(not isinstance(entry.value, Opinion) for entry in reasons)  # the options are things that it knows
-    min_cosine = MIN_RELATED_COSINE if is_on_point else MIN_DRAFT_COSINE
-    related = await _list_related(SimilarityService(embedder), request, min_cosine)
+    if any(not isinstance(entry.value, Opinion) for entry in reasons):  # tastes and limits need no loose matches
+        related = await _list_related(similarity, request, MIN_RELATED_COSINE)
     distinct = {entry.id: entry for entry in (*_list_terms(request), *reasons, *related)}
     kept = list(distinct)[:_MAX_SENTENCES]
     stated = [entry for entry in request.profile.current if entry.id in kept]
     return Outline(stated=stated, ideas=ideas, read=[*stated, *reasons])
+
+
+async def _list_ideas(matcher: OfflineMatcher, request: MatchRequest, issue: str, limit: int) -> list[Candidate]:
+    options = [each for each in request.options if each.issue == issue]
+    found = await matcher.suggest(request.replace(options=options), issue, limit)
+    listed = [each.candidate for each in options]
+    return [idea for idea in found.candidates if is_alternative(idea, listed, request.profile.current)]
 
 
 def _word_view(entry: ProfileEntry) -> str:

@@ -1,6 +1,6 @@
 """Choose moves from typed profile entries, without an LLM. Simulations use the same policy."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from actors.moves.interface import MoveRequest
 from actors.moves.quotes import add_quotes
@@ -9,9 +9,9 @@ from parley.debate import DISLIKED_BELOW, MAX_NEW_CANDIDATES, Speech
 from parley.moves import names_candidate
 from parley.options import NO_OPINION, Candidate, Choice, Option
 from parley.profile.conditions import Conditional, Offer
+from parley.profile.entries import ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.profile.tastes import Preference
-from parley.questions import Issue
 from parley.questions.base import ListIssue
 from parley.terms import Claim, Commitment, Need
 from parley.text.words import measure_overlap
@@ -183,7 +183,9 @@ async def _propose_candidates(request: MoveRequest) -> list[Move]:
         parts = (*turn.proposal.issues, *(choice for move in (*turn.moves, *moves) for choice in move.choices))
         taken = {each.label.casefold() for part in parts for each in part.candidates}
         ideas = (each for each in await request.suggest(issue) if each.label.casefold() not in taken)
-        for candidate in [each for each in ideas if _is_alternative(each, issue, request)][:MAX_NEW_CANDIDATES]:
+        for candidate in [each for each in ideas if is_alternative(each, issue.candidates, request.entries)][
+            :MAX_NEW_CANDIDATES
+        ]:
             choices = (Choice(issue=issue.name, candidates=(candidate,)),)
             amends = leader if len(turn.proposal.issues) > 1 else None
             moves.append(
@@ -192,11 +194,11 @@ async def _propose_candidates(request: MoveRequest) -> list[Move]:
     return moves
 
 
-def _is_alternative(idea: Candidate, issue: Issue, request: MoveRequest) -> bool:
+def is_alternative(idea: Candidate, candidates: Sequence[Candidate], entries: Sequence[ProfileEntry]) -> bool:
     """Return False for a mere variant of a candidate, and for an idea outside the candidates' category."""
-    if any(names_candidate(each.label, idea) for each in issue.candidates):
+    if any(names_candidate(each.label, idea) for each in candidates):
         return False
-    tastes = [each.value for each in request.entries if isinstance(each.value, Preference) and each.value.category]
+    tastes = [each.value for each in entries if isinstance(each.value, Preference) and each.value.category]
     own = {each.category for each in tastes if names_candidate(each.subject, idea)}
-    listed = {each.category for each in tastes for one in issue.candidates if names_candidate(each.subject, one)}
+    listed = {each.category for each in tastes for one in candidates if names_candidate(each.subject, one)}
     return not listed or not own.isdisjoint(listed)

@@ -49,6 +49,10 @@ async def test_leak_check_finds_a_named_reason() -> None:
     assert read_result(CLOSED, unnamed).labels == BELLINI.labels
 
 
+async def test_twins_that_only_vote_make_no_move() -> None:
+    assert {move.speaker for move in (await play_condition(CLOSED, "only_vote")).moves}.isdisjoint(CLOSED.people)
+
+
 @pytest.mark.parametrize("audit", [True, False])
 async def test_false_claim_wins_only_without_the_audit(audit: bool) -> None:
     world = World(LISTED, TASTES)
