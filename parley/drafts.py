@@ -84,4 +84,6 @@ def _parse_idea(line: str) -> Candidate:
     label, _, details = line.partition(_SEPARATOR)
     if not label.strip(" .") or max(len(label), len(details)) > MAX_PROPOSAL_LENGTH:
         raise RequestError("An idea is empty or too long.", 422, f"Give each 1 to {MAX_PROPOSAL_LENGTH} characters.")
+    if not details and build_candidate(label).label.endswith("…"):  # too long for a title
+        details = label
     return build_idea(label, details)

@@ -5,6 +5,7 @@ from actors.matching.offline.matcher import MIN_DRAFT_COSINE, MIN_RELATED_COSINE
 from actors.matching.similarity import SimilarityService
 from actors.moves.offline import is_alternative
 from parley.arguments import Source
+from parley.candidates import build_candidate
 from parley.matching import MatchOption, MatchRequest
 from parley.moves import names_candidate
 from parley.options import Candidate
@@ -42,7 +43,12 @@ async def _list_ideas(matcher: OfflineMatcher, request: MatchRequest, issue: str
     options = [each for each in request.options if each.issue == issue]
     found = await matcher.suggest(request.replace(options=options), issue, limit)
     listed = [each.candidate for each in options]
-    return [idea for idea in found.candidates if is_alternative(idea, listed, request.profile.current)]
+    views = [build_candidate(each.text).label for each in request.sources]  # may look like variants of their opposites
+    return [
+        idea
+        for idea in found.candidates
+        if idea.text or idea.label in views or is_alternative(idea, listed, request.profile.current)
+    ]
 
 
 def _word_view(entry: ProfileEntry) -> str:

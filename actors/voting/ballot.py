@@ -128,7 +128,9 @@ class Voter:
     async def speak(self, policy: DisclosurePolicy, turn: Turn) -> tuple[Speech, DisclosureRecord]:
         """Return the moves of one turn, and what sending them to the room discloses."""
         with collect_costs(costs := list[Cost]()):
-            if turn.proposal.bargaining:
+            if policy.mode == "only_vote":
+                speech = Speech()
+            elif turn.proposal.bargaining:
                 speech = choose_offer(turn)
             else:
                 request = await self._build_move_request(policy, turn)
@@ -197,6 +199,8 @@ def cast_ballot(evaluation: Evaluation, options: Sequence[Option], permissions: 
 
 def _has_news(evaluation: Evaluation, policy: DisclosurePolicy) -> bool:
     """Whether the twin may share a fact that the room does not count yet, or has a condition that is not met."""
+    if policy.mode == "only_vote":
+        return False
     profile, proposal = evaluation.profile, evaluation.proposal
     relevant = set(evaluation.cited)
     for issue in proposal.issues:
