@@ -204,6 +204,12 @@ def test_changes_are_attributed_and_a_commitment_is_approved(
     tab.press("Withdraw remark")
     expect(log).not_to_contain_text("Until <b>when</b>?")
 
+    helped = next(each for each in people if client.api.list_notices(each))
+    tab.open_as(helped, f"{server.url}/#/rooms/{room}")
+    tab.page.reload()
+    expect(tab.page.locator(".notices")).to_contain_text("Your twin changed its mind")
+    tab.check_layout("moved")
+
 
 def test_the_context_that_rules_out_an_option_is_cited(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = client.create_group(
