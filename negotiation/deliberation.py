@@ -279,6 +279,8 @@ class Deliberation:
     ) -> Move:
         if restate and all(move.key != each.key for each in restate):
             raise MoveRejected("move_invalid")
+        if not restate and self._is_too_late(move):
+            raise MoveRejected("move_options_closed")
         may_decide = speaker == MEDIATOR or self.mandates[speaker].may_negotiate or bool(restate and move.choices)
         ballot = self.standing.ballots.get(speaker)
         rules = MoveRules(
@@ -292,6 +294,14 @@ class Deliberation:
             self.mandates[speaker].vote if ballot else {},
         )
         return rules.check(move, earlier)
+
+    def _is_too_late(self, move: Move) -> bool:
+        """Among last words, only a denial, a fact about a candidate or help that is needed is worth another ballot."""
+        if self._thread.debated_versions < _MAX_DEBATED_VERSIONS - 1:
+            return False
+        if move.claim:
+            return not (move.claim.denies or move.claim.candidate)
+        return move.commitment is not None and not move.commitment.need
 
     def _list_changes(self) -> list[Move]:
         """Return the moves that the last ballot did not take into account. Words alone are never among them."""

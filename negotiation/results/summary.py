@@ -234,7 +234,8 @@ def _describe_claim(inputs: TallyInput, verdict: PublicResult, winner: Option | 
     """Attribute one claim that counted, preferably about what led before the debate, or else about the winner."""
     claims = [(each, each.fact) for each in verdict.claims if each.status in COUNTED_CLAIMS and each.fact]
     if not claims:
-        return ""
+        quoted = (each for each in verdict.claims if each.status in COUNTED_CLAIMS and each.excerpt)
+        return next((f"{_name(inputs, each.person)} reported: {quote_text(each.excerpt)}" for each in quoted), "")
     before, won = (verdict.before_debate or "").casefold(), winner.parts if winner else ()
     claim, fact = max(
         claims,

@@ -165,7 +165,7 @@ class BallotRow(Model):
 
 
 class BallotSection(Model):
-    """The rows of one issue. A task and a yes/no question have a single row."""
+    """The rows of one issue. A task and a yes/no question have a single row, plus one for each compromise."""
 
     issue: str
     kind: Literal["choice", "subset", "day", "assignment", "yes_no"] | Literal["plan"]
@@ -592,7 +592,7 @@ class EntryIn(Model):
         | Offer
     )
     reason: str | None = None
-    """Why they hold a preference or an opinion. Nobody else sees it."""
+    """Why they hold this view. `speak_for_me` may cover it."""
     only_for: list[str] | None = None
     """Null if it is lasting. For “only this time”, the IDs of its rooms, or none for the person's next decision."""
     valid_from: datetime | None = None
@@ -1079,14 +1079,15 @@ class Notice(Model):
     """A warning that only this person can see.
 
     `conflict`: a room chose an option that may break a constraint which was not allowed to count there.
-    `overruled`: a room chose an option against their veto.
+    `overruled`: a room chose an option against their veto. `moved`: a fact or an offer changed their twin's
+    mind.
     """
 
-    kind: Literal["conflict", "overruled"]
+    kind: Literal["conflict", "overruled", "moved"]
     room_id: str
     project: str
     entry: str
-    """The constraint's ID."""
+    """The ID of the constraint or the reason."""
     text: str
 
 
@@ -1472,7 +1473,7 @@ class ProfileEntryOut(Model):
     confirmed: bool
     """Whether the person has confirmed or corrected it."""
     reason: str | None = None
-    """Why, in the person's words. Nobody else sees it."""
+    """Why, in the person's words."""
     only_for: list[str] | None = None
     """Null if it is lasting. For “only this time”, the IDs of its rooms, or none for the person's next decision."""
     private: bool
@@ -2377,7 +2378,7 @@ class Wording(Model):
 
 
 class YesNoIssue(Model):
-    """Whether to do one thing, which is its `subject`."""
+    """Whether to do one thing, which is its `subject`. A written proposal is a third answer, and its own subject."""
 
     name: str
     candidates: list[parley.options.Candidate] = Field(default_factory=list)

@@ -800,7 +800,7 @@ class Operations:
         mode: Literal["speak_for_me", "show_me_first", "only_vote"] | None = NOT_GIVEN,
         entries: Mapping[str, Literal["named", "counts", "unused", "quoted"] | None] = NOT_GIVEN,
         trusted: bool | None = NOT_GIVEN,
-        lift: Sequence[Literal["food", "access", "time", "money", "work", "tastes", "opinions", "notes"]] = NOT_GIVEN,
+        lift_categories: bool = NOT_GIVEN,
     ) -> models.DisclosureOut:
         """Choose how your twin represents you in a project, or make exceptions for single entries.
 
@@ -824,7 +824,7 @@ class Operations:
 
     @operation("GET", "/people/{uid}/notices")
     def list_notices(self, uid: str) -> list[models.Notice]:
-        """List the decisions that outvoted your veto, or may break a constraint that you have turned off."""
+        """List your twin's changes of mind, and decisions against your veto or an unused constraint."""
 
     @operation("GET", "/people/{uid}/export")
     def export_person(self, uid: str) -> bytes:

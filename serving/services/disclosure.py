@@ -185,7 +185,7 @@ async def list_disclosures(
 
 @operation(is_self("uid"))
 async def list_notices(replica: Replica, access: Access, uid: Uid) -> list[Notice]:
-    """List your twin's changes of mind, and decisions that outvoted your veto or may break an unused constraint."""
+    """List your twin's changes of mind, and decisions against your veto or an unused constraint."""
     await replica.adapters.registry.get_person(uid)
     descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     journal, notices = replica.adapters.journal, list[Notice]()
