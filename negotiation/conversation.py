@@ -6,11 +6,11 @@ from heapq import merge
 from negotiation.changes_of_mind import announce_changes
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader, Visibility
-from parley.arguments import Argument, Comment
+from parley.arguments import Comment
 from parley.debate import MEDIATOR
 from parley.options import derive_option_id
 from parley.public.conversation import Remark, Wording
-from parley.public.moves import PublicMove
+from parley.public.moves import PublicArgument, PublicMove
 
 
 class Conversation:
@@ -75,13 +75,15 @@ class Conversation:
         )
         if move.id in self._withdrawn:
             return remark.replace(is_withdrawn=True)
-        argument = move.argument or Argument()
+        argument = move.argument or PublicArgument()
+        quotes = dict.fromkeys(each.text for each in argument.citations)  # several entries can share a sentence
+        sources = {*move.evidence, *(each.id for each in argument.citations)}
         proposed = [candidate for choice in move.choices for candidate in choice.candidates]
         return remark.replace(
             headline=move.text,
             text=argument.text,
-            quotes=[text for text in argument.quotes if text not in move.text or move.claim is None],
-            sources=sorted({*move.evidence, *argument.source_ids}) if remark.is_yours else (),
+            quotes=[text for text in quotes if text not in move.text or move.claim is None],
+            sources=sorted(sources) if remark.is_yours else (),
             proposals=[Wording(label=each.label, text=each.text) for each in proposed if each.text],
             option=move.option or (derive_option_id(move.choices) if move.choices else None),
             candidates=[*move.candidates, *(each.id for each in proposed)],

@@ -12,11 +12,12 @@ from functools import cached_property
 from negotiation.context.guests import hide_context
 from negotiation.people.submissions import Submissions
 from negotiation.state import RoundRecord
-from parley.arguments import Argument, Comment
+from parley.arguments import Comment
 from parley.ballots import Move, SealedBallot, SealedPosition
 from parley.debate import MEDIATOR
 from parley.disclosure import Permissions, collect_evidence, collect_named, list_stances, seal_stances
 from parley.public.base import UNDISCLOSED
+from parley.public.moves import PublicArgument, PublicSource
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Reopened, Submission, Vote, is_signed
 from parley.terms import Term
@@ -108,7 +109,7 @@ class Visibility:
         )  # those show the ballot
         return not move.secret and (is_argued or self.is_open(move.speaker))
 
-    def get_argument(self, move: Move) -> Argument | None:
+    def get_argument(self, move: Move) -> PublicArgument | None:
         """Return as much of a move's argument as the reader may see, or None if that is nothing."""
         argument = move.argument
         if argument is None or move.secret or not self._may_follow(move):
@@ -117,7 +118,7 @@ class Visibility:
         quotes = tuple(each for each in argument.citations if self._may_read(move.speaker, each.id))
         if not (text or quotes):
             return None
-        return Argument(text=text, citations=quotes, replies_to=argument.replies_to)
+        return PublicArgument(text=text, citations=PublicSource.pick_each(quotes), replies_to=argument.replies_to)
 
     @cached_property
     def shows_prose(self) -> bool:

@@ -5,7 +5,6 @@ from typing import Literal
 
 from pydantic import Field
 
-from parley.arguments import Argument
 from parley.ballots import MoveKind
 from parley.options import Choice
 from parley.profile.conditions import HelpKind
@@ -62,6 +61,21 @@ class PublicCommitment(PublicTerm):
     need: Literal["undisclosed"] = "undisclosed"
 
 
+class PublicSource(Public):
+    """Words of a person that their twin cites."""
+
+    id: str
+    text: str
+
+
+class PublicArgument(Public):
+    """Why a move was made: an LLM's `text`, what that rests on, and the IDs of the remarks that it answers."""
+
+    text: str = ""
+    citations: tuple[PublicSource, ...] = ()
+    replies_to: tuple[str, ...] = ()
+
+
 class PublicMove(Public):
     """One act in the debate on a `version` of the proposal.
 
@@ -77,7 +91,7 @@ class PublicMove(Public):
     kind: MoveKind
     option: str | None = None
     text: str
-    argument: Argument | None = None
+    argument: PublicArgument | None = None
     evidence: tuple[str, ...] = ()
     candidates: tuple[str, ...] = ()
     against: dict[str, str] = Field(default_factory=dict)

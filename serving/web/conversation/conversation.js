@@ -64,13 +64,13 @@ export function createConversation(me, channel) {
 }
 
 /**
- * The moves of one twin share a bubble.
+ * The quotes of one twin share a bubble.
  * @param {Line | undefined} before @param {Line} line
  */
 function continuesTurn(before, { remark }) {
   if (!before || before.dividers.length || !remark.author) return false;
   return [before.remark, remark].every(
-    (each) => each.voice === "twin" && each.author === remark.author && !each.is_withdrawn,
+    (each) => each.voice === "twin" && !each.text && each.author === remark.author && !each.is_withdrawn,
   );
 }
 

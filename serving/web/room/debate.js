@@ -69,8 +69,7 @@ function listLines({ conversation, debate, versions }) {
  * @param {Room} state
  */
 function explainSilence({ status, phase, secret, config, conversation, project, verdict }) {
-  if (secret || config.disclosure === "scores")
-    return "Twins give no reasons in this poll, because those would reveal their votes.";
+  if (secret || config.disclosure === "scores") return "Twins give no reasons in this poll, but you can give yours.";
   if (["poll", "schedule"].includes(config.mode)) return "Twins only vote in this room, but you can give your reasons.";
   if (verdict?.outcome === "held") return "The twins wait until everybody has agreed to this question.";
   if (status === "open" && phase !== "done") return "The twins are thinking…";
