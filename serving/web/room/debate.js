@@ -40,7 +40,7 @@ export function createDebate({ room_id: id, me, secret }) {
   const update = (state) => {
     const mayWrite = state.isParticipant && state.status !== "cancelled";
     element.hidden = !state.conversation.length && (!mayWrite || state.status === "draft");
-    fill(shortcut, `Read the conversation (${state.conversation.length}) ↓`).hidden = !state.conversation.length;
+    fill(shortcut, `Conversation (${state.conversation.length}) ↓`).hidden = !state.conversation.length;
     conversation.show(listLines(state), state.participants, mayWrite);
     redraw(note, state.fingerprint, () => mayWrite && explainSilence(state));
   };
@@ -55,7 +55,8 @@ function listLines({ conversation, debate, versions }) {
   const moves = [...versions.flatMap(({ changes }) => changes), ...debate];
   const statuses = new Map(moves.map(({ id, claim, commitment }) => [id, (claim ?? commitment)?.status]));
   /** @type {import("../conversation/conversation.js").Line[]} */
-  const lines = conversation.map((remark) => ({ remark, status: STATUSES[statuses.get(remark.id)], dividers: [] }));
+  const lines = [];
+  for (const remark of conversation) lines.push({ remark, status: STATUSES[statuses.get(remark.id)], dividers: [] });
   for (const { number, previous_leader } of versions) {
     const before = previous_leader ? ` Ahead until then: ${previous_leader}` : "";
     const last = lines.findLast(({ remark }) => remark.version && remark.version < number);

@@ -44,10 +44,10 @@ export function createScreen(first, remove) {
   const debate = createDebate(first);
   const record = createRecord();
   const children = [
+    debate.shortcut,
     renderBackLink(first),
     h("h1", first.question),
     shared.status,
-    debate.shortcut,
     h(
       ".room-columns",
       h(
