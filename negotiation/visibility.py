@@ -116,7 +116,8 @@ class Visibility:
             return None
         text = argument.text if self.shows_prose else ""
         quotes = tuple(each for each in argument.citations if self._may_read(move.speaker, each.id))
-        if not (text or quotes):
+        has_no_answer = move.kind == "answer" and not argument.citations
+        if not (text or quotes or has_no_answer):
             return None
         return PublicArgument(text=text, citations=PublicSource.pick_each(quotes), replies_to=argument.replies_to)
 

@@ -139,6 +139,11 @@ def repeat_prompt(request: Request) -> ChatReply:
         data = json.loads(request.body["messages"][-1]["content"])
         words = " ".join(re.findall(r"\w+", str([data.get(part) for part in ("evidence", "your_scores", "ballots")])))
         drafts = ({"new": [{"issue": 1, "label": words[at : at + 70]}]} for at in range(0, len(words), 50))
+        if "say" in request.tool_names:
+            marks = " ".join(sorted(set(re.findall(r"zqx[a-z]+", request.prompt))))
+            argued = {"evidence": [1], "text": f"I read {marks}."}
+            proposals = [("propose", argued | each) for each in drafts]
+            return ChatReply("", calls=[("say", argued | {"kind": "comment"}), *proposals])
         return ChatReply("", calls=[(request.tool_names[0], each) for each in drafts])
     if request.schema_name == "FullIdeas":
         return ChatReply(

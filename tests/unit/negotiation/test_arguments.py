@@ -19,7 +19,7 @@ from parley.profile.tastes import Preference
 from parley.questions.request import IssueRequest, OptionRequest
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import NOW, build_profile_draft
-from tests.fakes.room_people import issue, make_config
+from tests.fakes.room_people import issue, make_config, view_openly
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.negotiation.test_debate import (
     CAN_DRIVE,
@@ -96,8 +96,10 @@ async def test_long_prose_is_cut_after_a_sentence() -> None:
 
 
 async def test_code_words_an_answer_that_the_person_has_not_given() -> None:
-    (move,) = await list_said(await debate(make_ana(make_speaker(kind="answer", evidence=[], text="Yes, I promise."))))
-    assert (move.text, move.argument.words) == ("Ana has shared nothing that answers this.", "")
+    room = await debate(make_ana(make_speaker(kind="answer", evidence=[], text="Yes, I promise.")))
+    (move,) = (each for each in view_openly(await room.events()).build_state().debate if each.speaker == "ana")
+    assert move.text == "Ana has shared nothing that answers this."
+    assert (move.argument.text, move.argument.replies_to) == ("", (QUESTION.id,))
 
 
 @pytest.mark.parametrize(
