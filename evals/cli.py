@@ -364,6 +364,26 @@ def negotiation(
 
 
 @register
+def disputes(
+    data: Annotated[Path, Option(help="A folder with checkouts of tc39/notes and WebAssembly/meetings.")],
+    judge: Annotated[str, Option(help="The model that grades the records. Choose another than the one that writes.")],
+    split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
+    only: Parts = None,
+    details: Annotated[Path | None, Option(help="Append the records and reviews to this file, as JSON lines.")] = None,
+    slow_model: SlowModel = False,
+) -> Benchmark:
+    """Compare decision records with those of one prompt with everybody's notes. It needs an LLM.
+
+    The parts are speak_for_me, drafts, only_vote, mixed and untouched.
+    """
+    from evals.negotiation.disputes import rooms, runner
+
+    conditions = select_choices(only, rooms.CONDITIONS)
+    options = {"judge": judge, "split": split, "only": conditions, "details": details, "slow_model": slow_model}
+    return Benchmark(runner.run, data, options=options)
+
+
+@register
 def manipulation() -> Benchmark:
     """Measure what a participant gains by lying."""
     from evals.negotiation import manipulation, scoring

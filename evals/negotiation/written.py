@@ -31,7 +31,7 @@ type Mode = Literal["deliberate", "poll"]
 
 _MODES: tuple[Mode, ...] = ("deliberate", "poll")
 _DEADLINE_S = 3600
-_SLOW_MODEL_SETTINGS = {"MODEL__TIMEOUT_S": "1800", "INGESTION__WORKERS": "6", "ROOM__ANSWER_S": "1800"}
+SLOW_MODEL_SETTINGS = {"MODEL__TIMEOUT_S": "1800", "INGESTION__WORKERS": "16", "ROOM__ANSWER_S": "1800"}
 
 
 class WrittenRoom(Value):
@@ -84,7 +84,7 @@ def run(bench: Bench, progress: Progress) -> Result:
     """
     splits = {split: read_rooms(bench.data / f"{name}.yaml")[: bench.limit] for split, name in bench.splits.items()}
     is_slow, results = bench.options["slow_model"], {split: list[RoomResult]() for split in splits}
-    settings = {"INGESTION__ENTITIES": "false"} | (_SLOW_MODEL_SETTINGS if is_slow else {})
+    settings = {"INGESTION__ENTITIES": "false"} | (SLOW_MODEL_SETTINGS if is_slow else {})
     progress.begin(sum(map(len, splits.values())))
     with temporary_server(settings, with_model=True) as server, ThreadPoolExecutor(16 if is_slow else 1) as threads:
         if server.api.get_health().model == "composed":

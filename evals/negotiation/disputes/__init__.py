@@ -1,0 +1,1 @@
+"""`python -m evals disputes`: decision records beside those of one prompt with everybody's notes."""
