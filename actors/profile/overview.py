@@ -3,12 +3,11 @@
 from collections.abc import Collection, Sequence
 
 from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.sensitivity import mentions_name
+from actors.profile.sensitivity import may_concern_person
 from parley.arguments import Source
 from parley.disclosure import DisclosureLevel, DisclosureSettings, ListAddition
 from parley.profile.entries import ProfileEntry
 from parley.records import Value
-from parley.text.given_names import load_given_names
 from parley.text.words import split_words
 
 
@@ -77,8 +76,8 @@ def build_addition(policy: DisclosurePolicy, title: str, entry_ids: Collection[s
 def _list_unknown(
     policy: DisclosurePolicy, entries: Sequence[ProfileEntry], names: Sequence[str]
 ) -> tuple[Source, ...]:
-    people = load_given_names().union(split_words(" ".join(names)))
-    waiting = [each for each in entries if policy.awaits_screening(each) and not mentions_name(each.quote, people)]
+    people = set(split_words(" ".join(names)))
+    waiting = [each for each in entries if policy.awaits_screening(each) and not may_concern_person(each, people)]
     released, unknown = policy.preview_speaking([each.id for each in waiting]), list[Source]()
     for entry in waiting:
         words = released.find_words(entry)

@@ -7,6 +7,7 @@ from collections.abc import Set
 from typing import Literal
 
 from actors.matching.offline.labels import read_label
+from memory.retrieval.keyword_index import extract_terms
 from parley.disclosure import Screening
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Offer, TextConstraint
@@ -14,7 +15,7 @@ from parley.profile.entries import Statement
 from parley.profile.facts import Knowledge, Relationship
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
-from parley.profile.tastes import Leaning, Preference
+from parley.profile.tastes import Leaning, Opinion, Preference
 from parley.profile.time import Availability
 from parley.text.given_names import load_given_names
 from parley.text.words import split_words
@@ -22,7 +23,6 @@ from parley.text.words import split_words
 Sensitivity = Literal["harmless", "unknown", "sensitive"]
 
 _REVEALING_DIETS = ("halal", "kosher", "alcohol_free")
-_MAX_UNREAD_WORDS = 3  # "I really love sushi" has that many more than "Loves sushi"
 
 
 def judge_sensitivity(entry: Statement, screening: Screening | None) -> Sensitivity:
@@ -52,20 +52,26 @@ def has_harmless_wording(entry: Statement, screening: Screening | None) -> bool:
     """Return whether an entry's sentence is known to reveal nothing sensitive beyond its value."""
     if screening is not None:
         return screening == "harmless"
-    if entry.reason or mentions_name(entry.quote, load_given_names()):
-        return False
-    unread = set(split_words(entry.quote)) - set(split_words(entry.value.describe()))
-    return len(unread) <= _MAX_UNREAD_WORDS
+    return not entry.reason and set(extract_terms(entry.quote)) <= set(extract_terms(entry.value.describe()))
 
 
 def is_about_person(entry: Statement, screening: Screening | None) -> bool:
     """Return whether an entry says what its person thinks of somebody. Without an LLM, a given name suggests it."""
     if entry.about_person is not None or screening in ("harmless", "sensitive_wording"):
         return bool(entry.about_person)
-    return isinstance(entry.value, Leaning) and mentions_name(entry.value.describe(), load_given_names())
+    return isinstance(entry.value, Leaning) and _mentions_name(entry.value.describe(), load_given_names())
 
 
-def mentions_name(text: str, names: Set[str]) -> bool:
+def may_concern_person(entry: Statement, names: Set[str]) -> bool:
+    """Return whether a sentence has one of the `names`, or is a view whose subject is an unknown proper name."""
+    if isinstance(entry.value, Opinion):
+        subject = entry.value.statement.partition(" ")[0]
+        if subject.istitle() and subject in entry.quote.split()[1:] and read_label(subject).unrecognised:
+            return True
+    return _mentions_name(entry.quote, names) or _mentions_name(entry.quote, load_given_names())
+
+
+def _mentions_name(text: str, names: Set[str]) -> bool:
     """Return whether a capitalised word of the text is one of the `names`, which are single words in lower case."""
     capitalised = " ".join(word.removesuffix("'s") for word in text.split() if word[0].isupper())
     return not names.isdisjoint(split_words(capitalised))

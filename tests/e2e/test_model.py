@@ -86,6 +86,8 @@ SCRIPTS = {
     "Judgements": judge_options,
     "JudgementsAndChanges": judge_options,
     "ExtractionResponse": extract_claims,
+    "ScreenedItems": lambda _: {"sensitive": [], "sensitive_wording": [], "harmless": [*range(1, 61)]},
+    "UnrelatedItems": lambda _: {"unrelated": []},
     "WrittenValues": lambda _: {"values": [{"text": VALUE, "cites": [1]}]},
 }
 

@@ -1,7 +1,7 @@
 // The one choice on joining a project: how the twin represents its person there.
 
 import { get, path } from "../lib/api.js";
-import { h, redraw } from "../lib/dom.js";
+import { fill, h, redraw } from "../lib/dom.js";
 import { actions, checkbox, form, submitButton, tag } from "../lib/widgets.js";
 import { renderList } from "./list.js";
 
@@ -10,7 +10,7 @@ const RECOMMENDED = "speak_for_me";
 const MODES = {
   speak_for_me: [
     "Speak for me",
-    "It argues from the list below. The project’s members and planners, and a room’s guests, read that under your name. Its scores are public, and so is whether you are free, unless a poll is secret. This covers later entries too: each import and chat reply shows what it added.",
+    "It argues from the list below, and from what you post. The project’s members and planners, and a room’s guests, read that under your name. Its scores are public, and so is whether you are free, unless a poll is secret. This covers later entries too: each import and chat reply shows what it added.",
   ],
   show_me_first: [
     "Show me first",
@@ -39,7 +39,9 @@ export function renderChoice(settings, label, onSaved) {
   /** @param {Fields} data */
   const save = (data) => settings.change({ mode: data.get("mode") }).then(onSaved);
   const modes = h("fieldset.modes", h("legend", QUESTION), Object.entries(MODES).map(option));
-  return form(save, modes, list, submitButton(label));
+  const status = h("div");
+  settings.watch(() => fill(status, !settings.overview.settings.mode && h("small", "You have not chosen yet.")));
+  return form(save, status, modes, list, submitButton(label));
 }
 
 /**

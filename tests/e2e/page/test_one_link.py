@@ -107,6 +107,10 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
 
     correct_the_name(pia, "Pia Smith")
     answer(pia, "Yes", "Yes", "If need be")
+    pia.follow("See the choices")
+    pia.page.get_by_role("radio", name="Only vote").check()
+    inspect(pia, "choice")
+    pia.press("Continue")
     pia.expect_text("Friday leads")
     nina.expect_text("3 have answered")
     nina.page.reload()

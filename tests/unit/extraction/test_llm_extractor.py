@@ -14,6 +14,7 @@ from actors.profile.validity import resolve_entries
 from ingestion.extraction.grounding import GroundedBatch, IndexedText, Segment
 from ingestion.extraction.job import build_extractor, check_ability
 from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_KNOWN_ENTRIES, LlmExtractor
+from ingestion.extraction.privacy import PrivacyFilter
 from ingestion.extraction.safeguards import IsolatedExtractor
 from parley.errors import LlmError, LlmTruncated
 from parley.extraction import Author, Extraction, SourceText
@@ -247,6 +248,20 @@ async def test_data_cannot_close_its_tag() -> None:
 async def test_llm_decides_privacy_except_for_credentials(text: str, mark: object, expected: object) -> None:
     (found,) = (await extract(text, claim("like", "Karting", "karting", private=mark))).statements
     assert (found.statement.private, found.statement.confidential, found.statement.private_about) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "mark", "is_private"),
+    [
+        ("We can't afford a second server.", False, False),
+        ("We can't afford a second server.", "money", True),
+        ("Between us, we can't afford a second server.", False, True),
+        ("With my diabetes we can't afford a second server.", False, True),
+    ],
+)
+async def test_a_view_on_a_projects_budget_is_not_personal_money(text: str, mark: object, is_private: bool) -> None:
+    (found,) = (await extract(text, claim("disagree", "second server", "Buy a server", private=mark))).statements
+    assert PrivacyFilter(text).apply(found.statement, 0, len(text)).private is is_private
 
 
 async def test_diary_entry_has_its_own_date_and_validity() -> None:

@@ -33,7 +33,9 @@ I like pizza, it reminds me of the summer in the old flat.
 
 I can't stand Ben.
 
-I think that Tunde should resign.
+I think that we should replace Tunde.
+
+I think Kowalski is lazy.
 
 I am allergic to peanuts.
 
@@ -62,7 +64,9 @@ class ScriptedReviewer:
 
         if "project" in data:
             return json.dumps({"unrelated": find(self.unrelated)})
-        return json.dumps({"sensitive": find("Ben", "Tunde"), "sensitive_wording": find("flat"), "harmless": find("")})
+        return json.dumps(
+            {"sensitive": find("Ben", "Tunde", "Kowalski"), "sensitive_wording": find("flat"), "harmless": find("")}
+        )
 
 
 async def connect_model(group: Group) -> ScriptedReviewer:
