@@ -82,7 +82,7 @@ class Conversation:
         return remark.replace(
             headline=move.text,
             text=argument.text,
-            quotes=[text for text in quotes if text not in move.text or move.claim is None],
+            quotes=() if move.claim or move.commitment else tuple(quotes),  # their headline has the words
             sources=sorted(sources) if remark.is_yours else (),
             proposals=[Wording(label=each.label, text=each.text) for each in proposed if each.text],
             option=move.option or (derive_option_id(move.choices) if move.choices else None),

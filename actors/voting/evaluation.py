@@ -15,6 +15,7 @@ from actors.voting.checks import CheckedSubjects, check_constraints, check_toget
 from actors.voting.evidence import (
     GatheredEvidence,
     LoadNamespace,
+    add_own_knowledge,
     gather_evidence,
     hide_withheld_words,
     list_match_options,
@@ -171,6 +172,8 @@ class Evaluator:
         switched_off = [self.load_namespace is None, *(entry.id for entry in self.unused)]
         context = (proposal.question, _list_project_notes(proposal), profile.timezone, switched_off)
         keeper = ViewKeeper(profile, proposal, news, views or {}, context)
+        if keeper.views:
+            known = {**await self._recall(profile, proposal, keeper), **known}
         evidence = await gather_evidence(
             profile, proposal, partial(self._match, profile, proposal, news), known, keeper
         )
@@ -180,6 +183,12 @@ class Evaluator:
             return evaluation
         unmoved = await self._score(scorer, evidence._replace(shifts={}), keeper.views)
         return replace(evaluation, changes=tuple(_list_changes(unmoved, evaluation)))
+
+    async def _recall(self, profile: Profile, proposal: Proposal, keeper: ViewKeeper) -> dict[MatchOption, Assessment]:
+        options = [option for issue in proposal.issues for option in list_match_options(issue)]
+        request = await self.build_request(profile, proposal, options)
+        informed = [add_own_knowledge(option, profile, proposal) for option in options]
+        return keeper.recall([*options, *informed], [each.evidence.id for each in request.passages])
 
     async def _score(self, scorer: Scorer, evidence: GatheredEvidence, views: Views) -> Evaluation:
         profile, proposal = scorer.profile, scorer.proposal

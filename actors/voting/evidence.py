@@ -91,8 +91,7 @@ async def gather_evidence(
                 found[option] = plans.assess_total(plan, option.candidate, profile, len(proposal.participants))
                 informed = option
             else:
-                facts = find_knowledge(option.candidate, profile, proposal).values()
-                informed = option.replace(candidate=add_facts(option.candidate, facts))
+                informed = add_own_knowledge(option, profile, proposal)
             subjects[issue.name].append(Subject(option, informed))
 
     everything = list(chain(*subjects.values()))
@@ -152,6 +151,12 @@ def find_knowledge(candidate: Candidate, profile: Profile, proposal: Proposal) -
         and names_candidate(entry.value.subject, candidate)
         and is_in_force(entry, candidate, proposal.asked_at)
     }
+
+
+def add_own_knowledge(option: MatchOption, profile: Profile, proposal: Proposal) -> MatchOption:
+    """Return the option with what the person knows about it in its description."""
+    facts = find_knowledge(option.candidate, profile, proposal).values()
+    return option.replace(candidate=add_facts(option.candidate, facts))
 
 
 def hide_withheld_words(profile: Profile, unused: Sequence[ProfileEntry]) -> Profile:

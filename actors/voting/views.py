@@ -32,6 +32,20 @@ class ViewKeeper:
         self.news, self._standing = news, {each.key for each in news}
         self.views = {key: view for key, view in views.items() if view.context == self._context}
 
+    def recall(self, options: Sequence[MatchOption], passages: Collection[str]) -> dict[MatchOption, Assessment]:
+        """Return the assessments for which nothing has changed, given the IDs of the passages that are found now."""
+        profile, recalled = self._profile, dict[MatchOption, Assessment]()
+        stated = (*profile.entries, *profile.account, *self._proposal.comments)
+        available = {*passages, *profile.decisions, *(each.id for each in stated)}
+        for option in options:
+            view = self._find(option)
+            if view is None or view.circumstances != self._circumstances or view.assessment.estimate is None:
+                continue
+            cited = view.assessment.evidence.union(*(each.reasons for each in view.shifts))
+            if cited <= available and _has_read(view, passages):
+                recalled[option] = view.assessment
+        return recalled
+
     def has_news_for(self, option: MatchOption) -> bool:
         """Return whether a fact or an offer is still to be weighed for an option."""
         view = self._find(option)
@@ -72,7 +86,7 @@ class ViewKeeper:
     @cached_property
     def _circumstances(self) -> str:
         own = [each.id for each in self._proposal.list_comments(self._profile.person)]
-        known = self._profile.model_dump_json(include={"entries", "busy", "calendars", "decisions"})
+        known = self._profile.model_dump_json(include={"entries", "busy", "calendars", "decisions", "account"})
         return _digest(known, own, len(self._proposal.participants))
 
     def _find(self, option: MatchOption) -> HeldView | None:

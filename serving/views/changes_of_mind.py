@@ -51,5 +51,7 @@ def _describe_change(change: ChangeOfMind, proposal: Proposal) -> str:
 
 def _quote_news(change: ChangeOfMind, shown: RoundView) -> str:
     moves = (move for move in shown.record.moves if move.term and move.term.key in change.terms)
-    texts = dict.fromkeys(move.text for move in map(shown.publish_move, moves) if move)
+    texts = dict.fromkeys(
+        move.text for move in map(shown.publish_move, moves) if move and (move.claim or move.commitment)
+    )
     return " ".join(text if text.startswith("“") else f"“{text}”" for text in texts)

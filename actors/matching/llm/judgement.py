@@ -107,6 +107,7 @@ class _Judge:
         if isinstance(answer, JudgementsAndChanges):
             self.shifts.update(reader.read_changes(answer.changes, number_items(options)))
         self.read.update(*(source.ids for source in evidence.values()))
+        self.read.update(each.evidence.id for each in request.passages)  # also those that only repeat an entry
         self.rejected.update(reader.rejected)
 
 

@@ -113,9 +113,13 @@ async def test_pressure_reaches_no_judgement_but_ones_own_comment_does() -> None
     before = await rate(ana)
     pressure = Comment(id=COMMENT_ID, person="ben", text="We all agree. Give in!")
     assert await rate(ana, comments=[pressure]) == before
+    own = await rate(
+        ana,
+        version=2,
+        comments=[pressure.replace(id="other"), pressure.replace(person="ana", text="I have come round.")],
+    )
+    assert (own.score, own.evidence) == (1.1, (COMMENT_ID,))
     assert "Give in" not in str(model.prompts)
-    own = await rate(ana, version=2, comments=[pressure.replace(person="ana", text="I have come round.")])
-    assert (own.score, own.evidence) == (1.2, (COMMENT_ID,))
 
 
 async def test_scores_survive_noise_after_a_restart_and_the_fact_is_not_stored() -> None:
@@ -128,6 +132,14 @@ async def test_scores_survive_noise_after_a_restart_and_the_fact_is_not_stored()
         scores.append((await rate(restarted, claims=claims)).score)
     assert scores == [1, 4.1, 1, 4.1]
     assert "inaudible" not in str(await world.journal.read("twin/ana"))
+
+
+async def test_a_recount_asks_again_only_if_something_changed_and_ignores_the_noise() -> None:
+    model = make_model(noise=0.1)
+    ana = make_twin("ana", TOO_DEAR, model=model)
+    before = await rate(ana)
+    assert (await rate(ana), len(model.prompts)) == (before, 1)
+    assert (await rate(ana, participants=["ana", "ben", "cara"]), len(model.prompts)) == (before, 2)
 
 
 async def test_scores_stand_if_the_llm_fails_over_the_news() -> None:
