@@ -46,7 +46,7 @@ async def count_calls() -> dict[str, int]:
         request = RoomRequest(project="dinner", question=QUESTION, participants=tuple(DIARIES))
         environment = RoomEnvironment(room="room", names={each: each.title() for each in DIARIES}, asked_at=NOW)
         await build_parser(model).parse(make_parse_request(request, environment))
-        room = await simulate_room(twins, question=QUESTION, mediator=build_mediator(model))
+        room = await simulate_room(twins, question=QUESTION, mediator=build_mediator(model), llm="scripted")
     if room.fallbacks:
         raise ValueError("the scripted answers no longer fit the prompts")
     return {**endpoint.calls, "total": endpoint.calls.total()}

@@ -148,6 +148,7 @@ async def simulate_room(
     debate: DebateRunner = take_turns,
     mediator: Mediator | None = None,
     answer_s: float | None = None,
+    llm: str | None = None,
     senders: Sequence[DraftSender] = (),
     **request_fields: Any,
 ) -> RoomRun:
@@ -159,6 +160,7 @@ async def simulate_room(
         now: The room's fixed clock.
         debate: Runs the debate phase.
         mediator: Drafts compromises. By default it works offline.
+        llm: The name of the LLM that twins and the mediator use. It limits the turns, and lets the mediator write.
         answer_s: Seconds allowed for each answer, instead of the usual limits per answer and per room.
         senders: They send their drafts after the first verdict, one after another, and the room counts each time.
         **request_fields: Fields of a `RoomRequest`, such as `issues` or `rule`.
@@ -166,7 +168,7 @@ async def simulate_room(
     Raises:
         RequestError: The request is invalid.
     """
-    config = configure_simulation([each.person for each in people], now, request_fields)
+    config = configure_simulation([each.person for each in people], now, request_fields).replace(model=llm)
     if answer_s:
         config = config.replace(answer_s=answer_s, deadline_s=WEEK_S)
     clock, leases = FixedClock(now), VolatileLeases()

@@ -96,7 +96,9 @@ async def _run_room(condition: StudyCondition, room: _DrawnRoom, model: ChatMode
         people[adopters] = [GuardedPolicy(twin, build(policy, twin.person, twin)) for twin in people[adopters]]
     mediator = GuardedMediator(build(condition.mediator, "")) if condition.mediator else build_mediator(model)
     answer_s = _LLM_ANSWER_S if model else None
-    run = await simulate_room(people, absent=absent, now=condition.now, mediator=mediator, answer_s=answer_s, **request)
+    run = await simulate_room(
+        people, absent=absent, now=condition.now, mediator=mediator, answer_s=answer_s, llm=condition.llm, **request
+    )
     if failures:
         raise failures[0]
     for each in run.verdict.certificate.absences:

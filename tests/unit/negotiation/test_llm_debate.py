@@ -74,7 +74,7 @@ def make_rivals(model: ScriptedModel, **ben: Any) -> list[ProfileTwin]:
 
 
 async def decide(twins: Sequence[ProfileTwin], model: ScriptedModel, *issues: Any) -> RoomRun:
-    return await simulate_room(twins, issues=issues, now=OPENED_AT, mediator=build_mediator(model))
+    return await simulate_room(twins, issues=issues, now=OPENED_AT, mediator=build_mediator(model), llm="scripted")
 
 
 async def test_four_who_agree_vote_once_and_speak_once() -> None:
