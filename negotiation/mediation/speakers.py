@@ -171,13 +171,18 @@ class Agenda:
             return is_under_way
         if sum(bool(turn.moves) for turn in self.thread.current_turns) >= _MAX_CRITICS:
             return False
-        if standing.leader is None or standing.ballots[person].secret:
-            return True
+        return standing.ballots[person].secret or not self._is_content(person)
+
+    def _is_content(self, person: str) -> bool:
+        """An acceptance lasts as long as its option. If no draft has ended a deadlock, both sides must say why."""
+        standing, moves = self.standing, self.thread.record.moves
+        if standing.leader is None:
+            return False
         leader = standing.leader.id
-        accepting = {
-            each.speaker for each in self.thread.record.moves if each.kind == "accept" and each.option == leader
-        }
-        return person not in accepting | standing.list_content(leader)
+        if standing.is_deadlocked and not self.is_closing and all(move.package != leader for move in moves):
+            return False
+        accepting = {move.speaker for move in moves if move.kind == "accept" and move.option == leader}
+        return person in accepting | standing.list_content(leader)
 
     @cached_property
     def _may_reply(self) -> bool:
