@@ -48,6 +48,7 @@ def test_decide_and_confirm_a_provisional_verdict(parley: Parley) -> None:
         "It is the only option that nobody ruled out.",
         "Not possible for somebody: satay.",
         "Assumed: the best-liked option wins. To reverse that: parley rooms reverse ROOM",
+        "Drafts not sent: 1. To read one: parley rooms draft ROOM PERSON",
     ]
 
     parley("chat cli-ben 'I love Thai food.'")

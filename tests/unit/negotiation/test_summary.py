@@ -49,7 +49,7 @@ async def test_a_reason_disappears_when_its_ballot_becomes_secret() -> None:
     group = await Group.create(ana="I love pizza.", ben="I like pizza.")
     await group.allow_everything("ana")
     room = await group.decide("Pizza", "Sushi")
-    assert (await read_summary(group, room, "ben")).why[1] == "Ana likes pizza."
+    assert (await read_summary(group, room, "ben")).why[1] == 'Ana said "I love pizza."'
     await group.allow("ana", mode="show_me_first")
     assert (await read_summary(group, room, "ben")).why == (
         "It came first when the two best rated options were compared.",
@@ -65,7 +65,7 @@ async def test_tasks_are_listed_by_person_with_reasons_for_their_own_share() -> 
     summary = await read_summary(group, await group.decide(question="Who does what?", issues=issues), "cy")
     rows = [(each.name, each.tasks, each.hours) for each in summary.tasks]
     assert rows == [("Ana", ("cooking",), 3), ("Ben", ("driving",), None), ("Cy", (), None)]
-    assert "Ana likes cooking" in summary.why[1] and "Ben likes driving" in summary.why[1]
+    assert summary.why[1] == 'Ana said "I like cooking." Ben said "I love driving."'
 
 
 def test_a_move_names_the_own_share_or_the_difference_instead_of_the_whole_split() -> None:
