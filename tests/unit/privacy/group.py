@@ -18,6 +18,7 @@ from parley.disclosure import DisclosureChange
 from parley.drafts import PositionDraft
 from parley.identity import room_address
 from parley.questions.request import IssueRequest, OptionRequest
+from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Submission
 from parley.verdicts import Verdict
 from serving.schemas.rooms import RoomState
@@ -62,9 +63,15 @@ class Group:
             **{"participants": tuple(self.twins), "issues": (issue,), "seed": 1} | terms,
         )
         config = build_room_config(request, RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now()))
-        journal = RoomJournal(room, world.journal, world.leases, world.clock, "test")
-        await Room(config, self.twins, journal, take_turns).run()
+        await self.run(config)
         return room
+
+    async def run(self, config: RoomConfig, **parts: Any) -> Verdict:
+        """Run a room until it has counted everything. `parts` are further arguments of `Room`."""
+        world = self.world
+        journal = RoomJournal(config.proposal.room, world.journal, world.leases, world.clock, "test")
+        resolvers = {person: twin.resolve_permissions for person, twin in self.twins.items()}
+        return await Room(config, self.twins, journal, take_turns, find_resolver=resolvers.__getitem__, **parts).run()
 
     async def get_history(self, room: str) -> RoomHistory:
         return RoomHistory(await self.world.journal.read(room_address(room), limit=10_000))
@@ -80,9 +87,8 @@ class Group:
             history = await self.get_history(room)
             drafts = build_submission_drafts(history, submission, str(history.version), world.clock, reopen=reopen)
             await world.journal.append(drafts, "test")
-        journal = RoomJournal(room, world.journal, world.leases, world.clock, "test")
         history = await self.get_history(room)
-        return await Room(history.get_config(history.rounds[0]), self.twins, journal, take_turns).run()
+        return await self.run(history.get_config(history.rounds[0]))
 
     async def read_draft(self, room: str, person: str) -> PositionDraft:
         return await self.twins[person].read_draft(build_topic(await self.get_history(room), person))

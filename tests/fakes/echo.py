@@ -1,0 +1,68 @@
+"""A scripted model that repeats every marked word of its prompt, whatever it cites. Marked words start with "zqx"."""
+
+import json
+import re
+from collections.abc import AsyncIterator, Sequence
+from typing import Any
+
+from parley.errors import LlmError
+from parley.ports import ChatMessage
+from parley.records import Value
+
+PROSE = "echoing"
+"""Is in all that it writes."""
+
+
+def find_markers(text: str) -> set[str]:
+    return set(re.findall(r"zqx[a-z]+", text.lower()))
+
+
+def _repeat(prompt: str) -> str:
+    return " ".join([PROSE, *sorted(find_markers(prompt))])
+
+
+def echo_calls(prompt: str, tools: Sequence[str]) -> list[tuple[str, dict[str, Any]]]:
+    """Return the turn of a twin or the mediator. It passes the checks on citations, so it is published."""
+    text = _repeat(prompt)
+    if "draft_compromise" in tools:
+        labels = ("Pizza and sushi", f"Gruel {text}"[:70])
+        return [("draft_compromise", {"new": [{"issue": 1, "label": x, "text": text}], "why": text}) for x in labels]
+    idea = ("propose", {"new": [{"issue": 1, "label": "Porridge", "text": text}], "evidence": [1], "text": text})
+    if "say" not in tools:
+        return [idea]
+    return [("say", {"kind": "comment", "evidence": [1], "text": text}), ("inform", {"evidence": 1}), idea]
+
+
+def echo_answer(prompt: str, schema: str | None) -> dict[str, Any] | None:
+    """Return a draft or the points of a record, or None for any other schema."""
+    text = _repeat(prompt)
+    if schema == "DraftedPosition":
+        return {"based_on": list(range(1, 10)), "want": text}
+    if schema == "RecordPoints":
+        points = [{"cites": [1], "people": [], "text": text}]
+        return dict.fromkeys(("reasons", "alternatives", "dissent", "open_points"), points)
+    return None
+
+
+class EchoModel:
+    """It judges nothing, so scores come from the offline matcher. `prompts` are those whose output others read."""
+
+    def __init__(self) -> None:
+        self.prompts: list[str] = []
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        prompt, name = " ".join(each.content for each in messages), schema.__name__ if schema else None
+        answer = echo_answer(prompt, name)
+        if name == "Ideas":
+            answer = {"ideas": [{"label": "Toast", "text": _repeat(prompt)}]}
+        elif name == "ToolReply":
+            tools = [tool.get_name() for tool in vars(schema)["tools"]]
+            answer = {"calls": [{"name": tool, "arguments": each} for tool, each in echo_calls(prompt, tools)]}
+        if answer is None:
+            raise LlmError("not scripted")
+        if name != "DraftedPosition":
+            self.prompts.append(prompt)
+        return json.dumps(answer)
+
+    def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
+        raise AssertionError("a room never streams")

@@ -1,0 +1,231 @@
+"""Marked words in a debate whose scripted LLM repeats all that it reads: who gets them, and how they are taken back."""
+
+from dataclasses import replace
+from typing import Any, override
+
+import pytest
+from pydantic_core import to_json
+
+from actors.matching.job import build_matcher
+from actors.moves.job import build_policy
+from negotiation.comments import write_comment, write_withdrawal
+from negotiation.mediation.job import build_mediator
+from negotiation.visibility import Reader
+from parley.arguments import Comment
+from parley.events.room import RecordWritten
+from parley.identity import new_pseudonym, room_address
+from parley.journal import Episode
+from parley.rooms.config import RoomConfig
+from parley.rooms.submissions import CloseRequested, ProfileChanged, Reopened
+from parley.verdicts import Verdict
+from serving.erasure.redaction import RoomRedaction
+from serving.views.room_view import RoomView
+from tests.fakes.echo import PROSE, EchoModel, find_markers
+from tests.fakes.twin_handle import make_handle
+from tests.unit.privacy.group import Group
+
+ANAS = """\
+I love sushi with zqxaside.
+
+I like zqxcited tea.
+
+I am allergic to zqxhealth.
+
+Between us, I hate zqxconfided pizza.
+
+The dinner at the zqxpassage reunion went on until dawn.
+"""
+ALLOWED = {"zqxcited", "zqxaside"}  # the LLM reads both, and cites the first
+BEN = Reader("ben", insider=True)
+GUEST = Reader("cleo", insider=True, is_guest=True)
+OUTSIDER = Reader("dora")
+
+
+class Table(Group):
+    """Ana's words are marked. Ben's twin speaks freely, and Cleo has chosen nothing."""
+
+    model: EchoModel
+    room: str
+
+    @classmethod
+    async def seat(cls, mode: str = "speak_for_me") -> "Table":
+        table = await cls.create(ana=ANAS, ben="I love pizza with basil.", cleo="I like pizza. I like sushi.")
+        world, table.model = table.world, EchoModel()
+        world.dependencies = replace(
+            world.dependencies,
+            model=table.model,
+            matcher=build_matcher(table.model, world.dependencies.embedder),
+            move_policy=build_policy(table.model),
+        )
+        table.twins = {person: await world.twin(person) for person in table.twins}
+        ticked = [await table.find_entry("ana", each) for each in ALLOWED if mode == "speak_for_me"]
+        await table.allow("ana", mode=mode, entries=dict.fromkeys(ticked, "quoted"))
+        await table.allow_everything("ben")
+        return table
+
+    @override
+    async def run(self, config: RoomConfig, **parts: Any) -> Verdict:
+        async def write_record() -> RecordWritten:
+            return await (await self.load(Reader(insider=True))).write_record(self.model)
+
+        self.room, mediator = config.proposal.room, build_mediator(self.model)
+        return await super().run(config.replace(model="echo"), mediator=mediator, write_record=write_record)
+
+    async def list_events(self) -> list[Episode]:
+        return await self.world.journal.read(room_address(self.room), limit=10_000)
+
+    async def load(self, reader: Reader = BEN, events: list[Episode] | None = None) -> RoomView:
+        return await RoomView.load(events or await self.list_events(), reader, lambda uid: make_handle(self.twins[uid]))
+
+    async def find_shown(self, *readers: Reader) -> set[str]:
+        """The markers in the state, the record, the stream, earlier counts and the cards."""
+        shown: list[object] = []
+        for reader in readers or (BEN, GUEST, OUTSIDER):
+            view = await self.load(reader)
+            counts = [view.rewind_to(x.verdict_episode.version) for x in view.history.rounds if x.verdict_episode]
+            shown += [each.build_state() for each in (*counts, view)]
+            shown += [view.build_record(), view.history.list_open_questions(reader.person)]
+            shown += map(view.publish_event, view.episodes)
+        return find_markers(to_json(shown).decode())
+
+    async def comment(self, text: str) -> Comment:
+        comment = write_comment(await self.get_history(self.room), "ana", text)
+        await self.submit(self.room, comment, reopen=False)
+        return comment
+
+    async def take_back(self, how: str, marker: str) -> None:
+        entry = await self.find_entry("ana", marker)
+        if how == "withdraw":
+            move = next(each for each in (await self.get_history(self.room)).current.moves if entry in each.evidence)
+            await self.submit(self.room, write_withdrawal(move), reopen=False)
+        elif how == "untick":
+            await self.allow("ana", entries={entry: "counts"})
+        elif how == "only_vote":
+            await self.allow("ana", mode=how)
+        else:
+            await self.twins["ana"].correct(entry, how, "correction")
+
+    async def debate(self, **terms: Any) -> None:
+        """Hold an open question, and close it."""
+        await self.submit(await self.decide(wait_for_people=True, **terms), CloseRequested())
+
+
+@pytest.mark.parametrize("mode", ["speak_for_me", "show_me_first", "only_vote"])
+async def test_readers_and_prompts_get_only_what_the_mode_allows(mode: str) -> None:
+    table = await Table.seat(mode)
+    await table.debate()
+    expected = ALLOWED if mode == "speak_for_me" else set()
+    assert await table.find_shown() == find_markers(str(table.model.prompts)) == expected
+    view = await table.load()
+    assert {each.voice for each in view.list_remarks() if PROSE in each.text} == {"twin", "mediator"}
+    assert view.history.current.written.minutes
+
+
+@pytest.mark.parametrize("terms", [{"secret": True}, {"disclosure": "scores"}])
+async def test_a_room_without_reasons_quotes_nobody(terms: dict[str, object]) -> None:
+    table = await Table.seat()
+    await table.debate(**terms)
+    assert await table.find_shown() <= ALLOWED  # anonymous ideas
+    assert not any(each.quotes for each in (await table.load()).list_remarks())
+
+
+async def test_of_a_draft_only_the_text_that_was_sent_gets_out() -> None:
+    table = await Table.seat("show_me_first")
+    room = await table.decide(wait_for_people=True)
+    assert find_markers((await table.read_draft(room, "ana")).text) == ALLOWED
+    assert await table.find_shown() == set()
+    await table.send_draft(room, "ana", "I want zqxedited sushi.")
+    assert await table.find_shown() == find_markers(str(table.model.prompts)) == {"zqxedited"}
+
+
+async def test_a_guest_is_not_quoted_what_was_only_shared_with_members() -> None:
+    table = await Table.seat("show_me_first")
+    await table.world.upload("ana", "post.md", "I love sushi with zqxposted.")
+    await table.submit(await table.decide("Sushi", "Pizza", rules={"options_closed": True}), CloseRequested())
+    assert (await table.find_shown(BEN), await table.find_shown(GUEST, OUTSIDER)) == ({"zqxposted"}, set())
+    assert "basil" in str((await table.load(GUEST)).list_remarks())
+
+
+@pytest.mark.parametrize(
+    ("how", "marker"),
+    [
+        ("withdraw", "zqxcited"),
+        ("untick", "zqxaside"),
+        ("private", "zqxcited"),
+        ("not_me", "zqxaside"),
+        ("only_vote", "zqxcited"),
+    ],
+)
+async def test_what_is_taken_back_leaves_a_closed_room_and_its_later_prompts(how: str, marker: str) -> None:
+    table = await Table.seat()
+    await table.debate()
+    before = (await table.load()).build_state()
+    assert marker in before.verdict.winner.text
+
+    await table.take_back(how, marker)
+    after = (await table.load()).build_state()
+    assert marker not in await table.find_shown()
+    assert (after.status, after.winner) == ("closed", before.winner)
+    assert any("basil" in quote for each in after.conversation for quote in each.quotes)
+
+    table.model.prompts.clear()
+    await table.submit(table.room, Reopened(stays_open=True))
+    assert marker not in await table.find_shown(BEN) | find_markers(str(table.model.prompts))
+    assert any(PROSE in each.text for each in (await table.load()).list_remarks())
+
+
+async def test_a_withdrawn_comment_takes_the_replies_with_it_but_not_what_was_said_before() -> None:
+    table = await Table.seat()
+    room = await table.decide(wait_for_people=True)
+    earlier = {each.text for each in (await table.load()).list_remarks()}
+    comment = await table.comment("Is the pizza place zqxcomment?")
+    await table.submit(room, CloseRequested())
+    assert "zqxcomment" in str((await table.load()).history.current.written)
+    await table.submit(room, write_withdrawal(comment), reopen=False)
+    assert await table.find_shown() == ALLOWED
+    assert earlier <= {each.text for each in (await table.load()).list_remarks()} | {""}
+
+
+async def test_forgetting_an_entry_withdraws_the_position_that_was_drafted_from_it() -> None:
+    table = await Table.seat("show_me_first")
+    room = await table.decide(wait_for_people=True)
+    await table.send_draft(room, "ana")
+    assert await table.find_shown(BEN) == ALLOWED
+    await table.take_back("not_me", "zqxcited")
+    assert await table.find_shown() == set()
+    table.model.prompts.clear()
+    await table.submit(room, ProfileChanged(person="ana"))
+    assert table.model.prompts and not find_markers(str(table.model.prompts))
+
+
+async def test_ordinary_life_takes_nothing_back() -> None:
+    table = await Table.seat()
+    await table.debate()
+    before = await table.load()
+    await table.world.upload("ana", "more.md", "I love sushi with zqxaside.\n\nI love curry.", shared=False)
+    await table.world.chat("ben", "I hate pizza with basil.")
+    table.twins["ben"] = await table.world.twin("ben")
+    await table.take_back("not_any_more", "zqxcited")
+    await table.submit(table.room, write_withdrawal(await table.comment("Thanks!")), reopen=False)
+    after = await table.load()
+    assert after.list_remarks()[:-1] == before.list_remarks()
+    assert after.build_record() == before.build_record()
+
+
+@pytest.mark.parametrize("erased", ["zqxcited", "zqxaside", "person"])
+async def test_erasure_leaves_no_copy_in_the_rooms_journal(erased: str) -> None:
+    table = await Table.seat()
+    room = await table.decide(wait_for_people=True)
+    await table.comment("Is the pizza place zqxcomment?")
+    await table.comment("Pizza and sushi")  # to erase it must not rename an option
+    await table.submit(room, CloseRequested())
+    events, before = await table.list_events(), (await table.load()).build_state()
+    if erased == "person":
+        redaction, gone = RoomRedaction(events, "ana", lambda _: False, new_pseudonym()), {*ALLOWED, "zqxcomment"}
+    else:
+        redaction, gone = RoomRedaction(events, "ana", {await table.find_entry("ana", erased)}.__contains__), {erased}
+    events = [each.with_event(redaction.redact(each.event)) for each in events]
+    assert find_markers(to_json(events).decode()) & gone == set()
+    view = await table.load(events=events)
+    assert view.build_state().winner == before.winner
+    assert "basil" in str(view.list_remarks()) and view.build_record().sections
