@@ -16,7 +16,7 @@ def remove_taken_back(episodes: Sequence[Episode], history: RoomHistory, taken_b
 
     Scores and the decision stay, so that the room counts as it did.
     """
-    if not (taken_back.remarks or taken_back.stale_rounds):
+    if taken_back.is_empty:
         return episodes
     opening, *later = episodes
     later = [each.with_event(remove_words(_identify_move(each), taken_back)) for each in later]

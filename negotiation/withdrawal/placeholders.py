@@ -3,9 +3,11 @@
 import re
 from collections.abc import Collection, Sequence
 
-from parley.arguments import WITHDRAWN
 from parley.options import Candidate
 from parley.records import Value
+
+LOST_WORDING = "(The wording is no longer shown, because it may repeat something that was taken back.)"
+"""Stands for a paragraph. Without any, a written answer to a yes/no question would be taken for a plain yes or no."""
 
 _ID_FIELDS = ("id", "option", "candidate", "candidates")
 _TEXT_FIELDS = ("label", "text", "explanation", "answers", "previous_leader", "before_debate")
@@ -26,7 +28,7 @@ class Placeholders:
         self._ids = {id: f"withdrawn-proposal-{number}" for id, number in numbers.items()}
         self._labels = {each.label: f"Withdrawn proposal {numbers[each.id]}" for each in gone}
         self._labels |= {each.label: each.label for each in candidates if each.id not in numbers}
-        self._labels = dict.fromkeys(paragraphs, WITHDRAWN) | self._labels
+        self._labels = dict.fromkeys(paragraphs, LOST_WORDING) | self._labels
         longest_first = sorted(self._labels, key=len, reverse=True)  # a label that stays may contain one that goes
         self._pattern = re.compile(rf"(?<!\w)(?:{'|'.join(map(re.escape, longest_first))})(?!\w)")
 
@@ -44,9 +46,10 @@ class Placeholders:
         match value:
             case Candidate() if value.id in self._ids:  # only its time and price stay, because the count rests on them
                 id, label = self._ids[value.id], self._reword(value.label)
-                return Candidate(id=id, label=label, start=value.start, end=value.end, price=value.price)
+                text = value.text and LOST_WORDING
+                return Candidate(id=id, label=label, text=text, start=value.start, end=value.end, price=value.price)
             case Candidate() if value.text in self._paragraphs:
-                return value.replace(text="")
+                return value.replace(text=LOST_WORDING)
             case Value():
                 return self.rebuild(value)
             case tuple():

@@ -52,6 +52,11 @@ class TakenBack:
             self._trace_round(record)
 
     @property
+    def is_empty(self) -> bool:
+        """Whether everything stands."""
+        return not (self.remarks or self.stale_rounds)
+
+    @property
     def candidates(self) -> set[str]:
         """The IDs of the proposed candidates that none of those who put them forward stands by."""
         return {id for id, _ in self._lost_ideas} - {id for id, _ in self._kept_ideas}

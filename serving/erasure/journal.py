@@ -45,6 +45,7 @@ _KEPT_OF_PERSON = (
     "wrote about them; and the title of any option that a room chose. In a small room, others can tell whose that was. "
     "DELETE /rooms/{id} erases a room."
 )
+_KEPT_OF_NOTES = "Options on which rooms have voted, even if they were written with an erased note in mind."
 _KEPT_BY_TWINS = "Each participant's own votes and disclosure log, in their own twin."
 _KEPT_IN_INTERVIEWS = "The wording of interview questions that were answered, until each answer is erased."
 _DELIVERED = "Whatever people have read, and the decisions that webhooks, mailboxes and calendars have received."
@@ -111,6 +112,8 @@ class JournalErasure:
         await erase_citations(rewrite, self._projects, set(changed))
         if redacted and self._person:
             self.remains += [_KEPT_OF_PERSON if pending.gone else _KEPT_IN_ROOMS, _DELIVERED]
+        if self._notes and any(room in rewrite.touched for room in rooms):
+            self.remains.append(_KEPT_OF_NOTES)
         projects = {project for project in self._projects if project in rewrite.touched}
         projects.update(await rewrite.fetch_ids("projects_of_rooms", rooms=redacted))
         await rewrite.fence([twin_address(self._person), *await rewrite.fetch_ids("twins_in", projects=list(projects))])

@@ -8,6 +8,7 @@ from negotiation.people.participation import list_all_participants
 from negotiation.state import RoomHistory
 from negotiation.withdrawal.events import remove_words
 from negotiation.withdrawal.permissions import assume_permissions, list_cited_evidence
+from negotiation.withdrawal.placeholders import LOST_WORDING
 from negotiation.withdrawal.tracing import TakenBack
 from parley.disclosure import Permissions
 from parley.events import JournalEvent
@@ -81,7 +82,7 @@ class RoomRedaction:
             for number, (_, label) in withdrawn.items()
             for spelling in (label, label.lower())
         }
-        self._replacements = dict.fromkeys(self._taken_back.paragraphs, ERASED) | self._replacements
+        self._replacements = dict.fromkeys(self._taken_back.paragraphs, LOST_WORDING) | self._replacements
         self._replacements |= self._build_replacements(names)
         self._replacements |= {
             each["label"]: each["label"] for each in _find_candidates(self._payloads) if _is_date(each)
@@ -105,9 +106,8 @@ class RoomRedaction:
             if part.get("fact"):
                 part["fact"] = None
         for candidate in list(_find_candidates(payload)):
-            if candidate["id"] in self._ids or candidate.get("text") in self._taken_back.paragraphs:
-                candidate.pop("text", None)
             if candidate["id"] in self._ids:
+                candidate["text"] = candidate.get("text", "") and LOST_WORDING
                 candidate.pop("attributes", None)
                 candidate.pop("facts", None)
         redacted = map_texts(event.model_validate(payload), self._redact_text, self._redact_key)

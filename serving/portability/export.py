@@ -3,7 +3,7 @@
 import asyncio
 import json
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from functools import partial
 from typing import IO, Any
 from uuid import UUID
@@ -14,12 +14,14 @@ from actors.twin import Twin
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.files.originals import OriginalStore
 from negotiation.visibility import Reader
+from parley.events.chat import MessageAnswered
 from parley.events.interview import InterviewContinued
-from parley.events.room import RoomOpened
+from parley.events.room import RoomOpened, VerdictReached
 from parley.events.twin import Explained, PositionDrafted
 from parley.identity import room_address, twin_address
 from parley.journal import Episode, select
 from serving.composition import Adapters
+from serving.erasure.dependents import blank_answer
 from serving.portability import markdown
 from serving.portability.manifest import JOURNAL, MANIFEST, ExportedFile, ExportedUpload, Manifest
 from serving.projection.recounts import read_stream
@@ -37,11 +39,12 @@ async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle]
     tables = await adapters.postgres.run(
         partial(export_rows, person.uid)
     )  # Before the journal, which then covers them.
-    elsewhere, tables["opinion_groups"] = await _read_events_elsewhere(adapters, get_twin, uid)
+    elsewhere, tables["opinion_groups"], outdated = await _read_events_elsewhere(adapters, get_twin, uid)
     with ZipFile(file, "w", ZIP_DEFLATED, compresslevel=3) as archive:
         rendered, after = list[Episode](), 0
         with archive.open(JOURNAL, "w", force_zip64=True) as journal:
             while episodes := await adapters.journal.read(twin_address(person.uid), after=after):
+                episodes = [_hide_report(each, outdated) for each in episodes]
                 # These can name an option that another person has since withdrawn.
                 left_out = InterviewContinued | Explained | PositionDrafted
                 exported = [each for each in episodes if not isinstance(each.event, left_out)]
@@ -61,8 +64,13 @@ async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle]
 
 async def _read_events_elsewhere(
     adapters: Adapters, get_twin: Callable[[str], TwinHandle], uid: str
-) -> tuple[list[Episode], list[dict[str, object]]]:
-    """Return the person's events in other streams and their opinion groups, without what others no longer disclose."""
+) -> tuple[list[Episode], list[dict[str, object]], set[str]]:
+    """Read a person's part in other streams, without what others no longer disclose.
+
+    Returns:
+        Their events, their opinion groups, and the IDs of the verdicts of rooms in which something was taken back.
+    """
+    outdated = set[str]()
     groups: list[dict[str, object]] = []
     memberships = await adapters.registry.get_memberships(uid)
     stored = await adapters.postgres.run(partial(export_shared_events, uid))
@@ -74,7 +82,17 @@ async def _read_events_elsewhere(
             view = await RoomView.load(episodes, Reader(uid, insider=True, is_guest=is_guest), get_twin)
             visible |= {each.id: view.publish_own_event(each) for each in view.episodes if each.id in visible}
             groups += view.list_own_groups()
-    return [each for each in visible.values() if each], groups
+            if not view.taken_back.is_empty:
+                outdated.update(str(each.id) for each in select(episodes, VerdictReached))
+    return [each for each in visible.values() if each], groups, outdated
+
+
+def _hide_report(episode: Episode, verdicts: Collection[str]) -> Episode:
+    """Blank a chat answer that explains one of these verdicts: it may quote the reasons of others."""
+    event = episode.event
+    if isinstance(event, MessageAnswered) and any(each.id in verdicts for each in event.answer.evidence):
+        return episode.with_event(blank_answer(event))
+    return episode
 
 
 def _to_jsonl(episodes: Iterable[Episode]) -> str:

@@ -121,7 +121,7 @@ async def list_own_stances(view: RoomView, uid: str, replica: Replica) -> list[O
     descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     evidence = await replica.twin(uid).call(Twin.remove_forgotten, evidence)
     explanations = await replica.twin(uid).call(Twin.load_explanations, history.get_config().proposal.room)
-    if view.has_lost_wording:  # an explanation may repeat it
+    if view.taken_back.has_lost_wording:  # an explanation may repeat it
         explanations = {}
     reasons = [OwnReason(description=descriptions.get(each.id, ""), evidence=each) for each in evidence]
     return [

@@ -73,18 +73,17 @@ class RoomView:
     Attributes:
         episodes: The room's events, without what has been taken back.
         history: The same events, parsed. It still holds every ballot, so it is not for the reader.
-        has_lost_wording: An option or a report that twins have judged has been taken back.
+        taken_back: What has been removed from them.
     """
 
     def __init__(
         self, episodes: Sequence[Episode], reader: Reader | None = None, permissions: RoomPermissions | None = None
     ) -> None:
         stored = RoomHistory(episodes)
-        taken_back = TakenBack(stored, permissions or {})
+        self.taken_back = taken_back = TakenBack(stored, permissions or {})
         self._reader, self._permissions = reader or Reader(), taken_back.permissions
         self.episodes = remove_taken_back(episodes, stored, taken_back)
         self.history = stored if self.episodes is episodes else RoomHistory(self.episodes)
-        self.has_lost_wording = taken_back.has_lost_wording
         self._rounds: dict[tuple[int, int], RoundView] = {}
 
     @classmethod

@@ -15,6 +15,7 @@ from hypothesis import HealthCheck, Phase, example, given, settings
 from hypothesis import strategies as st
 
 from serving.auth.tokens import issue_local_token
+from tests.e2e import stores
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.server import (
     SINGLE_PROCESS,
@@ -27,6 +28,7 @@ from tests.e2e.server import (
 )
 from tests.e2e.test_export import fetch_export, post_import
 from tests.e2e.test_interview import Interview
+from tests.fakes.echo import PROSE, echo_answer, echo_calls
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.interviews import draft_interview
 from tests.fakes.judgements import judge_all
@@ -75,6 +77,7 @@ class Club:
         wait_for(lambda: reader.room(room)["phase"] == "done", "the room has counted again")
         state = reader.room(room)
         paths = [f"/rooms/{room}/events", f"/rooms/{room}.ics", f"/proposals/{state['proposal_id']}/status"]
+        paths += [f"/rooms/{room}/record", f"/rooms/{room}/record.md", f"/rooms/{room}/drafts/{self.uid('ana')}"]
         paths += [f"/rooms/{room}/questions/{self.uid(name)}" for name in ("ana", "ben")]
         paths += [f"/rooms/{room}/ballots/{self.uid(name)}?reasons=true" for name in ("ana", "ben")]
         responses = [reader.http.get(path) for path in paths]
@@ -135,16 +138,10 @@ def create_club(server: RunningServer, diary: str, bens: str = "I love pizza.") 
 
 def repeat_prompt(request: Request) -> ChatReply:
     """A scripted model that puts all that it was shown wherever its answer has room for text."""
-    if request.tool_names:
-        data = json.loads(request.body["messages"][-1]["content"])
-        words = " ".join(re.findall(r"\w+", str([data.get(part) for part in ("evidence", "your_scores", "ballots")])))
-        drafts = ({"new": [{"issue": 1, "label": words[at : at + 70]}]} for at in range(0, len(words), 50))
-        if "say" in request.tool_names:
-            marks = " ".join(sorted(set(re.findall(r"zqx[a-z]+", request.prompt))))
-            argued = {"evidence": [1], "text": f"I read {marks}."}
-            proposals = [("propose", argued | each) for each in drafts]
-            return ChatReply("", calls=[("say", argued | {"kind": "comment"}), *proposals])
-        return ChatReply("", calls=[(request.tool_names[0], each) for each in drafts])
+    if "stay_silent" in request.tool_names:
+        return ChatReply("", calls=echo_calls(request.prompt, request.tool_names, MARKERS))
+    if answer := echo_answer(request.prompt, request.schema_name, MARKERS):
+        return ChatReply(answer, unchecked=True)
     if request.schema_name == "FullIdeas":
         return ChatReply(
             {"ideas": [{"label": "A picnic", "text": f"Meet at {OWN_EYES} park.", "notes": [1, 99]}]},
@@ -159,7 +156,7 @@ def repeat_prompt(request: Request) -> ChatReply:
     if request.schema_name not in ("Ideas", "Judgements", "JudgementsAndChanges"):
         return ChatReply(request.prompt, unchecked=True)
     data = json.loads(request.body["messages"][-1]["content"])
-    shown = " ".join(str(text) for source in data["evidence"].values() for text in source.values()) or "Nothing"
+    shown = " ".join(str(text) for source in data.get("evidence", {}).values() for text in source.values()) or "Nothing"
     if request.schema_name.startswith("Judgements"):
         judgements = judge_all(data, weigh=lambda *_: 0.6)["judgements"]
         reasons = cycle(shown[start : start + 250] for start in range(0, len(shown), 200))
@@ -297,6 +294,39 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
             assert "Plimsor" not in http.get(paths[0]).text
             paths.pop()  # A chat's earlier answers stay until an erasure.
         assert [path for path in paths if OWN_EYES in http.get(path).text] == []
+
+
+@pytest.mark.parametrize("erased", ["file", "note", "person"])
+def test_withdrawal_reaches_every_route_and_erasure_every_store(repeating: RunningServer, erased: str) -> None:
+    with create_club(repeating, "I love tea.") as club:
+        ana, ben, http, marker = club.uid("ana"), club.uid("ben"), club.ana.http, f"zqxgone{erased}"
+        sentence, context = f"I love sushi with {marker}.", f"/projects/{club.project}/context"
+        if erased == "note":
+            path = f"{context}/{http.post(context, json={'text': sentence}).json()['id']}"
+        else:
+            upload = club.ana.post_upload(ana, {"more.md": sentence}).json()["upload_id"]
+            club.ana.wait_for_upload(upload)
+            path = f"/uploads/{upload}" if erased == "file" else f"/people/{ana}"
+        for client, uid in ((club.ana, ana), (club.ben, ben)):
+            client.opt_in(uid, club.project)
+        room = club.decide("Sushi", "Pizza")
+        assert f"{PROSE} {marker}" in club.ben.http.get(f"/rooms/{room}/record.md").text
+        club.ben.ask(ben, "What did we decide?")
+        club.ana.api.post_comment(room, text="See you at zqxtyped.")
+        exported = str(fetch_export(club.ana, ana))
+        assert "zqxtyped" in exported and f"{PROSE} {marker}" in exported
+
+        if erased == "file":
+            for remark in club.ana.room(room)["conversation"]:
+                if remark["is_yours"]:
+                    club.ana.api.withdraw_remark(room, remark["id"])
+            assert re.findall(r".{80}zqx\w+", club.read_everything([room])) == []
+
+        assert http.delete(path).raise_for_status().json()["remains"]
+        club.ben.wait_for_projections()
+        kept = [stores.events(repeating, each) for each in (f"room/{room}", f"twin/{ben}", f"twin/{ana}")]
+        assert re.findall(f".{{80}}{marker}", str([kept, stores.memories(repeating, ben)])) == []
+        assert "i love pizza" in club.read_room(club.ben, room)
 
 
 def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline: RunningServer) -> None:
@@ -489,7 +519,7 @@ def test_an_erased_persons_idea_leaves_the_ratings_of_others(offline: RunningSer
         interview = Interview(club.ben, club.uid("ben"), club.project)
         rated = [interview.start()["step"], interview.answer(answer="for")["step"]]
         interview.answer(answer="for")
-        assert "minestrone" in str(rated).lower()
+        assert "minestrone" in str(rated).lower() and "interview_continued" not in club.read_bens_export()
         club.ana.http.delete(f"/people/{club.uid('ana')}").raise_for_status()
         assert not club.read_bens_export().count("minestrone")
 

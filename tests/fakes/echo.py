@@ -17,13 +17,14 @@ def find_markers(text: str) -> set[str]:
     return set(re.findall(r"zqx[a-z]+", text.lower()))
 
 
-def _repeat(prompt: str) -> str:
-    return " ".join([PROSE, *sorted(find_markers(prompt))])
+def _repeat(prompt: str, also: Sequence[str] = ()) -> str:
+    """`also` lists further marked words."""
+    return " ".join([PROSE, *sorted(find_markers(prompt)), *(each for each in also if each in prompt.lower())])
 
 
-def echo_calls(prompt: str, tools: Sequence[str]) -> list[tuple[str, dict[str, Any]]]:
+def echo_calls(prompt: str, tools: Sequence[str], also: Sequence[str] = ()) -> list[tuple[str, dict[str, Any]]]:
     """Return the turn of a twin or the mediator. It passes the checks on citations, so it is published."""
-    text = _repeat(prompt)
+    text = _repeat(prompt, also)
     if "draft_compromise" in tools:
         labels = ("Pizza and sushi", f"Gruel {text}"[:70])
         return [("draft_compromise", {"new": [{"issue": 1, "label": x, "text": text}], "why": text}) for x in labels]
@@ -33,9 +34,9 @@ def echo_calls(prompt: str, tools: Sequence[str]) -> list[tuple[str, dict[str, A
     return [("say", {"kind": "comment", "evidence": [1], "text": text}), ("inform", {"evidence": 1}), idea]
 
 
-def echo_answer(prompt: str, schema: str | None) -> dict[str, Any] | None:
+def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> dict[str, Any] | None:
     """Return a draft or the points of a record, or None for any other schema."""
-    text = _repeat(prompt)
+    text = _repeat(prompt, also)
     if schema == "DraftedPosition":
         return {"based_on": list(range(1, 10)), "want": text}
     if schema == "RecordPoints":
