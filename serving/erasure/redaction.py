@@ -145,8 +145,12 @@ class RoomRedaction:
             if _is_candidate(part):  # a move can hold those of others
                 continue
             evidence = collect_strings([part.get("evidence"), part.get("evidence_id")])
-            if self._pseudonym or any(self._is_erased(get_event_id(id)) for id in evidence):
+            if self._pseudonym or any(map(self._is_gone, evidence)):
                 yield part
+
+    def _is_gone(self, evidence_id: str) -> bool:
+        """A position goes with an erased entry, and so do the facts that were copied from it."""
+        return self._is_erased(get_event_id(evidence_id)) or evidence_id in self._taken_back.remarks
 
     def _build_replacements(self, names: Mapping[str, str]) -> dict[str, str]:
         """Map the person's quoted phrases and name to placeholders, sparing others' words and names."""

@@ -186,6 +186,20 @@ async def test_a_withdrawn_comment_takes_the_replies_with_it_but_not_what_was_sa
     assert earlier <= {each.text for each in (await table.load()).list_remarks()} | {""}
 
 
+async def test_a_fact_goes_with_the_position_that_it_was_copied_from() -> None:
+    table = await Table.seat("show_me_first")
+    room = await table.decide("Sushi", "Pizza", wait_for_people=True)
+    await table.send_draft(room, "ana", "The pizza oven runs on zqxfact.")
+    verdict = await table.submit(room, CloseRequested())
+    assert find_markers(str(verdict.claims)) == {"zqxfact"}
+    (position,) = (await table.get_history(room)).get_config().proposal.comments
+    await table.submit(room, write_withdrawal(position), reopen=False)
+    assert await table.find_shown() == set()
+    events = await table.list_events()
+    redaction = RoomRedaction(events, "ana", lambda _: False, new_pseudonym())
+    assert find_markers(str([redaction.redact(each.event) for each in events])) == set()
+
+
 async def test_forgetting_an_entry_withdraws_the_position_that_was_drafted_from_it() -> None:
     table = await Table.seat("show_me_first")
     room = await table.decide(wait_for_people=True)
