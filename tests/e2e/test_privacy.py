@@ -140,6 +140,8 @@ def repeat_prompt(request: Request) -> ChatReply:
     """A scripted model that puts all that it was shown wherever its answer has room for text."""
     if "stay_silent" in request.tool_names:
         return ChatReply("", calls=echo_calls(request.prompt, request.tool_names, MARKERS))
+    if request.tool_names:  # after a reply without a call, the server would stop offering tools
+        return ChatReply("", calls=[(request.tool_names[0], {})])
     if answer := echo_answer(request.prompt, request.schema_name, MARKERS):
         return ChatReply(answer, unchecked=True)
     if request.schema_name == "FullIdeas":
@@ -314,7 +316,7 @@ def test_withdrawal_reaches_every_route_and_erasure_every_store(repeating: Runni
         club.ben.ask(ben, "What did we decide?")
         club.ana.api.post_comment(room, text="See you at zqxtyped.")
         exported = str(fetch_export(club.ana, ana))
-        assert "zqxtyped" in exported and f"{PROSE} {marker}" in exported, club.ana.room(room)["fallbacks"]
+        assert "zqxtyped" in exported and f"{PROSE} {marker}" in exported
 
         if erased == "file":
             for remark in club.ana.room(room)["conversation"]:
@@ -512,7 +514,7 @@ def test_an_erased_persons_note_leaves_the_interviews_of_others(repeating: Runni
 
 
 def test_an_erased_persons_idea_leaves_the_ratings_of_others(offline: RunningServer) -> None:
-    with create_club(offline, "I love minestrone.", bens="I love pizza. I hate soup.") as club:
+    with create_club(offline, "I love minestrone.\n\nI love pizza.", bens="I love pizza. I hate soup.") as club:
         club.allow(entries={club.find_entry("minestrone"): "named"})
         club.ben.opt_in(club.uid("ben"), club.project)
         assert club.ben.room(club.decide())["winner"].lower() == "pizza"
