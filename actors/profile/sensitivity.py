@@ -18,6 +18,7 @@ from parley.profile.money import PriceLimit
 from parley.profile.tastes import Leaning, Opinion, Preference
 from parley.profile.time import Availability
 from parley.text.given_names import load_given_names
+from parley.text.locale import load_locales
 from parley.text.words import split_words
 
 Sensitivity = Literal["harmless", "unknown", "sensitive"]
@@ -63,7 +64,11 @@ def is_about_person(entry: Statement, screening: Screening | None) -> bool:
 
 
 def may_concern_person(entry: Statement, names: Set[str]) -> bool:
-    """Return whether a sentence has one of the `names`, or is a view whose subject is an unknown proper name."""
+    """Return whether a sentence has one of the `names`, or its subject is an unknown name or one like "my boss"."""
+    if isinstance(entry.value, Preference):
+        head = entry.value.subject.rpartition(" ")[2].casefold()
+        if any(head in locale.people for locale in load_locales()):
+            return True
     if isinstance(entry.value, Opinion):
         subject = entry.value.statement.partition(" ")[0]
         if subject.istitle() and subject in entry.quote.split()[1:] and read_label(subject).unrecognised:

@@ -37,6 +37,8 @@ I think that we should replace Tunde.
 
 I think Kowalski is lazy.
 
+I hate my boss.
+
 I am allergic to peanuts.
 
 I can pay at most 30 euros.
@@ -65,7 +67,11 @@ class ScriptedReviewer:
         if "project" in data:
             return json.dumps({"unrelated": find(self.unrelated)})
         return json.dumps(
-            {"sensitive": find("Ben", "Tunde", "Kowalski"), "sensitive_wording": find("flat"), "harmless": find("")}
+            {
+                "sensitive": find("Ben", "Tunde", "Kowalski", "boss"),
+                "sensitive_wording": find("flat"),
+                "harmless": find(""),
+            }
         )
 
 
