@@ -10,7 +10,7 @@ from dataclasses import replace
 from typing import Self
 
 from actors.chat.confirmation import describe_changes
-from actors.chat.conversation import Conversation, build_answer_draft
+from actors.chat.conversation import TwinChat, build_answer_draft
 from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Principal, TwinDependencies
@@ -103,7 +103,7 @@ class Twin:
         self._similarity = SimilarityService(dependencies.embedder)
         self._retrieval = Retrieval(principal, dependencies)
         self._reviewer = Reviewer(self._fold, dependencies, self._save_review)
-        self._conversation = Conversation(principal, dependencies, self._retrieval, self._reviewer.list_additions)
+        self._conversation = TwinChat(principal, dependencies, self._retrieval, self._reviewer.list_additions)
         self._predictor = Predictor(principal.uid, dependencies, self._similarity)
         evaluator = Evaluator(
             dependencies.matcher,

@@ -61,7 +61,7 @@ def build_answer_draft(message: Episode[MessageSent], answer: Answer, now: datet
     return Draft(stream=message.stream, key=key, occurred_at=max(now, message.occurred_at), event=event)
 
 
-class Conversation:
+class TwinChat:
     """Answers messages. The twin commits what it returns; only a confirmed room or vote is written from here."""
 
     def __init__(

@@ -36,7 +36,7 @@ from parley.profile.facts import Knowledge
 from parley.terms import Claim, Commitment, Need, Term
 
 
-class Evidence(NamedTuple):
+class CitableWords(NamedTuple):
     """One numbered item of the prompt: words of the person, and the entry that they state, if any."""
 
     source: Source
@@ -60,7 +60,7 @@ class LlmPolicy:
         return await turn.prompt.request_moves(self._model, SYSTEM_PROMPT, turn.present(), tools, turn.convert)
 
 
-def select_evidence(request: MoveRequest) -> list[Evidence]:
+def select_evidence(request: MoveRequest) -> list[CitableWords]:
     """Return what the LLM sees of the person. Personal facts, times and prices must bear on the question."""
     material, entries = request.material, {each.id: each for each in request.entries}
     if not material.sources:
@@ -68,12 +68,12 @@ def select_evidence(request: MoveRequest) -> list[Evidence]:
         shown = [each for each in request.entries if may_be_repeated(each, request.nameable)]
         values = [Source(id=each.id, text=each.value.describe(proposal.timezone)) for each in shown]
         essential = {each.id for each in shown if each.value.is_hard or isinstance(each.value, Offer)}
-        return [Evidence(each, entries[each.id]) for each in select_sources(values, proposal, essential)]
-    evidence = list[Evidence]()
+        return [CitableWords(each, entries[each.id]) for each in select_sources(values, proposal, essential)]
+    evidence = list[CitableWords]()
     for source in material.selected:
         entry = entries.get(source.id)
         if entry is None or entry.value.repeatable or source in material.relevant:
-            evidence.append(Evidence(source, entry))
+            evidence.append(CitableWords(source, entry))
     return evidence
 
 
@@ -197,7 +197,7 @@ class _LlmTurn:
         return max(options, key=lambda each: (each == turn.leader, each.id in drafts)).id if options else None
 
 
-def _present_evidence(evidence: Evidence) -> dict[str, object]:
+def _present_evidence(evidence: CitableWords) -> dict[str, object]:
     fields: dict[str, object] = {"words": evidence.source.text}
     if evidence.entry:
         fields["type"] = evidence.entry.value.type

@@ -11,7 +11,7 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.overview import build_addition
 from actors.profile.sensitivity import is_always_sensitive
-from actors.review.llm import JUDGE_RELEVANCE, SCREEN, Item
+from actors.review.llm import JUDGE_RELEVANCE, SCREEN, QuotedEntry
 from parley.disclosure import ListAddition, Relevance
 from parley.events.twin import EntriesReviewed
 from parley.fallback import Fallback
@@ -113,8 +113,8 @@ class Reviewer:
             await self._save(EntriesReviewed(project=project, relevance=relevance))
         return result.fallback
 
-    def _present(self, entries: Sequence[ProfileEntry]) -> list[Item]:
-        return [Item(entry=each.value.describe(self._fold.timezone), words=each.quote) for each in entries]
+    def _present(self, entries: Sequence[ProfileEntry]) -> list[QuotedEntry]:
+        return [QuotedEntry(entry=each.value.describe(self._fold.timezone), words=each.quote) for each in entries]
 
 
 def _batch_new(entries: Sequence[ProfileEntry], known: set[str]) -> Iterator[Sequence[ProfileEntry]]:

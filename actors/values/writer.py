@@ -6,7 +6,7 @@ from datetime import datetime
 from actors.profile.citations import cite_decision, cite_entries
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.values.llm import CitedTexts, Material, Remark
+from actors.values.llm import CitedTexts, OwnWords, ValuesMaterial
 from actors.voting.evidence import LoadNamespace, retrieve_passages
 from parley.events.twin import ValuesWritten
 from parley.identity import derive_id, twin_address
@@ -29,7 +29,7 @@ class AccountWriter:
         self._fold, self._now = fold, now
         self._state = fold.state.account.model_copy()
 
-    async def gather(self, load_namespace: LoadNamespace) -> Material:
+    async def gather(self, load_namespace: LoadNamespace) -> ValuesMaterial:
         """Collect what counts in a project with default settings, less all that is private or about other people."""
         policy, whole = DisclosurePolicy(self._fold, ""), self._fold.profile
         hidden = [*policy.unused, *(each for each in whole.entries if each.private or each.about_person)]
@@ -38,20 +38,20 @@ class AccountWriter:
         passages = await retrieve_passages(
             load_namespace, self._fold, queries, self._now, for_owner=False, unused=hidden
         )
-        choices = [Remark(cite_decision(id, each)) for id, each in whole.decisions.items() if each.shows_values]
+        choices = [OwnWords(cite_decision(id, each)) for id, each in whole.decisions.items() if each.shows_values]
         found = [*_split_passages(passages), *map(self._present_entry, entries), *choices[-_MAX_CHOICES:]]
 
         excluded = self._state.misread | self._fold.silenced | fingerprint_statements(hidden)
-        remarks, covered = list[Remark](), set[str]()
+        remarks, covered = list[OwnWords](), set[str]()
         for remark in found:
             sentences = fingerprint_texts([remark.evidence.quote])
             if sentences - covered and sentences.isdisjoint(excluded) and not has_credentials(remark.evidence.quote):
                 remarks.append(remark)
                 covered |= sentences
         own = [each.text for each in whole.account if each.origin == "person"]
-        return Material(remarks, own, self._state.rejected_texts)
+        return ValuesMaterial(remarks, own, self._state.rejected_texts)
 
-    def build_draft(self, material: Material, written: CitedTexts, transaction: str) -> Draft[ValuesWritten]:
+    def build_draft(self, material: ValuesMaterial, written: CitedTexts, transaction: str) -> Draft[ValuesWritten]:
         """Build the event for the statements that were `written` from the material, with a key from `transaction`."""
         stream, key = twin_address(self._fold.person), f"values:{transaction}"
         event_id = derive_id("episode", stream, key)
@@ -68,9 +68,9 @@ class AccountWriter:
         )
         return Draft(stream=stream, key=key, occurred_at=self._now, event=event)
 
-    def _present_entry(self, entry: ProfileEntry) -> Remark:
+    def _present_entry(self, entry: ProfileEntry) -> OwnWords:
         context = "" if entry.origin == "form" else entry.value.describe(self._fold.timezone)
-        return Remark(cite_entries([entry])[0], context)
+        return OwnWords(cite_entries([entry])[0], context)
 
 
 def _select_entries(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
@@ -80,10 +80,10 @@ def _select_entries(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
     return wishes[:_MAX_ENTRIES]
 
 
-def _split_passages(passages: Sequence[Passage]) -> Iterator[Remark]:
+def _split_passages(passages: Sequence[Passage]) -> Iterator[OwnWords]:
     """Each sentence is cited alone, so that the person can see at a glance what a statement rests on."""
     for passage in passages:
         question = passage.question
         for sentence in split_quotable(passage.evidence.quote):
-            yield Remark(passage.evidence.replace(quote=sentence.strip()), question)
+            yield OwnWords(passage.evidence.replace(quote=sentence.strip()), question)
             question = ""

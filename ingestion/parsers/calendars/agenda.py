@@ -26,7 +26,7 @@ _UNITS = {"daily": "day", "weekly": "week", "monthly": "month", "yearly": "year"
 _WEEKDAYS = {name[:2].upper(): name.title() for name in list_full_names(get_locale("en").weekdays)}
 
 
-class Agenda(NamedTuple):
+class RenderedAgenda(NamedTuple):
     """A calendar rendered as text.
 
     Attributes:
@@ -42,7 +42,7 @@ class Agenda(NamedTuple):
     notes: tuple[CalendarNote, ...]
 
 
-def render_agenda(events: Sequence[Component], context: CalendarContext, options: ParseOptions) -> Agenda:
+def render_agenda(events: Sequence[Component], context: CalendarContext, options: ParseOptions) -> RenderedAgenda:
     """Render the user's own events, then their invitations, then the notes on their own events."""
     user_zone, owner = ZoneInfo(options.timezone), infer_owner(f"{context.title} {context.name}", events, options.names)
     own = [event for event in events if not is_invitation(event, owner)]
@@ -58,7 +58,7 @@ def render_agenda(events: Sequence[Component], context: CalendarContext, options
     text = "".join(lines)
     invitation_spans = ((ends[len(own)], ends[-1]),) if invited else ()
     notes_text, notes = _render_notes(own, user_zone, ends[-1])
-    return Agenda(text + notes_text, spans, invitation_spans, len(text), notes)
+    return RenderedAgenda(text + notes_text, spans, invitation_spans, len(text), notes)
 
 
 def _render_notes(

@@ -64,7 +64,7 @@ class IssueOutline:
 
 
 @dataclass
-class Outline:
+class QuestionOutline:
     """The structure of a question.
 
     Attributes:
@@ -84,7 +84,7 @@ class Outline:
     title: str = ""
 
 
-def build_outline(sentences: Sequence[str], today: date) -> Outline:
+def build_outline(sentences: Sequence[str], today: date) -> QuestionOutline:
     """Sort a question's sentences into topics, their listed items and the remaining text."""
     reader = _Reader(today)
     for sentence in sentences:
@@ -137,7 +137,7 @@ def _find_head(phrase: str) -> str:
 
 class _Reader:
     def __init__(self, today: date) -> None:
-        self.outline = Outline()
+        self.outline = QuestionOutline()
         self._today = today
 
     def read(self, text: str, *, is_introduced: bool, is_heading: bool) -> None:

@@ -28,7 +28,14 @@ from negotiation.parsing.offline.lists import (
     split_sentences,
 )
 from negotiation.parsing.offline.notation import normalise_notation
-from negotiation.parsing.offline.outline import UNNAMED, IssueOutline, Outline, TopicKind, build_outline, name_topic
+from negotiation.parsing.offline.outline import (
+    UNNAMED,
+    IssueOutline,
+    QuestionOutline,
+    TopicKind,
+    build_outline,
+    name_topic,
+)
 from negotiation.parsing.offline.rules import RuleReader
 from negotiation.parsing.offline.series import complete_positions
 from negotiation.parsing.offline.times import (
@@ -103,7 +110,7 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
     if request.issues:
         outline = _adopt_given(outline, request)
     elif not outline.topics:
-        outline = Outline(topics=[IssueOutline("answer", "one")], unclear=sentences)
+        outline = QuestionOutline(topics=[IssueOutline("answer", "one")], unclear=sentences)
     elif detect_language(split_words(remove_zones(request.question))) not in ("en", ""):
         outline.unclear = sentences
     _attach_facts(outline, given=bool(request.issues))
@@ -136,20 +143,20 @@ def split_proposal(question: str) -> tuple[Intent, str]:
     return "revision" if "revised" in words else "proposal", text.strip()
 
 
-def _adopt_given(outline: Outline, request: ParseRequest) -> Outline:
+def _adopt_given(outline: QuestionOutline, request: ParseRequest) -> QuestionOutline:
     """Replace the topics with the planner's issues. Options keep what the question lists about them."""
     listed = [item for topic in outline.topics for item in topic.items]
     plans = [topic.name for topic in outline.topics if topic.kind == "yes_no"]
     topics = [_make_given_topic(given, listed, request) for given in request.issues]
     if len(topics) == 1 and topics[0].kind == "yes_no":
         if len(plans) != 1:
-            return Outline(topics=[IssueOutline(max(request.question, topics[0].name, key=len), "yes_no")])
+            return QuestionOutline(topics=[IssueOutline(max(request.question, topics[0].name, key=len), "yes_no")])
         topics[0].name = max(plans.pop(), topics[0].name, key=len)
     tasks = [topic.name for topic in outline.topics if topic.kind == "task"]
     labels = [item.label for topic in topics for item in topic.items]
     unclear = [text for text in outline.unclear if search(_RESTRICTS, text) and not any(x in text for x in labels)]
     headings = outline.headings + (plans + tasks if len(topics) == 1 else [])
-    return Outline(topics, headings, outline.background, outline.remarks, unclear, outline.title)
+    return QuestionOutline(topics, headings, outline.background, outline.remarks, unclear, outline.title)
 
 
 def _make_given_topic(given: IssueRequest, listed: Sequence[ListItem], request: ParseRequest) -> IssueOutline:
@@ -171,7 +178,7 @@ def _make_given_topic(given: IssueRequest, listed: Sequence[ListItem], request: 
     return IssueOutline(name, kind, items=items)
 
 
-def _attach_facts(outline: Outline, *, given: bool) -> None:
+def _attach_facts(outline: QuestionOutline, *, given: bool) -> None:
     """Make a sentence that starts with the name of one option a fact about that option.
 
     Free text never rewrites an option that was `given`: such a sentence is reported as unused instead.
@@ -197,7 +204,7 @@ def _mentions(text: str, label: str) -> bool:
 
 
 class _IssueBuilder:
-    def __init__(self, outline: Outline, request: ParseRequest) -> None:
+    def __init__(self, outline: QuestionOutline, request: ParseRequest) -> None:
         self._outline = outline
         self._request = request
         self._context_parts = [*outline.background, *outline.headings, *filter(self._is_detail, outline.remarks)]
