@@ -31,6 +31,7 @@ from serving.schemas.people import ProjectSummary
 from serving.schemas.recommendations import Recommendation, RecommendationIn
 from serving.schemas.rooms import ReopenIn, RoomAnswerIn, VoteIn
 from serving.services.conflicts import ask_to_reopen, list_conflicts, report_conflicts
+from serving.services.drafts import has_unsent_draft
 from serving.services.notifications import list_notifications
 from serving.services.projects import list_projects
 from serving.services.recommendations import recommend
@@ -39,7 +40,6 @@ from serving.services.room_submissions import answer_room, cast_vote, check_vote
 from serving.services.room_views import view_own_room, view_person_rooms, view_room
 from serving.services.rooms import ask_project, get_room
 from serving.views.room_view import RoomView
-from serving.views.unsent_drafts import count_unsent_drafts
 
 _MAX_ROOMS, _MAX_LABELS, _MAX_PARTICIPANTS, _MAX_NOTIFICATIONS = 20, 16, 24, 50
 _NO_OPTIONS = 'I see no options in that. For a vote, write "Ask the group: should we …?" or "Ask the group: A or B?"'
@@ -209,7 +209,7 @@ class ChatWorkspace:
             return _cite_room(text, view)
         questions = (each.text.partition("\n")[0] for each in view.history.list_open_questions(person))
         sentences = [text, *questions, notification.text]
-        if await count_unsent_drafts(view.history, [person], self._replica.twin, self._replica.adapters.clock.now()):
+        if await has_unsent_draft(self._replica, self._act_as(person), person, view.history):
             sentences.append("Open the room to see what I would say for you there.")
         return _cite_room(" ".join(sentences), view)
 
