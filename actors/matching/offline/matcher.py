@@ -41,7 +41,7 @@ from parley.profile.values import ProfileValue
 from parley.profile.work import Skill
 from parley.text.quotation import split_quotable
 from parley.text.tables import Terms, load_tables, normalise
-from parley.text.words import collect_stems, measure_overlap
+from parley.text.words import collect_stems, list_content_words, measure_overlap
 from parley.threads import run_scoring
 
 MAX_SUBJECT_WORDS = 6
@@ -254,7 +254,7 @@ async def find_signals(request: MatchRequest, similarity: SimilarityService) -> 
 def derive_preferences(value: ProfileValue) -> list[Preference]:
     """Return a preference itself, or one for each profile field that an opinion speaks for or against."""
     if isinstance(value, Preference):
-        return [value]
+        return [_reduce_to_field(value)]
     if not isinstance(value, Opinion) or not PROFILE_STEMS & collect_stems(value.statement):
         return []
     preferences, score = list[Preference](), 0.6 * value.agreement
@@ -266,6 +266,17 @@ def derive_preferences(value: ProfileValue) -> list[Preference]:
         )
         preferences += [Preference(subject=term, score=score) for term in fields]
     return preferences
+
+
+def _reduce_to_field(preference: Preference) -> Preference:
+    """Read "photos on the profile" as "photos", so that it does not become a second option."""
+    subject, tables = preference.subject, load_tables()
+    if not PROFILE_STEMS & collect_stems(subject):
+        return preference
+    rest = [word for word in list_content_words(subject) if not PROFILE_STEMS & collect_stems(word)]
+    term = tables.terms.get(normalise(" ".join(rest)), "")
+    is_field = tables.sections.get(term) == "field" and term in read_label(subject).terms  # not if it is negated
+    return preference.replace(subject=term) if is_field else preference
 
 
 def _list_subjects(request: MatchRequest) -> Iterator[_Subject]:
