@@ -12,6 +12,7 @@ from parley.records import Value
 from parley.text.words import list_content_words
 
 _SEPARATOR = " — "
+_IDEA_PREFIX = "I propose"
 
 
 class PositionDraft(Value):
@@ -48,7 +49,7 @@ class DraftTopic(Value):
 
     def format_prefix(self, issue: str) -> str:
         """Return the words that begin a line with an idea for the issue of this name."""
-        return "I propose:" if len(self.proposal.issues) == 1 else f"I propose ({issue}):"
+        return f"{_IDEA_PREFIX}:" if len(self.proposal.issues) == 1 else f"{_IDEA_PREFIX} ({issue}):"
 
     def format_idea(self, issue: str, idea: Candidate) -> str:
         """Return the line that proposes an idea for the issue of this name."""
@@ -78,6 +79,11 @@ def build_idea(label: str, details: str) -> Candidate:
 def split_lines(text: str) -> list[str]:
     """Return the lines that are not blank, with single spaces between their words."""
     return [" ".join(line.split()) for line in text.splitlines() if line.strip()]
+
+
+def is_idea_line(line: str) -> bool:
+    """Return whether a line of a position has the form of `DraftTopic.format_idea`."""
+    return line.startswith((f"{_IDEA_PREFIX}:", f"{_IDEA_PREFIX} ("))
 
 
 def _parse_idea(line: str) -> Candidate:

@@ -72,7 +72,10 @@ def _describe_voters(proceedings: Proceedings) -> Iterator[str]:
         return
     by_hand = set(visibility.public_voters)
     by_twin = set(config.electors).intersection(visibility.record.sealed_ballots) - by_hand
-    if by_hand and by_twin:
+    is_partial = any(all(vote.card for vote in visibility.submissions.list_votes(person)) for person in by_hand)
+    if is_partial:
+        yield f"{config.format_names(by_hand)} rated options in person; twins cast all other votes."
+    elif by_hand and by_twin:
         yield f"{config.format_names(by_hand)} voted in person; twins voted for the others."
     elif by_hand:
         yield "The votes were cast in person."
@@ -125,7 +128,7 @@ def describe_dissent(proceedings: Proceedings, dissent: Dissent) -> str:
 
 
 def _name_parts(proceedings: Proceedings, parts: Sequence[Sides]) -> str:
-    if len(proceedings.chosen) == 1:
+    if len(proceedings.adopted) == 1:
         return "this result"
     return join_all([name_option(proceedings, each) for each in parts])
 

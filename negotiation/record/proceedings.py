@@ -7,6 +7,7 @@ from functools import cached_property
 from negotiation.people.ballot_form import CLEAR_YES
 from negotiation.results.sides import Sides
 from negotiation.view import RoundView
+from parley.text.tables import load_tables, normalise
 
 _CLEAR_GAP = 0.5  # between two scores from 0 to 5, beyond which one is preferred
 
@@ -26,6 +27,7 @@ class Proceedings:
         remarks: The conversation without what was withdrawn, by ID and oldest first.
         chosen: The sides on each part of the winner.
         optional: Those on what is only for the people who want it, or for a subgroup.
+        adopted: Those from which somebody can dissent: the chosen ones, and the optional items of a set.
         rejected: Those on the other candidates.
     """
 
@@ -42,17 +44,23 @@ class Proceedings:
         kept = {(each.issue, each.id) for each in verdict.members if each.status == "optional"}
         kept.update(*(option.parts for option in view.record.options if option.id in taken))
         self.optional = [each for each in self.sides if not each.is_chosen and each.key in kept]
+        self.adopted = [*self.chosen, *(each for each in self.optional if each.issue.picks_several)]
         self.rejected = [each for each in self.sides if not each.is_chosen and each.key not in kept]
 
     def get_name(self, person: str) -> str:
         """Return the name of the person with this ID."""
         return self.config.format_names([person])
 
+    def list_named(self, text: str) -> list[Sides]:
+        """Return the candidates of whose label a text has every word, or a synonym from the offline tables."""
+        words = _collect_words(text)
+        return [each for each in self.sides if _collect_words(each.candidate.label) <= words]
+
     @cached_property
     def dissent(self) -> dict[str, Dissent]:
         """By person, from the last ballot alone. Whoever gave the winner a clear yes is content with it."""
         found = defaultdict[str, Dissent](Dissent)
-        for sides in self.chosen:
+        for sides in self.adopted:
             for person in sides.opponents:
                 found[person].against.append(sides)
         for sides in self.rejected if self.chosen else ():
@@ -77,3 +85,7 @@ class Proceedings:
     def _find_winning_score(self, person: str, rejected: Sides) -> float:
         winners = (each for each in self.chosen if each.issue.name == rejected.issue.name)
         return max((each.scores.get(person, 0) for each in winners), default=0)
+
+
+def _collect_words(text: str) -> set[str]:
+    return {load_tables().terms.get(word, word) for word in normalise(text).split()}

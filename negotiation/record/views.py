@@ -6,7 +6,9 @@ from negotiation.record.counts import count_sides, describe_dissent, describe_ob
 from negotiation.record.proceedings import Proceedings
 from negotiation.results.sides import Reason, Sides
 from negotiation.results.wording import MAX_LISTED, join_all, quote_briefly
+from parley.drafts import is_idea_line
 from parley.minutes import Minutes, Note
+from parley.public.conversation import Remark
 from parley.public.record import RecordPoint
 
 _MAX_QUOTES = 8
@@ -41,9 +43,10 @@ class Views:
             return _join(sides.issue.name, views)
         if not sides.is_chosen:
             subject += " (not for everybody)"
-        if not (sides.is_chosen or notes):
+        if not (sides in self._proceedings.adopted or notes):
             views += self._quote(sides.list_reasons(is_for=False))
-        return _join(subject, [*views, RecordPoint(text=count_sides(self._proceedings, sides))])
+        count = RecordPoint(text=count_sides(self._proceedings, sides))
+        return _join(subject, [*views, count, *self._quote_mentions(sides)])
 
     def list_alternatives(self) -> Iterator[RecordPoint]:
         """Yield each rejected candidate with what spoke against it. Near-identical ones share a point."""
@@ -55,6 +58,7 @@ class Views:
         others = []
         for sides in sorted(left.values(), key=lambda each: (-len(each.reasons), -len(each.supporters))):
             quotes = [] if notes else self._quote(sides.list_reasons(is_for=False))
+            quotes += self._quote_mentions(sides)
             point = self._reject([sides], quotes)
             if quotes or describe_obstacle(proceedings, sides) or (point.text and not notes):
                 yield point
@@ -93,7 +97,7 @@ class Views:
 
     def _quote_dissenter(self, person: str) -> list[RecordPoint]:
         dissent, reasons = self._proceedings.dissent.get(person), list[Reason]()
-        for sides in self._proceedings.chosen:
+        for sides in self._proceedings.adopted:
             reasons += sides.list_reasons(is_for=False)
         for sides in dissent.preferred if dissent else ():
             reasons += sides.list_reasons(is_for=True)
@@ -113,6 +117,8 @@ class Views:
             if remark.kind == "ask" and remark.text and remark.id not in answered:
                 text = f"{remark.label} asked, and got no answer: {quote_briefly(remark.text)}"
                 yield RecordPoint(text=text, remarks=(remark.id,))
+            elif remark.kind == "comment" and remark.text.endswith("?") and remark.id not in answered:
+                yield from self._quote([Reason(remark.author, True, remark.text.splitlines()[-1], remark.id)])
 
     def list_other_remarks(self) -> Iterator[RecordPoint]:
         """Yield people's own words that code could not assign to a side, one point per person."""
@@ -120,11 +126,31 @@ class Views:
             return
         said = dict[str, list[Reason]]()
         for remark in self._proceedings.remarks.values():
-            for words in remark.text.splitlines() if remark.voice == "person" else remark.quotes:
-                if remark.author and words.strip():
+            for words in self._list_lines(remark) if remark.voice == "person" else remark.quotes:
+                if remark.author:
                     said.setdefault(remark.author, []).append(Reason(remark.author, True, words, remark.id))
         for person in list(said)[:_MAX_QUOTES]:
             yield _join(self._proceedings.get_name(person), self._quote(said[person], with_names=False))
+
+    def _quote_mentions(self, sides: Sides) -> list[RecordPoint]:
+        """Quote the lines of sent positions that name this item of a set and no other. Their side is not known."""
+        if self._minutes is not _NO_MINUTES or not sides.issue.picks_several:
+            return []
+        mentions = []
+        for remark in self._proceedings.remarks.values():
+            for line in self._list_lines(remark) if remark.kind == "position" else ():
+                if self._proceedings.list_named(line) == [sides]:
+                    mentions.append(Reason(remark.author, True, line, remark.id))
+        quotes = self._quote(mentions)
+        return [RecordPoint(text="On this,"), *quotes] if quotes else []
+
+    def _list_lines(self, remark: Remark) -> list[str]:
+        """Return what a person wrote, without the ideas that the record already lists as options."""
+        lines = filter(None, map(str.strip, remark.text.splitlines()))
+        return [line for line in lines if not (is_idea_line(line) and self._is_listed(line))]
+
+    def _is_listed(self, idea: str) -> bool:
+        return any(idea.endswith(f": {each.candidate.label}") for each in self._proceedings.sides)
 
     def _quote(self, reasons: Iterable[Reason], *, with_names: bool = True) -> list[RecordPoint]:
         points = []

@@ -234,3 +234,21 @@ async def test_no_llm_is_called_if_nothing_was_said() -> None:
     poll, model = await Poll.open(ask("store", "Postgres", "SQLite")), answer()
     await poll.vote(ana="yn", ben="yn")
     assert not (await run(poll, model, CloseRequested())).is_pending and not model.prompts
+
+
+async def test_a_set_has_each_item_once_with_all_that_was_said_on_it() -> None:
+    group = await Group.create(
+        ana="A profile should show pronouns. A profile should not show age, because it invites bias.",
+        ben="I want pronouns on the profile. A profile should show age.",
+        cem="",
+    )
+    for person in ("ana", "ben"):
+        await group.allow_everything(person)
+    poll = Poll(group, await group.decide(issues=(), question="What fields should a member profile have?"))
+    await group.send_draft(poll.room, "cem", "Age is easy to fake.\nKeep it short.\nI propose: Languages")
+    record = await read(poll)
+    reasons = dict(line.split(": ", 1) for line in list_lines(record, "reasons"))
+    assert [subject for subject in reasons if "Pronouns" in subject] == ["Pronouns"]
+    assert reasons["Age (not for everybody)"].endswith('On this, Cem said "Age is easy to fake."')
+    assert list_lines(record, "dissent")[0].startswith('Ana: Against Age. "A profile should not show age')
+    assert list_lines(record, "also_said") == ['Cem: "Keep it short."']
