@@ -29,7 +29,7 @@ extras: ## Add every optional feature: connectors, OCR, voice notes, S3, Gemini 
 
 dev: .venv/.dev ## Add the extras and the development tools
 
-demo: .venv/.ready ## Let four twins debate a day out, end to end
+demo: .venv/.ready ## Watch a team and its twins design a dating profile
 	@$(PARLEY) demo
 
 test: .venv/.dev ## Run the full test suite

@@ -58,11 +58,14 @@ class Remark(Public):
 
     def describe(self) -> str:
         """Return it as plain text. Further lines are indented, so that nobody's words can pose as another speaker."""
+        return f"{self.label}: " + "\n    ".join(self.list_lines())
+
+    def list_lines(self) -> list[str]:
+        """Return what it says, without its speaker. Quotes stand in for prose where there is none."""
         if self.is_withdrawn:
-            return f"{self.label}: (withdrawn)"
+            return ["(withdrawn)"]
         parts = [self.headline, self.text]
         if not self.text:
             parts += [f"“{quote}”" for quote in self.quotes]
         parts += [f"{each.label}: {each.text}" for each in self.proposals]
-        lines = "\n".join(filter(None, parts)).splitlines()
-        return f"{self.label}: " + "\n    ".join(lines)
+        return "\n".join(filter(None, parts)).splitlines()

@@ -13,6 +13,7 @@ def run_checks(story: Story, record: RunRecord) -> tuple[DemoCheck, ...]:
         _check_uploads(story.expect, record),
         *_check_answers(story, record),
         *_check_verdict(story.expect, record),
+        *_check_privacy(story.expect, record),
         _check_participation(record),
         _check_graph_votes("the graph's votes match the final ballots", record.now.votes, record.room.final_ballots),
         _check_graph_votes(
@@ -37,7 +38,7 @@ def _check_uploads(expect: Expectation, record: RunRecord) -> DemoCheck:
 
 
 def _check_answers(story: Story, record: RunRecord) -> Iterator[DemoCheck]:
-    expected = {person.id: person.names for person in story.people}
+    expected = {person.id: person.names for person in story.people if record.model is None}
     for interview in record.interviews:
         name, reply = record.get_name(interview.person), interview.reply
         details = [_format_count(reply.evidence, "piece") + " of evidence"]
@@ -55,6 +56,9 @@ def _check_answers(story: Story, record: RunRecord) -> Iterator[DemoCheck]:
 def _check_verdict(expect: Expectation, record: RunRecord) -> Iterator[DemoCheck]:
     verdict = record.room.verdict
     outcome = verdict.outcome if verdict else "no verdict"
+    if record.model:
+        yield DemoCheck(promise="the room has a result", kept=bool(verdict and verdict.winner), seen=outcome)
+        return
     yield DemoCheck(promise=f"the outcome is {expect.outcome}", kept=outcome == expect.outcome, seen=outcome)
     if verdict is None or verdict.winner is None:
         return
@@ -72,6 +76,14 @@ def _check_verdict(expect: Expectation, record: RunRecord) -> Iterator[DemoCheck
         yield DemoCheck(
             promise=f"{record.get_name(person)} gets the {task}", kept=assignees == [person], seen=", ".join(assignees)
         )
+
+
+def _check_privacy(expect: Expectation, record: RunRecord) -> Iterator[DemoCheck]:
+    if expect.private:
+        published = (record.room.model_dump_json() + record.decision.model_dump_json()).casefold()
+        leaked = [words for words in expect.private if words.casefold() in published]
+        seen = ", ".join(leaked) or "they are neither in the room nor in its record"
+        yield DemoCheck(promise="private facts stay private", kept=not leaked, seen=seen)
 
 
 def _check_participation(record: RunRecord) -> DemoCheck:

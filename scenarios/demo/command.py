@@ -17,28 +17,41 @@ from typing import Any
 
 from rich.console import Console
 
-from parley.settings import REPOSITORY, load_settings
+from parley.client import Timeouts
+from parley.settings import REPOSITORY, Settings, load_settings
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import Story
 
 _KEEP_OPEN_S = 600
+_LLM_WAIT_S = 1_800  # The server has its own, shorter limits, after which it does a job offline.
 
 
-def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, interactive: bool) -> int:
+def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, offline: bool, interactive: bool) -> int:
     """Start an empty server, run a story on it and stop the server.
 
     Args:
         out: The folder for the report.
-        own_stores: Use the configured stores and LLM instead of embedded stores and offline mode.
+        own_stores: Use the configured stores instead of embedded ones.
+        offline: Do not use the LLM that the environment or `.env` configures.
         interactive: Keep the server running afterwards, until Enter is pressed or ten minutes have passed.
 
     Returns:
         The exit code: 0 if all of the story's expectations were met.
+
+    Raises:
+        ValueError: Both `own_stores` and `offline` are set.
     """
+    if own_stores and offline:
+        raise ValueError("--own-stores uses all of your settings, including the LLM. Leave out one of the two options.")
     started = time.monotonic()
     signal.signal(signal.SIGTERM, _exit_on_signal)
-    with _run_server(story, console, own_stores=own_stores) as url:
-        code = run_story(story, url, out, console)
+    environment = dict(os.environ) if own_stores else _remove_external_services(os.environ)  # noqa: TID251
+    settings, timeouts = load_settings(), Timeouts()
+    if settings.has_model and not offline:
+        environment |= _export_llm(settings)
+        timeouts = Timeouts(request_s=_LLM_WAIT_S, wait_s=_LLM_WAIT_S)
+    with _run_server(story, console, environment) as url:
+        code = run_story(story, url, out, console, timeouts)
         console.print(f"Done in {time.monotonic() - started:.0f} s.")
         if interactive:
             _wait_for_enter(console)
@@ -66,15 +79,10 @@ def _exit_on_signal(_: int, __: FrameType | None) -> None:
 
 
 @contextmanager
-def _run_server(story: Story, console: Console, *, own_stores: bool = False) -> Generator[str]:
-    """Start an empty server with the story's clock, yield its URL and stop it afterwards.
-
-    Unless `own_stores` is set, it uses embedded stores and no LLM, so that demo data stays apart from real data and the
-    demo costs nothing.
-    """
+def _run_server(story: Story, console: Console, inherited: dict[str, str]) -> Generator[str]:
+    """Start an empty server with the story's clock, yield its URL and stop it afterwards."""
     state = _get_state_folder(story)
-    environment = dict(os.environ) if own_stores else _remove_external_services(os.environ)  # noqa: TID251
-    environment |= {
+    environment = inherited | {
         "PARLEY_STATE": str(state),
         "PARLEY_NOW": story.now.isoformat(),
         "PARLEY_SERVE__PORT": "0",
@@ -105,6 +113,18 @@ def _remove_external_services(environment: Mapping[str, str]) -> dict[str, str]:
     if environment.get("PARLEY_RAY__ADDRESS") == "none":
         kept["PARLEY_RAY__ADDRESS"] = "none"
     return kept | {"PARLEY_ENV_FILE": ""}
+
+
+def _export_llm(settings: Settings) -> dict[str, str]:
+    """Return the LLM's settings as variables, because the demo's server does not read `.env`."""
+    given = settings.model.model_dump(exclude_unset=True, exclude_none=True)
+    variables = {f"PARLEY_MODEL__{name.upper()}": str(value) for name, value in given.items()}
+    variables["PARLEY_ROOM__ANSWER_S"] = str(settings.room.answer_s)
+    if settings.openai_api_key:
+        variables["OPENAI_API_KEY"] = settings.openai_api_key.get_secret_value()
+    if settings.openai_base_url:
+        variables["OPENAI_BASE_URL"] = settings.openai_base_url
+    return variables
 
 
 def _run_parley(command: str, environment: dict[str, str]) -> dict[str, Any]:

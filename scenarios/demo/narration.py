@@ -1,7 +1,7 @@
 """Terminal output of a demo run. User content is printed as plain text, never as markup or control codes."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from rich.console import Console, Group
 from rich.padding import Padding
@@ -10,18 +10,34 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, SpinnerColumn
 from rich.table import Column, Table
 from rich.text import Text
 
-from parley.public.moves import PublicMove, PublicVersion
-from parley.public.verdicts import TaskShare
-from scenarios.demo.run_record import DemoCheck, Interview, RunRecord, name_action, name_speaker
-from scenarios.demo.story import Story
+from parley.public.conversation import Remark
+from parley.public.record import RecordPoint
+from scenarios.demo.run_record import DemoCheck, Interview, RunRecord
+from scenarios.demo.story import Story, StoryPerson
 
-_SPEAKER_WIDTH = 18
+_SPEAKER_WIDTH = 14
+_MODES = {
+    "speak_for_me": "Speak for me: the twin argues, and its ballot is public.",
+    "show_me_first": "Show me first: the twin drafts a position, and its ballot is secret.",
+    "only_vote": "Only vote: the twin says nothing, and its ballot is secret.",
+    None: "No choice yet, which counts as Show me first.",
+}
 COLOURS = ("cyan", "yellow", "green", "magenta", "blue", "red", "bright_cyan", "bright_yellow")
 
 
 def strip_control_characters(text: str) -> str:
     """Remove control characters except tab and newline, so that user content cannot move the cursor."""
     return re.sub(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]", "", text)
+
+
+def describe_choice(person: StoryPerson, *, is_offline: bool) -> str:
+    """Say what a person chooses on joining, and what they release."""
+    choice = _MODES[person.mode]
+    if person.mode == "speak_for_me" and person.releases == "all":
+        return f"{choice} {person.name} ticks every entry that is not private."
+    if person.mode == "speak_for_me" and person.releases == "unknown" and is_offline:
+        return f"{choice} {person.name} releases the listed sentences in one step."
+    return choice
 
 
 class Narrator:
@@ -61,11 +77,21 @@ class Narrator:
         """Print plain text after a person's name."""
         self._console.print(Text.assemble(self._format_name(person), "  ", _plain(text)))
 
-    def print_consent(self) -> None:
-        """Print who votes openly and who in secret."""
-        for speaks, title in ((True, "Chose to share their ballot and reasons"), (False, "Voting in secret")):
-            if names := [person.name for person in self._story.people if (person.mode == "speak_for_me") == speaks]:
-                self.print_line(f"{title}: {', '.join(names)}", "dim")
+    def print_opening(self, model: str | None) -> None:
+        """Print what the story is about, and which LLM takes part, if any."""
+        self.print_heading(self._story.title)
+        if self._story.summary:
+            self.print_line(self._story.summary, "italic")
+        if model:
+            self.print_line(f"The twins use the LLM {model}. To run without it: parley demo --offline", "dim")
+        else:
+            self.print_line("Offline, twins quote their people. With OPENAI_API_KEY, they argue in prose.", "dim")
+
+    def print_choices(self, choices: Mapping[str, str]) -> None:
+        """Print what each person chose on joining, given by their ID."""
+        self.print_heading("One choice on joining")
+        for person, choice in choices.items():
+            self._print_row(self._format_name(person), _plain(choice))
 
     def print_interview(self, interview: Interview) -> None:
         """Print a question, the twin's answer and the files that support it."""
@@ -77,36 +103,33 @@ class Narrator:
         if reply.missing_sources:
             self.print_line(f"  unavailable sources: {', '.join(reply.missing_sources)}", "red")
 
-    def print_move(self, move: PublicMove) -> None:
-        """Print a debate move."""
-        name = name_speaker(move, {person.id: person.name for person in self._story.people})
-        speaker = _plain(name, f"bold {self._colours.get(move.speaker, '')}")
-        row = Table.grid(Column(min_width=_SPEAKER_WIDTH), Column(), padding=(0, 1))
-        row.add_row(Text.assemble(speaker, (f" {name_action(move)}", "dim")), _plain(move.text))
+    def print_step(self, text: str) -> None:
+        """Print what a person does in the room."""
+        self.print_line(f"\n{text}", "dim italic")
+
+    def print_remark(self, remark: Remark) -> None:
+        """Print a move or a comment beside its speaker."""
+        speaker = _plain(remark.label, f"bold {self._colours.get(remark.author, '')}")
+        self._print_row(speaker, _plain("\n".join(remark.list_lines())))
+
+    def _print_row(self, speaker: Text, words: Text) -> None:
+        row = Table.grid(Column(width=_SPEAKER_WIDTH), Column(), padding=(0, 1))
+        row.add_row(speaker, words)
         self._console.print(row)
 
-    def print_version(self, version: PublicVersion) -> None:
-        """Announce the ballot on a new version of the proposal."""
-        self.print_line(f"The proposal has changed: sealed ballot {version.number}.", "dim")
-
-    def print_verdict(self, record: RunRecord) -> None:
-        """Print the verdict's summary, after the result of the plain poll if there was one."""
-        verdict = record.room.verdict
-        if verdict is None or (summary := verdict.summary) is None:
-            return
+    def print_decision(self, record: RunRecord) -> None:
+        """Print the decision record, after the result of the plain poll if there was one."""
         self._console.print()
         if record.poll:
             result = _plain(record.poll.winner or "No decision")
             self._console.print(Panel(result, title="A plain poll", title_align="left", border_style="dim"))
-        tasks = [_build_task_table(summary.tasks)] if summary.tasks else []
-        body = Group(
-            _plain(summary.decision, "bold"),
-            *tasks,
-            *map(_plain, filter(None, (summary.wording, *summary.why, summary.next_step))),
-        )
-        title = "After the debate" if record.poll else "Verdict"
-        colour = "green" if verdict.winner and not (verdict.provisional or verdict.best_guess) else "yellow"
-        self._console.print(Panel(body, title=title, title_align="left", border_style=colour))
+        lines = []
+        for section in record.decision.sections:
+            lines.append(_plain(section.title, "bold green"))
+            lines += map(_format_point, section.points)
+        self._console.print(Panel(Group(*lines), title="Decision record", title_align="left"))
+        for fallback in filter(None, (*record.room.fallbacks, record.decision.fallback)):
+            self.print_line(f"The job {fallback.job} ran offline: {fallback.reason}", "yellow")
 
     def print_checks(self, checks: Sequence[DemoCheck]) -> None:
         """Print the number of checks that passed, and each that failed."""
@@ -116,12 +139,10 @@ class Narrator:
                 self.print_line(f"✗ {check.promise}: {check.seen}", "red")
 
 
+def _format_point(point: RecordPoint) -> Padding:
+    subject = f"{point.subject}: " if point.subject else ""
+    return Padding.indent(Text.assemble(_plain(subject, "bold"), _plain(point.text)), 2)
+
+
 def _plain(text: str, style: str = "") -> Text:
     return Text(strip_control_characters(text), style=style)
-
-
-def _build_task_table(shares: Sequence[TaskShare]) -> Table:
-    table = Table("Person", "Tasks", "Hours")
-    for each in shares:
-        table.add_row(_plain(each.name), _plain("\n".join(each.tasks) or "-"), f"{each.hours:g}" if each.hours else "")
-    return table

@@ -1,19 +1,21 @@
 """Render a demo run as one self-contained HTML page, without scripts. All user content is escaped."""
 
 from datetime import datetime
-from functools import cache, partial
+from functools import cache
 from pathlib import Path
 from typing import Any
 from zoneinfo import ZoneInfo
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template
 
+from negotiation.record.markdown import format_record
 from parley.options import Option
 from parley.public.ballots import PublicBallot, PublicStance
 from parley.public.verdicts import PublicVetoRecord
 from parley.records import Value
-from scenarios.demo.run_record import GraphVote, RunRecord, name_action, name_speaker
+from scenarios.demo.run_record import GraphVote, RunRecord
 
+DECISION_FILE = "decision.md"
 MAX_SCORE = 5.0
 HUES = 8  # The number of colours in the style sheet. They repeat for more people.
 MAX_VISIBLE_OPTIONS = 8  # The rest are collapsed.
@@ -93,9 +95,10 @@ def _load_template(timezone: str) -> Template:
 
 
 def write_report(record: RunRecord, out: Path) -> Path:
-    """Write report.html and run.json into a folder, and return the report's path."""
+    """Write report.html, decision.md and run.json into a folder, and return the report's path."""
     out.mkdir(parents=True, exist_ok=True)
     (out / "run.json").write_text(record.model_dump_json(indent=2), encoding="utf-8")
+    (out / DECISION_FILE).write_text(format_record(record.decision), encoding="utf-8")
     page = out / "report.html"
     page.write_text(render_report(record), encoding="utf-8")
     return page
@@ -109,9 +112,7 @@ def _build_context(record: RunRecord) -> dict[str, Any]:
         "seats": build_avatars(record),
         "rows": table[:MAX_VISIBLE_OPTIONS],
         "folded": table[MAX_VISIBLE_OPTIONS:],
-        "name_speaker": partial(name_speaker, names=record.people),
-        "name_action": name_action,
-        "debate": record.room.debate,
+        "numbers": {remark.id: number for number, remark in enumerate(record.room.conversation, 1)},
         "labels": {option.id: option.label for option in record.room.options},
         "rulings": group_vetoes(record),
         "tracks": list_vote_histories(record),

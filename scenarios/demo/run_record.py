@@ -1,15 +1,16 @@
 """The record of a demo run, which is saved as run.json and rendered as the report."""
 
-from collections.abc import Mapping
 from typing import Self
 
 from pydantic import AwareDatetime, BaseModel, Field
 
 from parley.client.models import PublicConfig, RoomStep
-from parley.debate import MEDIATOR
+from parley.fallback import Fallback
 from parley.options import Option
 from parley.public.ballots import PublicBallot
-from parley.public.moves import PublicMove, PublicVersion
+from parley.public.conversation import Remark
+from parley.public.moves import PublicVersion
+from parley.public.record import DecisionRecord
 from parley.public.verdicts import PublicVerdict
 from parley.records import Value
 
@@ -64,10 +65,11 @@ class RecordedRoom(ResponseSubset):
     config: PublicConfig | None = None
     options: tuple[Option, ...] = ()
     ballots: tuple[PublicBallot, ...] = ()
-    debate: tuple[PublicMove, ...] = ()
+    conversation: tuple[Remark, ...] = ()
     versions: tuple[PublicVersion, ...] = ()
     verdict: PublicVerdict | None = None
     winner: str | None = None
+    fallbacks: tuple[Fallback, ...] = ()
     timeline: list[RoomStep] = Field(default_factory=list)
 
     @property
@@ -129,6 +131,8 @@ class RunRecord(Value):
 
     Attributes:
         played_under: The server's clock at the start.
+        model: The name of the LLM, or None in offline mode.
+        choices: What each person chose on joining, in words.
         poll: The same question as a plain poll, if the story asks for one.
         first_ballots: The ballots from before the debate, by person.
         sealed: The graph's votes at that time.
@@ -141,9 +145,12 @@ class RunRecord(Value):
     played_under: AwareDatetime
     timezone: str = "UTC"
     people: dict[str, str]  # uid -> name
+    model: str | None = None
+    choices: dict[str, str]
     uploads: tuple[RecordedUpload, ...] = ()
     interviews: tuple[Interview, ...] = ()
     room: RecordedRoom
+    decision: DecisionRecord
     poll: RecordedRoom | None = None
     first_ballots: dict[str, PublicBallot]
     sealed: VoteSnapshot
@@ -154,13 +161,3 @@ class RunRecord(Value):
     def get_name(self, person: str) -> str:
         """Return a person's display name, or the ID itself if it is unknown."""
         return self.people.get(person, person)
-
-
-def name_speaker(move: PublicMove, names: Mapping[str, str]) -> str:
-    """Return who made a move, given the display names by person ID."""
-    return "Mediator" if move.speaker == MEDIATOR else names.get(move.speaker, "Somebody")
-
-
-def name_action(move: PublicMove) -> str:
-    """Return the verb that follows the speaker's name."""
-    return "reports" if move.kind == "inform" else f"{move.kind}s"

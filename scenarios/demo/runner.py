@@ -10,12 +10,12 @@ from rich.console import Console
 from rich.text import Text
 
 from parley.client import Client, ClientError, Timeouts
-from parley.client.sse import ServerEvent
-from parley.public.moves import PublicMove, PublicVersion
+from parley.public.record import DecisionRecord
 from scenarios.consent import choose_mode, opt_in
 from scenarios.demo.checks import compare_votes, run_checks
-from scenarios.demo.narration import Narrator, strip_control_characters
-from scenarios.demo.report import write_report
+from scenarios.demo.meeting import Meeting
+from scenarios.demo.narration import Narrator, describe_choice, strip_control_characters
+from scenarios.demo.report import DECISION_FILE, write_report
 from scenarios.demo.run_record import (
     FileState,
     GraphVote,
@@ -33,7 +33,7 @@ _MESSAGE_ID = "first-question"  # Fixed, so that a repeated run does not store t
 
 
 def run_story(story: Story, base_url: str, out: Path, console: Console, timeouts: Timeouts | None = None) -> int:
-    """Run a story, print its progress, and write report.html and run.json into `out`.
+    """Run a story, print its progress, and write report.html, decision.md and run.json into `out`.
 
     Args:
         base_url: The address of the Parley server to run it on.
@@ -50,6 +50,7 @@ def run_story(story: Story, base_url: str, out: Path, console: Console, timeouts
         return 1
     narrator.print_checks(record.checks)
     narrator.print_line(f"Report: {write_report(record, out)}", "bold")
+    narrator.print_line(f"Decision record: {out / DECISION_FILE}", "bold")
     narrator.print_line(f"Room: {_build_room_url(base_url, record.room.room_id)}", "bold")
     failed = [check for check in record.checks if not check.kept]
     if failed:
@@ -73,11 +74,15 @@ class _StoryRun:
     def run(self) -> RunRecord:
         """Run all steps and checks. Raise `ClientError` if a request fails."""
         started = self.client.timeouts.monotonic()
+        model = self.client.get_server().model
+        self.narrator.print_opening(model)
         self._create_people()
         uploads = self._upload()
         interviews = self._interview()
         self._fill_in_forms()
         self._choose_modes(self.story.project.id)
+        choices = {person.id: describe_choice(person, is_offline=model is None) for person in self.story.people}
+        self.narrator.print_choices(choices)
         self._call_off_rooms(self.story.project.id)
         poll = self._poll() if self.story.expect.differs_from_poll else None
         room = self._decide()
@@ -91,22 +96,22 @@ class _StoryRun:
             played_under=self.story.now,
             timezone=self.story.timezone,
             people={person.id: person.name for person in self.story.people},
+            model=model,
+            choices=choices,
             uploads=uploads,
             interviews=interviews,
             room=room,
+            decision=self._wait_for_decision(room),
             poll=poll,
             first_ballots=first.final_ballots,
             sealed=self._read_snapshot(room, first_count),
             now=now,
             seconds=self.client.timeouts.monotonic() - started,
         )
-        self.narrator.print_verdict(record)
+        self.narrator.print_decision(record)
         return record.replace(checks=run_checks(self.story, record))
 
     def _create_people(self) -> None:
-        self.narrator.print_heading(self.story.title)
-        if self.story.summary:
-            self.narrator.print_line(self.story.summary, "italic")
         for person in self.story.people:
             timezone = person.timezone or self.story.timezone
             self.client.put_person(person.id, name=person.name, aliases=person.aliases, timezone=timezone)
@@ -150,10 +155,12 @@ class _StoryRun:
         raise ClientError(f"not ingested after {timeouts.wait_s:.0f} s: {', '.join(waiting)}")
 
     def _interview(self) -> tuple[Interview, ...]:
-        """Ask every twin its question, as its own person."""
-        self.narrator.print_heading("A question to each twin")
+        """Let each person who has a question put it to their own twin."""
+        people = [person for person in self.story.people if person.ask]
+        if people:
+            self.narrator.print_heading("Asking your own twin")
         interviews: list[Interview] = []
-        for person in self.story.people:
+        for person in people:
             session = f"{self.story.name}:{person.id}"
             reply = self.client.chat(person.id, message=person.ask, session_id=session, message_id=_MESSAGE_ID)
             interviews.append(Interview(person=person.id, question=person.ask, reply=TwinAnswer.from_response(reply)))
@@ -181,7 +188,7 @@ class _StoryRun:
         project = self.story.project.replace(id=f"{self.story.project.id}-poll", title="A plain poll")
         self._create_project(project)
         self._choose_modes(project.id)
-        plan = self.story.room.model_dump(exclude_defaults=True)
+        plan = self.story.room.model_dump(exclude_defaults=True, exclude={"wait_for_people"})
         room = self.client.open_room(project=project.id, mode="poll", **plan).room_id
         poll = RecordedRoom.from_response(self.client.wait_for_room(room))
         self._call_off_rooms(project.id)
@@ -199,19 +206,16 @@ class _StoryRun:
         plan = self.story.room.model_dump(exclude_none=True, exclude_defaults=True)
         room = self.client.open_room(project=self.story.project.id, **plan).room_id
         self.narrator.print_line(f"Watch it live: {_build_room_url(str(self.client.http.base_url), room)}", "dim")
-        self.narrator.print_consent()
-        for event in self.client.stream_room_events(room):
-            self._print_event(event)
-        state = RecordedRoom.from_response(self.client.get_room(room))
-        if state.verdict is None:
-            raise ClientError(f"the room {room} announced a verdict but does not show it (phase {state.phase})")
-        return state
+        return Meeting(self.story, self.client, self.narrator, room).hold()
 
-    def _print_event(self, event: ServerEvent) -> None:
-        if event.kind == "move":
-            self.narrator.print_move(PublicMove.model_validate(event.json, extra="ignore"))
-        elif event.kind == "version":
-            self.narrator.print_version(PublicVersion.model_validate(event.json, extra="ignore"))
+    def _wait_for_decision(self, room: RecordedRoom) -> DecisionRecord:
+        """Return the decision record, which an LLM writes after the room has closed."""
+        delays = self.client.timeouts.iter_delays("the decision record")
+        while True:
+            self.client.timeouts.sleep(next(delays))
+            decision = self.client.get_record(room.room_id)
+            if not decision.is_pending:
+                return DecisionRecord.model_validate(decision, from_attributes=True)
 
     def _wait_for_votes(self, room: RecordedRoom) -> VoteSnapshot:
         """Return the current votes once the graph has caught up with the journal, or after a timeout."""

@@ -31,6 +31,9 @@ class StoryPerson(Value):
         mode: What they choose on joining the project. None leaves it open, which is like `show_me_first`.
         releases: What they tick with `speak_for_me`. `unknown` is the one step that offline mode offers. `all` is every
             entry that is not private, even an allergy.
+        sends_draft: They send the position that their twin drafts, unchanged.
+        comment: What they write in the room, once the drafts are sent.
+        ratings: What they answer, by an option's label, if a card asks them.
     """
 
     id: PersonId
@@ -39,10 +42,13 @@ class StoryPerson(Value):
     timezone: str | None = None
     files: tuple[str, ...] = ()
     entries: tuple[EntryIn, ...] = ()
-    ask: str
+    ask: str = ""
     names: tuple[str, ...] = ()
     mode: SpeakingMode | None = None
     releases: Literal["nothing", "unknown", "all"] = "unknown"
+    sends_draft: bool = False
+    comment: str = ""
+    ratings: dict[str, Literal["yes", "if_need_be", "no"]] = Field(default_factory=dict)
 
 
 class StoryProject(Value):
@@ -63,16 +69,18 @@ class RoomPlan(Value):
     rule: Rule | None = None
     seed: int | None = None
     deadline_s: float | None = None
+    wait_for_people: bool = False
 
 
 class Expectation(Value):
-    """The result that a story must reach.
+    """The result that a story must reach. An LLM words its own options, so only `private` and `failed` bind it.
 
     Attributes:
         chosen: Words that the winner's label must contain.
         never_chosen: Words that it must not contain.
         assigned: Words of a task's name, and the person who must get that task.
         differs_from_poll: The question is also put to a plain poll, which must give another result.
+        private: Words from people's files that neither the room nor its record may contain.
     """
 
     outcome: Outcome = "decided"
@@ -80,6 +88,7 @@ class Expectation(Value):
     assigned: dict[str, PersonId] = Field(default_factory=dict)
     never_chosen: tuple[str, ...] = ()
     differs_from_poll: bool = False
+    private: tuple[str, ...] = ()
     failed: tuple[str, ...] = ()  # names of files that are expected to fail
 
 

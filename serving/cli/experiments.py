@@ -21,13 +21,14 @@ _MIN_RECALL = 0.9
 @command()
 def demo(
     story: Annotated[
-        str, Argument(help="day-out, barbecue, dating-profile, task-split, vacation, or a folder.")
-    ] = "day-out",
+        str, Argument(help="dating-profile, day-out, barbecue, task-split, vacation, or a folder.")
+    ] = "dating-profile",
     out: Annotated[Path | None, Option(help="Folder for the report. Default: out/STORY.")] = None,
-    own_stores: Annotated[bool, Option("--own-stores", help="Use the stores and the LLM in your settings.")] = False,
+    own_stores: Annotated[bool, Option("--own-stores", help="Use the stores in your settings.")] = False,
+    offline: Annotated[bool, Option("--offline", help="Use no LLM, even if one is configured.")] = False,
     as_json: Json = False,
 ) -> None:
-    """Run an example from files to a verdict, on a separate server."""
+    """Run an example from files to a decision record, on a separate server."""
     from scenarios.demo.command import run_demo
     from scenarios.demo.story import load_story
 
@@ -35,7 +36,9 @@ def demo(
     loaded = load_story(story)
     folder = out or Path("out", loaded.name).resolve()
     interactive = sys.stdin.isatty() and sys.stdout.isatty() and not as_json
-    code = run_demo(loaded, folder, Console(stderr=as_json), own_stores=own_stores, interactive=interactive)
+    code = run_demo(
+        loaded, folder, Console(stderr=as_json), own_stores=own_stores, offline=offline, interactive=interactive
+    )
     report(as_json, {"story": loaded.name, "passed": code == 0, "out": folder})
     raise Exit(code)
 

@@ -5,8 +5,11 @@ from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
+from rich.console import Console
 
+from parley.settings import REPOSITORY
 from scenarios.demo.polis import read_export
+from scenarios.demo.runner import run_story
 from scenarios.demo.story import load_story
 from tests.cli import run_cli
 from tests.e2e.page.tab import Tab
@@ -143,6 +146,24 @@ def test_the_ballot_replaces_the_card_and_moves_a_guessed_time(
     expect(tab.page.get_by_role("definition")).to_contain_text("15:00")
 
 
+def test_the_demo_goes_as_the_readme_shows(server: RunningServer, tab: Tab, tmp_path: Path) -> None:
+    console = Console(record=True, width=400)
+    assert run_story(load_story("dating-profile"), server.url, tmp_path, console) == 0, console.export_text()
+    printed = " ".join(console.export_text().split())
+    excerpt = (REPOSITORY / "README.md").read_text().split("```text\n")[1].split("```")[0]
+    for line in excerpt.splitlines():
+        assert " ".join(line.split()) in printed
+    assert "rated options in person" in printed and "Tariq's twin" not in printed
+
+    room = json.loads((tmp_path / "run.json").read_text())["room"]["room_id"]
+    tab.page.goto(f"{server.url}/#/rooms/{room}")
+    tab.press("Lena")
+    expect(tab.page.get_by_role("log", name="Conversation")).to_contain_text("it tells scammers whom to target")
+    tab.page.get_by_role("heading", name="Decision record").click()
+    tab.expect_text("Open points")
+    tab.check_layout("room", height=1290)
+
+
 def test_changes_are_attributed_and_a_commitment_is_approved(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
@@ -173,7 +194,7 @@ def test_changes_are_attributed_and_a_commitment_is_approved(
     tab.press("Yes", tab.page.get_by_role("group", name="Is it true"))
     expect(report).to_contain_text("confirmed by somebody else")
     expect(tab.page.get_by_text("Questions for you")).to_have_count(0)
-    tab.check_layout("room", height=1180)
+    tab.check_layout("day-out", height=1180)
 
     tab.press("Reply", report)
     tab.type("Your comment", "Until <b>when</b>?")

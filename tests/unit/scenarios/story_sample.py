@@ -4,7 +4,9 @@ from datetime import UTC, datetime, timedelta
 
 from parley.options import Candidate, Choice, Option, make_option
 from parley.public.ballots import PublicBallot, PublicStance, PublicVeto
-from parley.public.moves import PublicMove, PublicVersion
+from parley.public.conversation import Remark
+from parley.public.moves import PublicVersion
+from parley.public.record import DecisionRecord, RecordPoint, RecordSection, RecordSource
 from parley.public.rooms import PublicConfig
 from parley.public.verdicts import (
     PublicCertificate,
@@ -72,10 +74,18 @@ def make_ballot(person: str, **change: float) -> PublicBallot:
 FIRST_BALLOTS = tuple(map(make_ballot, PEOPLE))
 BALLOTS = (make_ballot("ines", corn=4.0), *FIRST_BALLOTS[1:])
 
-MOVES = (
-    PublicMove(speaker="cy", kind="object", option=FISH.id, text="The bones scare me.", evidence=("e-bones",)),
-    PublicMove(speaker="", kind="inform", text="The corn is fresh."),
-    PublicMove(speaker="ines", kind="accept", option=CORN.id, text="Then corn it is, I can have sardines another day."),
+CONVERSATION = (
+    Remark(id="m1", author="cy", voice="twin", label="Cy's twin", kind="object", quotes=("The bones scare me.",)),
+    Remark(id="m2", author="", voice="twin", label="A twin", kind="inform", headline="The corn is fresh."),
+    Remark(id="c1", author="bo", voice="person", label="Bo", kind="comment", text="Then corn.", replies_to=("m2",)),
+)
+REASON = RecordPoint(subject="grilled corn", text="It is in season.", remarks=("m2",))
+DECISION = DecisionRecord(
+    question="What shall we eat?",
+    status="closed",
+    byline="Closed on 1 June 2026.",
+    sections=(RecordSection(name="reasons", title="Reasons", points=(REASON,)),),
+    sources=(RecordSource(remark="m2", label="A twin", excerpt="The corn is fresh."),),
 )
 
 VERDICT = PublicVerdict(
@@ -134,6 +144,8 @@ def make_run() -> RunRecord:
         played_under=AT,
         timezone="Europe/Lisbon",
         people=PEOPLE,
+        choices={"bo": "Only vote."},
+        decision=DECISION,
         uploads=tuple(
             RecordedUpload(person=person, file=FileState(name="notes.md", state="ingested")) for person in PEOPLE
         ),
@@ -145,13 +157,13 @@ def make_run() -> RunRecord:
         room=RecordedRoom(
             room_id="r1",
             proposal_id="p1",
-            phase="ratify",
+            phase="done",
             question="What day should we host the barbecue at Ana's house, and what should be on the menu?",
             config=CONFIG.model_dump(mode="json"),
             options=OPTIONS,
             ballots=BALLOTS,
-            debate=MOVES,
-            versions=(PublicVersion(number=2, changes=MOVES[1:2], previous_leader=FISH.label),),
+            conversation=CONVERSATION,
+            versions=(PublicVersion(number=2, changes=(), previous_leader=FISH.label),),
             winner=CORN.label,
             timeline=({"kind": "unsealed", "round": 1, "person": None, "at": revised_at - timedelta(microseconds=1)},),
             verdict=VERDICT,

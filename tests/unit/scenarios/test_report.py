@@ -72,8 +72,11 @@ def test_both_rounds_of_a_changed_score_are_shown() -> None:
     assert "▲ was 3" in parse_report(make_run()).words
 
 
-def test_a_version_shows_the_move_that_caused_it() -> None:
-    assert f"Ballot 1: {FISH.label} Somebody reports: The corn is fresh." in parse_report(make_run()).words
+def test_the_record_cites_the_conversation_by_number() -> None:
+    words = parse_report(make_run()).words
+    assert "Bo Only vote." in words
+    assert "A twin [2] The corn is fresh." in words and "Bo [3] in reply to [2] Then corn." in words
+    assert "Reasons grilled corn: It is in season. [2]" in words
 
 
 def test_a_veto_is_shown_with_its_reason() -> None:
@@ -190,7 +193,7 @@ def test_a_room_without_a_winner_is_explained() -> None:
 
 def test_empty_room_renders() -> None:
     run = make_run()
-    room = run.room.model_copy(update={"options": (), "ballots": (), "debate": (), "verdict": None})
+    room = run.room.model_copy(update={"options": (), "ballots": (), "conversation": (), "verdict": None})
     empty = run.sealed.model_copy(update={"at": None, "votes": ()})
     words = parse_report(run.model_copy(update={"room": room, "sealed": empty, "now": empty, "interviews": ()})).words
     for phrase in ("No verdict", "There was no option to vote on.", "Nobody had anything to say.", "holds no votes"):

@@ -5,6 +5,7 @@ import json
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import httpx
 import pytest
@@ -12,7 +13,7 @@ from rich.console import Console
 
 from parley.client import Client, Timeouts
 from parley.client.sse import ServerEvent, parse_events
-from scenarios.demo import runner
+from scenarios.demo import command, runner
 from scenarios.demo.checks import compare_votes, run_checks
 from scenarios.demo.narration import strip_control_characters
 from scenarios.demo.run_record import RunRecord
@@ -47,9 +48,17 @@ def story(tmp_path: Path) -> Story:
 def test_bundled_story_is_valid(name: str) -> None:
     story = load_story(name)
     assert story.now.utcoffset() is not None
-    assert all(person.ask.endswith("?") for person in story.people)
+    assert all(person.ask.endswith("?") for person in story.people if person.ask)
     has_calendar = any(story.resolve_file(file).suffix == ".ics" for person in story.people for file in person.files)
     assert has_calendar == (name in ("barbecue", "day-out", "vacation"))  # the stories that choose a date
+
+
+def test_the_default_story_takes_only_the_steps_of_a_new_user() -> None:
+    story = load_story("dating-profile")
+    assert {person.mode for person in story.people} == {"speak_for_me", "show_me_first", "only_vote"}
+    assert not story.room.issues and not any(person.entries or person.releases == "all" for person in story.people)
+    notes = story.resolve_file("noor/notes.md").read_text()
+    assert story.expect.private and all(words in notes for words in story.expect.private)
 
 
 def test_barbecue_has_four_people_and_four_file_formats() -> None:
@@ -116,7 +125,9 @@ ROOM = {"room_id": "r1", "proposal_id": "p1", "project": "bbq", "question": "", 
 ROOM |= {"participants": [], "issues": [], "absences": [], "labels": {}, "timeline": [], "actions": []}
 ROOM |= {"understanding": {"read_by": "planner", "text": "", "issues": []}, "round": 1, "history": []}
 ROOM |= {"status": "closed", "closes_at": None, "closed_by": "twins", "turnout": None}
-ROOM |= {"secret": False, "headline": "", "grid": None}
+ROOM |= {"secret": False, "headline": "", "grid": None, "debate": []}
+AUTH = {"required": False, "issuer": None, "audience": "", "client_id": None}
+SERVER = {"auth": AUTH, "abilities": {}, "voting_rules": {}}
 
 
 def make_upload_response(**file: str) -> httpx.Response:
@@ -131,7 +142,6 @@ class FakeApi:
         self.asked: list[str] = []
         self.bodies: dict[str, Any] = {}
         self.change: dict[str, Callable[[], httpx.Response]] = {}
-        self.broken_streams = 0
 
     def __call__(self, request: httpx.Request) -> httpx.Response:
         called = f"{request.method} {request.url.path}"
@@ -157,8 +167,10 @@ class FakeApi:
                 return self._chat(person)
             case ["POST ", "rooms"]:
                 return httpx.Response(202, json=ROOM)
-            case ["GET ", "rooms", "r1", "events"]:
-                return self._room_events(int(request.headers.get("last-event-id", 0)))
+            case ["GET ", "server"]:
+                return httpx.Response(200, json=SERVER | {"model": self.run.model})
+            case ["GET ", "rooms", "r1", "record"]:
+                return httpx.Response(200, json=self.run.decision.model_dump(mode="json"))
             case ["GET ", "rooms", "r1"]:
                 earlier = {"ballots": tuple(self.run.first_ballots.values())} if "as_of" in request.url.params else {}
                 return httpx.Response(200, json=ROOM | self.run.room.model_copy(update=earlier).model_dump(mode="json"))
@@ -174,23 +186,6 @@ class FakeApi:
         reply = interview.reply.model_dump(mode="json")
         evidence = [each | {"source": "document", "whose": "own"} for each in reply["evidence"]]
         return httpx.Response(200, json=reply | {"message_id": "m", "evidence": evidence})
-
-    def _room_events(self, after: int) -> httpx.Response:
-        output = [("opened", {}, "1"), ("unsealed", {}, "2")]
-        output += [
-            ("move", move.model_dump(mode="json"), str(3 + place)) for place, move in enumerate(self.run.room.debate)
-        ]
-        output.append(("verdict", {}, "9"))
-        left = [event for event in output if int(event[2]) > after]
-        if self.broken_streams:
-            self.broken_streams -= 1
-            return make_stream(left[:3])
-        return make_stream(left)
-
-
-def make_stream(output: list[tuple[str, Any, str]]) -> httpx.Response:
-    wire = "".join(f"id: {id}\nevent: {kind}\ndata: {json.dumps(data)}\n\n" for kind, data, id in output)
-    return httpx.Response(200, text=wire, headers={"content-type": "text/event-stream"})
 
 
 @pytest.fixture
@@ -224,10 +219,10 @@ def run_and_capture(story: Story, out: Path) -> tuple[int, str]:
 def test_successful_run_prints_steps_and_writes_report(story: Story, api: FakeApi, tmp_path: Path) -> None:
     code, output = run_and_capture(story, tmp_path / "out")
     assert code == 0
-    for expected in ("I am allergic to peanuts.", "Cy objects The bones scare me.", "grilled corn, halloumi skewers"):
-        assert expected in " ".join(output.split())
-    assert output.index("/#/rooms/r1") < output.index("Cy objects")
-    assert "It won the vote." in output and "runoff" not in output
+    for expected in ("I am allergic to peanuts.", "Cy's twin “The bones scare me.”", "grilled corn: It is in season."):
+        assert " ".join(output.split()).count(expected) == 1
+    assert output.index("/#/rooms/r1") < output.index("The bones")
+    assert "It is in season. [1]" in (tmp_path / "out/decision.md").read_text(encoding="utf-8")
     assert RunRecord.model_validate_json((tmp_path / "out/run.json").read_text(encoding="utf-8")).room == api.run.room
     assert "halloumi skewers" in (tmp_path / "out/report.html").read_text(encoding="utf-8")
 
@@ -235,7 +230,7 @@ def test_successful_run_prints_steps_and_writes_report(story: Story, api: FakeAp
 def test_run_sends_the_expected_requests(story: Story, api: FakeApi, tmp_path: Path) -> None:
     run_and_capture(story, tmp_path / "out")
     assert api.bodies["PUT /people/ines"] == {"name": "Inês Alves", "aliases": [], "timezone": "UTC"}
-    assert api.bodies["PUT /projects/bbq"] == {"title": "Barbecue", "members": ["ines", "bo", "cy"]}
+    assert api.bodies["PUT /projects/bbq"] == {"title": "Barbecue", "description": "", "members": ["ines", "bo", "cy"]}
     assert api.bodies["POST /projects/bbq/context"] == {"text": "Eight chairs."}
     assert api.bodies["POST /twin/cy/chat"]["message"] == "What must you not eat?"
     assert api.bodies["POST /rooms"] == {
@@ -245,27 +240,41 @@ def test_run_sends_the_expected_requests(story: Story, api: FakeApi, tmp_path: P
     }
 
 
-def test_only_consenting_people_are_opted_in(
-    story: Story, api: FakeApi, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(runner, "opt_in", lambda _, person, project: api.asked.append(f"opt in {person} {project}"))
+def test_only_those_who_choose_get_a_mode(story: Story, api: FakeApi, tmp_path: Path) -> None:
+    choice, overview = "PATCH /people/bo/projects/bbq/disclosure", {"entries": [], "unknown": [], "trusted": False}
+    api.change[choice] = lambda: httpx.Response(200, json=overview | {"settings": {}})
     ines, bo, cy = story.people
-    _, output = run_and_capture(
-        story.model_copy(update={"people": (ines, bo.model_copy(update={"mode": "speak_for_me"}), cy)}), tmp_path
-    )
-    assert [each for each in api.asked if each.startswith(("opt in", "POST /rooms"))] == [
-        "opt in bo bbq",
-        "POST /rooms",
-    ]
-    assert "their ballot and reasons: Bo\n" in output and "Voting in secret: Inês Alves, Cy\n" in output
+    _, output = run_and_capture(story.replace(people=(ines, bo.replace(mode="speak_for_me"), cy)), tmp_path)
+    assert [each for each in api.asked if each.startswith(("PATCH", "POST /rooms"))] == [choice, "POST /rooms"]
+    assert api.bodies[choice] == {"mode": "speak_for_me"}
+    for expected in ("Bo Speak for me", "Cy No choice yet"):
+        assert expected in " ".join(output.split())
 
 
-def test_broken_stream_resumes_without_duplicates(story: Story, api: FakeApi, tmp_path: Path) -> None:
-    api.broken_streams = 1
-    code, output = run_and_capture(story, tmp_path / "out")
-    assert code == 0
-    assert output.count("The bones scare me.") == 1
-    assert output.count("Then corn it is") == 1
+def test_an_llm_may_choose_its_own_words_but_not_private_ones(story: Story, api: FakeApi, tmp_path: Path) -> None:
+    api.run = api.run.replace(model="scripted")
+    expect = story.expect.replace(chosen=("maize",), private=("Bones", "in season", "debt"))
+    code, output = run_and_capture(story.replace(expect=expect), tmp_path)
+    assert code == 1 and "1 check failed" in output
+    assert "✗ private facts stay private: Bones, in season\n" in output
+
+
+@pytest.mark.parametrize(("offline", "expected"), [(False, ["secret", "scripted"]), (True, [None, None])])
+def test_the_demo_takes_the_llm_from_the_settings_but_not_the_stores(
+    offline: bool, expected: list[str | None], story: Story, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / ".env").write_text("OPENAI_API_KEY=secret\nPARLEY_MODEL__NAME=scripted\n")
+    monkeypatch.setenv("PARLEY_ENV_FILE", str(tmp_path / ".env"))
+    monkeypatch.setenv("PARLEY_STATE", str(tmp_path))
+    monkeypatch.setenv("PARLEY_STORES__POSTGRES_URL", "postgresql://real/data")
+    start = Mock(return_value=Mock(returncode=0, stdout='{"url": "http://api"}'))
+    monkeypatch.setattr("subprocess.run", start)
+    monkeypatch.setattr("signal.signal", Mock())
+    monkeypatch.setattr(command, "run_story", Mock())
+    command.run_demo(story, tmp_path, Console(quiet=True), own_stores=False, offline=offline, interactive=False)
+    environment = start.call_args.kwargs["env"]
+    assert [environment.get(name) for name in ("OPENAI_API_KEY", "PARLEY_MODEL__NAME")] == expected
+    assert "PARLEY_STORES__POSTGRES_URL" not in environment and not environment["PARLEY_ENV_FILE"]
 
 
 def test_error_response_is_shown(story: Story, api: FakeApi, tmp_path: Path) -> None:
