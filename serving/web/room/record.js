@@ -61,7 +61,7 @@ function renderPoint({ subject, text, remarks }, sources) {
     ({ remark, label }, index) =>
       remarks.includes(remark) &&
       button(`[${index + 1}]`, () => revealRemark(remark), {
-        class: "quiet reference",
+        class: "quiet footnote",
         "aria-label": `Source ${index + 1}: ${label}`,
       }),
   );
