@@ -138,9 +138,9 @@ class Views:
             return []
         mentions = []
         for remark in self._proceedings.remarks.values():
-            for line in self._list_lines(remark) if remark.kind == "position" else ():
-                if self._proceedings.list_named(line) == [sides]:
-                    mentions.append(Reason(remark.author, True, line, remark.id))
+            if remark.kind == "position":
+                lines = [each for each in self._list_lines(remark) if self._proceedings.list_named(each) == [sides]]
+                mentions += [Reason(remark.author, True, line, remark.id) for line in lines]
         quotes = self._quote(mentions)
         return [RecordPoint(text="On this,"), *quotes] if quotes else []
 
