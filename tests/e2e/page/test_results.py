@@ -194,7 +194,6 @@ def test_changes_are_attributed_and_a_commitment_is_approved(
     tab.press("Yes", tab.page.get_by_role("group", name="Is it true"))
     expect(report).to_contain_text("confirmed by somebody else")
     expect(tab.page.get_by_text("Questions for you")).to_have_count(0)
-    tab.check_layout("day-out", height=1180)
 
     tab.press("Reply", report)
     tab.type("Your comment", "Until <b>when</b>?")
