@@ -284,7 +284,7 @@ def anonymise_move(move: Move) -> Move:
         against=move.against,
         choices=move.choices,
         claim=claim and _anonymise_term(claim, fact=claim.fact, status=claim.status, denies=claim.denies),
-        need=need and _anonymise_term(need, kind=need.kind, text=need.text),
+        need=need and _anonymise_term(need, outline=need.outline, text=need.text),
         commitment=promise and _anonymise_term(promise, need=promise.need, text=promise.text, status=promise.status),
         version=move.version,
         secret=move.secret,

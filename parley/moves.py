@@ -31,8 +31,8 @@ def names_candidate(subject: str, candidate: Candidate) -> bool:
 
 
 def rules_out(fact: Knowledge | None, parts: Iterable[Candidate], proposal: Proposal) -> bool:
-    """Return whether a fact says that its subject is unavailable, always or for the whole time of one of `parts`."""
-    if fact is None or fact.available is not False:
+    """Return whether a fact rules its subject out, always or for the whole time of one of `parts`."""
+    if fact is None or not fact.is_obstacle:
         return False
     if not (fact.intervals or fact.recurrences):
         return True
@@ -55,10 +55,10 @@ def _list_times(candidate: Candidate, proposal: Proposal) -> list[Interval]:
 
 
 def add_facts(candidate: Candidate, facts: Iterable[Knowledge]) -> Candidate:
-    """Return the candidate as it would be described if the facts were true, leaving out its availability."""
+    """Return the candidate as it would be described if the facts were true, apart from what they rule out."""
     texts, attributes = list(candidate.facts), candidate.attributes
     for fact in facts:
-        if fact.text and fact.available is not False and fact.text not in texts:
+        if fact.text and not fact.is_obstacle and fact.text not in texts:
             texts.append(fact.text)
         if fact.price is not None:
             attributes = attributes.replace(prices=(Price(amount=fact.price, currency=fact.currency, per="person"),))

@@ -2,19 +2,21 @@
 
 from typing import Literal, Self
 
-from pydantic import Field
+from pydantic import AliasChoices, Field, field_validator
 
 from parley.identity import derive_id
 from parley.options import Candidate
-from parley.profile.conditions import STANDARD_WORDS, HelpKind
+from parley.profile.conditions import OUTLINES, Offer
 from parley.profile.facts import Knowledge
 from parley.records import Value
+from parley.text.words import measure_overlap
 
 ClaimStatus = Literal["supported", "confirmed", "unconfirmed", "disputed", "retracted"]
 COUNTED_CLAIMS: tuple[ClaimStatus, ...] = ("supported", "confirmed")
 CommitmentStatus = Literal["pending", "approved", "delegated"]
 
 MAX_EXCERPT_LENGTH = 400
+_MIN_OFFER_OVERLAP = 0.5
 
 
 class Term(Value):
@@ -65,12 +67,10 @@ class Claim(Term):
         return self.fact.describe(timezone) if self.fact else self.excerpt
 
     def redact(self, candidate: Candidate | None) -> Self:
-        """Return what remains if it may not be named: like a veto, at most that it rules its candidate out."""
-        fact, outline = self.fact, None
-        if fact and candidate and fact.available is False:
-            outline = Knowledge(
-                subject=candidate.label, available=False, intervals=fact.intervals, recurrences=fact.recurrences
-            )
+        """Return what remains if it may not be named: at most an outline, under the candidate's label."""
+        outline = None
+        if candidate and self.fact and self.fact.outline:
+            outline = self.fact.outline.replace(subject=candidate.label)
         return self.replace(fact=outline, excerpt="")
 
     @property
@@ -80,15 +80,32 @@ class Claim(Term):
 
 
 class Need(Term):
-    """A condition on which a person would accept a candidate. `text` is empty if it may not be named."""
+    """A condition on which a person would accept a candidate.
 
-    kind: HelpKind = "other"
+    Attributes:
+        text: Their words for it. Empty if those may not be named.
+        outline: What its entry lets others hear in any case.
+    """
+
     text: str = Field(default="", max_length=300)
+    outline: str = Field(default="", max_length=300, validation_alias=AliasChoices("outline", "kind"))
+
+    @field_validator("outline")
+    @classmethod
+    def _read_older_kind(cls, given: str) -> str:
+        """Older journals have the entry's `kind` instead."""
+        return "" if given == "other" else OUTLINES.get(given, given)
 
     @property
     def condition(self) -> str:
         """The words that follow "only if"."""
-        return self.text.rstrip(".") or f"somebody can {STANDARD_WORDS[self.kind]}"
+        return self.text.rstrip(".") or f"somebody can {self.outline or 'help'}"
+
+    def is_met_by(self, offer: Offer) -> bool:
+        """Return whether an offer plainly meets it, so that no LLM has to judge that."""
+        if self.outline:
+            return self.outline == offer.outline
+        return measure_overlap(self.text, offer.text) >= _MIN_OFFER_OVERLAP
 
 
 class Commitment(Term):
@@ -105,9 +122,8 @@ class Commitment(Term):
     status: CommitmentStatus = "pending"
 
     def redact(self) -> Self:
-        """Return what remains if it may not be named: only standard words."""
-        is_standard = self.text in STANDARD_WORDS.values()
-        return self.replace(text=self.text if is_standard else STANDARD_WORDS["other"], excerpt="")
+        """Return what remains if it may not be named: at most an outline."""
+        return self.replace(text=self.text if self.text in OUTLINES.values() else "help", excerpt="")
 
 
 class ChangeOfMind(Value):

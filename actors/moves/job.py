@@ -62,7 +62,7 @@ _NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
 _PLACE = ChoiceIssue(
     name="place", candidates=tuple(Candidate(id=each, label=each) for each in ("Lake", "Aquarium", "Zoo"))
 )
-_NEED = Need(person="ben", issue="place", candidate="Lake", evidence_id="no-car", kind="lift")
+_NEED = Need(person="ben", issue="place", candidate="Lake", evidence_id="no-car", outline="give a lift")
 _MOVES = (
     Move(
         speaker="ben",

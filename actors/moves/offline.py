@@ -14,9 +14,6 @@ from parley.profile.facts import Knowledge
 from parley.profile.tastes import Preference
 from parley.questions.base import ListIssue
 from parley.terms import Claim, Commitment, Need
-from parley.text.words import measure_overlap
-
-_MIN_OFFER_OVERLAP = 0.5
 
 
 class OfflinePolicy:
@@ -59,7 +56,7 @@ def _share_knowledge(request: MoveRequest) -> Iterator[Move]:
     """Share every fact, whichever option it favours: pooling them is what solves a hidden-profile task."""
     asked = {id for move in request.turn.moves if move.kind == "ask" for id in move.candidates}
     for entry in request.entries:
-        if isinstance(fact := entry.value, Knowledge) and (entry.id in request.nameable or fact.available is False):
+        if isinstance(fact := entry.value, Knowledge) and (entry.id in request.nameable or fact.outline):
             for issue, candidate in _list_candidates(request):
                 if names_candidate(fact.subject, candidate) and request.applies(entry, candidate):
                     claim = Claim(issue=issue, candidate=candidate.id, evidence_id=entry.id)
@@ -73,7 +70,7 @@ def _ask_for_help(request: MoveRequest) -> Iterator[Move]:
     listed = _list_candidates(request)
     for entry in request.entries:
         match entry.value:
-            case Conditional(subject=subject, needs=kind) if kind or entry.id in request.nameable:
+            case Conditional(subject=subject, outline=outline) if outline or entry.id in request.nameable:
                 concerned = {target for target, stance in request.stances.items() if entry.id in stance.obstacles}
             case Preference(subject=subject, condition=str(), score=score) if (
                 score > 0 and entry.id in request.nameable
@@ -94,22 +91,13 @@ def _offer_help(request: MoveRequest) -> Iterator[Move]:
         if need.person == request.person or candidate is None or stance is None or stance.veto:
             continue
         for entry in request.entries:
-            if (
-                isinstance(entry.value, Offer)
-                and _meets(entry.value, need, candidate)
-                and request.applies(entry, candidate)
-            ):
+            offer = entry.value
+            if not (isinstance(offer, Offer) and need.is_met_by(offer) and request.applies(entry, candidate)):
+                continue
+            if offer.subject is None or names_candidate(offer.subject, candidate):
                 promise = Commitment(issue=need.issue, candidate=need.candidate, evidence_id=entry.id, need=need.key)
                 yield Move(speaker=request.person, kind="offer", commitment=promise)
                 break
-
-
-def _meets(offer: Offer, need: Need, candidate: Candidate) -> bool:
-    if offer.subject and not names_candidate(offer.subject, candidate):
-        return False
-    if need.kind == "other":
-        return measure_overlap(need.text, offer.text) >= _MIN_OFFER_OVERLAP
-    return offer.kind == need.kind
 
 
 def _respond(request: MoveRequest) -> Iterator[Move]:

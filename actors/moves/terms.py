@@ -4,7 +4,7 @@ from actors.moves.interface import MoveRequest
 from parley.ballots import Move
 from parley.debate import MoveRejected
 from parley.moves import names_candidate
-from parley.profile.conditions import STANDARD_WORDS, Conditional, Offer, TextConstraint
+from parley.profile.conditions import Conditional, Offer, TextConstraint
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.profile.tastes import Preference
@@ -34,7 +34,7 @@ def ground_term(move: Move, term: Claim | Need | Commitment, request: MoveReques
 
 
 def _ground_claim(claim: Claim, entry: ProfileEntry | None, request: MoveRequest) -> Claim:
-    """A fact is tied to a candidate only if it names it, or gives its price or availability."""
+    """A fact is tied to a candidate only if it names it, or has values that code applies."""
     grounded = Claim(evidence_id=claim.evidence_id, denies=claim.denies)
     if entry and isinstance(entry.value, Preference) and not entry.reason:  # who likes what moves nobody
         raise MoveRejected("move_without_evidence")
@@ -42,7 +42,7 @@ def _ground_claim(claim: Claim, entry: ProfileEntry | None, request: MoveRequest
         return grounded.replace(excerpt=_copy_sentences(claim, request))
     fact, candidate = entry.value, request.turn.proposal.find_target(claim)
     grounded = grounded.replace(fact=fact)
-    if candidate and (names_candidate(fact.subject, candidate) or (fact.available, fact.price) != (None, None)):
+    if candidate and (names_candidate(fact.subject, candidate) or fact.typed_values):
         grounded = grounded.replace(issue=claim.issue, candidate=claim.candidate)
     if entry.id not in request.nameable:
         grounded = grounded.redact(candidate)
@@ -56,8 +56,8 @@ def _ground_need(need: Need, entry: ProfileEntry | None, request: MoveRequest) -
         raise MoveRejected("move_without_evidence")
     grounded = Need(issue=need.issue, candidate=need.candidate, evidence_id=entry.id)
     match entry.value:
-        case Conditional(condition=condition, needs=kind):
-            grounded = grounded.replace(text=condition, kind=kind or "other")
+        case Conditional(condition=condition, outline=outline):
+            grounded = grounded.replace(text=condition, outline=outline)
         case Preference(condition=str(condition), score=score) if score > 0:
             grounded = grounded.replace(text=condition)
         case TextConstraint():
@@ -66,13 +66,13 @@ def _ground_need(need: Need, entry: ProfileEntry | None, request: MoveRequest) -
             raise MoveRejected("move_without_evidence")
     if entry.id in request.nameable:
         return grounded
-    if entry.private or grounded.kind == "other":
+    if entry.private or not grounded.outline:
         raise MoveRejected("move_not_disclosable")
     return grounded.replace(text="")
 
 
 def _ground_commitment(promise: Commitment, entry: ProfileEntry | None, request: MoveRequest) -> Commitment:
-    """Only an offer that the person confirmed, for exactly the kind of help asked for, can waive their approval."""
+    """Only an offer that the person confirmed, and that plainly meets the need, can waive their approval."""
     need = next((each for each in request.turn.open_needs if each.key == promise.need), None)
     candidate = request.turn.proposal.find_target(promise)
     if candidate is None or (promise.need and need is None):
@@ -85,13 +85,13 @@ def _ground_commitment(promise: Commitment, entry: ProfileEntry | None, request:
         return grounded.replace(excerpt=excerpt, text=f"act on this: “{excerpt.rstrip('.')}”")
     offer = entry.value
     is_in_scope = offer.subject is None or names_candidate(offer.subject, candidate)
-    if need and offer.kind == need.kind and offer.delegated and is_in_scope and entry.status == "confirmed":
+    if need and need.is_met_by(offer) and offer.delegated and is_in_scope and entry.status == "confirmed":
         grounded = grounded.replace(status="delegated")
     if entry.id in request.nameable:
         return grounded.replace(text=offer.text)
     if need is None:
         raise MoveRejected("move_not_disclosable")
-    return grounded.replace(text=STANDARD_WORDS[need.kind])
+    return grounded.replace(text=need.outline).redact()
 
 
 def _copy_sentences(term: Term, request: MoveRequest) -> str:

@@ -213,9 +213,9 @@ def _has_news(evaluation: Evaluation, policy: DisclosurePolicy) -> bool:
 
 def _is_news(entry: ProfileEntry, policy: DisclosurePolicy) -> bool:
     match entry.value:
-        case Conditional() | Knowledge(available=False):  # they can be put without their words
+        case Conditional(outline=outline) | Knowledge(outline=outline) if outline:
             return True
-        case Knowledge() | Preference(condition=str()):
+        case Conditional() | Knowledge() | Preference(condition=str()):
             return policy.find_level(entry.id) == "named"
         case _:
             return False

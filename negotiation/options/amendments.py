@@ -41,7 +41,7 @@ def add_candidates(
 
 
 def add_terms(proposal: Proposal, changes: Sequence[Move]) -> Proposal:
-    """Attach the claims that count and the commitments, and remove the candidates that are not available."""
+    """Attach the claims that count and the commitments, and remove the candidates that a fact rules out."""
     if not changes:
         return proposal
     changes = [anonymise_move(move) if move.secret else move for move in changes]
@@ -56,7 +56,7 @@ def add_terms(proposal: Proposal, changes: Sequence[Move]) -> Proposal:
 
 
 def is_available(option: Option, proposal: Proposal) -> bool:
-    """Return False if the project's context rules the option out, or one part is closed at the time of another."""
+    """Return False if the project's context or a fact from the debate rules the option out."""
     parts = [each for choice in option.choices for each in choice.candidates]
     return keeps_context(proposal, option.choices) and not any(
         each.target in option.parts and rules_out(each.fact, parts, proposal) for each in proposal.claims

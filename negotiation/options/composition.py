@@ -43,7 +43,7 @@ class Combinations:
 
 
 def combine_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> Combinations:
-    """Enumerate the combinations of one choice per issue that have no time conflict or closure and keep the budget."""
+    """Enumerate the combinations of one choice per issue that no time conflict, fact or budget rules out."""
     sizes = [len(issue_choices) for issue_choices in choices]
     grid = np.indices(sizes).reshape(len(sizes), -1).T
     possible = np.ones(len(grid), dtype=bool)

@@ -85,9 +85,9 @@ def affects_terms(history: RoomHistory, record: RoundRecord, profile: Profile) -
     terms = [move.term for move in record.moves if move.term and move.speaker == person]
     cited = {term.evidence_id for term in terms if not term.excerpt}  # an excerpt is taken back with its quote
     met = {move.commitment.need for move in record.moves if move.commitment}
-    needed = {x.need.kind for x in record.moves if x.need and x.speaker != person and x.need.key not in met}
+    needed = {x.need.outline for x in record.moves if x.need and x.speaker != person and x.need.key not in met}
     offers = (each.value for each in profile.current if each.stated_at > began and each.id not in cited)
-    can_help = any(isinstance(each, Offer) and each.kind in needed for each in offers)
+    can_help = any(isinstance(each, Offer) and each.outline in needed for each in offers)
     return can_help or not cited <= {each.id for each in profile.current}
 
 

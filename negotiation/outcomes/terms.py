@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
+from negotiation.options.amendments import is_available
 from negotiation.people.approvals import Approvals, compare_claims, derive_question_id
 from negotiation.people.submissions import NO, YES
 from negotiation.state import RoundRecord
@@ -90,7 +91,7 @@ class SettledTerms:
         """Whether a report that the ballots leave out may speak against the result."""
         is_counted = any(each.key == claim.key for each in self.inputs.proposal.claims)
         is_open = not is_counted and claim.status != "retracted"
-        return is_open and self._is_chosen(claim) and claim.fact is not None and claim.fact.available is not True
+        return is_open and self._is_chosen(claim) and claim.fact is not None and claim.fact.may_be_drawback
 
     def _divides(self, claim: Claim) -> bool:
         """Whether people differ in their first choice, and the claim is among the reasons of its own person."""
@@ -107,17 +108,18 @@ class SettledTerms:
         return moved
 
     def _list_concerned(self, claim: Claim) -> set[str]:
-        """Return whom it moved and, if it rules a candidate out or has not been weighed, whose favourite that was."""
+        """Return whom it moved and, if it rules an option out or has not been weighed, whose favourite that was."""
         concerned = self._list_moved(claim)
-        if claim.counts and claim.fact and claim.fact.available is not False:
-            return concerned
         for record in self.records:
-            affected = {option.id for option in record.options if claim.target in option.parts}
+            affected = {option.id for option in record.options if self._threatens(claim, option)}
             for person, ballot in record.ballots.items():
                 best = max((stance.score for stance in ballot.stances), default=0)
                 if any(stance.option in affected and stance.score == best for stance in ballot.stances):
                     concerned.add(person)
         return concerned
+
+    def _threatens(self, claim: Claim, option: Option) -> bool:
+        return claim.target in option.parts and not (claim.counts and is_available(option, self.inputs.proposal))
 
 
 def _ask(term: Claim | Commitment, person: str, text: str) -> Question:

@@ -58,9 +58,4 @@ def compare_claims(claim: Claim, other: Claim) -> bool | None:
     one, two = claim.fact, other.fact
     if (one, claim.excerpt) == (two, other.excerpt):
         return True
-    if not (claim.candidate and one and two) or (one.intervals, one.recurrences) != (two.intervals, two.recurrences):
-        return None
-    pairs = [pair for pair in ((one.available, two.available), (one.price, two.price)) if None not in pair]
-    if any(first != second for first, second in pairs):
-        return False
-    return True if one.available is two.available is False else None
+    return one.agrees_with(two) if claim.candidate and one and two else None

@@ -242,7 +242,7 @@ def _describe_claim(inputs: TallyInput, verdict: PublicResult, winner: Option | 
         key=lambda pair: (
             pair[1].subject.casefold() in before,
             (pair[0].issue, pair[0].candidate) in won,
-            pair[1].available is False,
+            bool(pair[0].candidate) and not inputs.proposal.find_candidate(pair[0].issue, pair[0].candidate),
         ),
     )
     report = quote_text(Knowledge(**dict(fact)).describe_details(inputs.proposal.timezone).rstrip("."))

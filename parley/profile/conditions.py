@@ -25,16 +25,15 @@ from parley.profile.money import MAY_BE_TOO_EXPENSIVE, TOO_EXPENSIVE
 
 HelpKind = Literal["lift", "lodging", "childcare", "equipment", "other"]
 
-STANDARD_WORDS: dict[HelpKind, str] = {
+OUTLINES: dict[str | None, str] = {
     "lift": "give a lift",
     "lodging": "provide a place to stay",
     "childcare": "look after children",
     "equipment": "lend equipment",
-    "other": "help",
 }
-"""What a room hears instead of a condition or an offer whose own words may not be named."""
+"""Stand-ins for words that may not be named. Nobody reviews them, so an entry can only pick one, not write its own."""
 
-_HELP_LABELS = {kind: capitalise(words) for kind, words in STANDARD_WORDS.items()} | {"other": "Something else"}
+_HELP_LABELS = {kind: capitalise(words) for kind, words in OUTLINES.items()} | {"other": "Something else"}
 
 
 class Conditional(Constraint, title="Condition"):
@@ -57,6 +56,11 @@ class Conditional(Constraint, title="Condition"):
     @override
     def key(self) -> str:
         return make_key(self.type, self.subject, self.condition)
+
+    @property
+    def outline(self) -> str:
+        """What others may hear if its words may not be named, or "" for nothing. It follows "somebody can"."""
+        return OUTLINES.get(self.needs, "")
 
     @property
     @override
@@ -165,6 +169,11 @@ class Offer(BaseValue, title="Help I can give"):
     @override
     def key(self) -> str:
         return make_key(self.type, self.text if self.kind == "other" else self.kind, self.subject)
+
+    @property
+    def outline(self) -> str:
+        """The `Conditional.outline` that it answers, or ""."""
+        return OUTLINES.get(self.kind, "")
 
     @override
     def describe(self, timezone: str = "UTC") -> str:

@@ -105,6 +105,34 @@ class Knowledge(BaseValue, title="Something I know about a place or thing"):
     def describe(self, timezone: str = "UTC") -> str:
         return f"{capitalise(self.subject)}: {self.describe_details(timezone)}"
 
+    @property
+    def typed_values(self) -> dict[str, object]:
+        """The fields that code applies and compares without reading `text`, as far as they are known."""
+        return self.model_dump(include={"available", "price"}, exclude_none=True)
+
+    @property
+    def is_obstacle(self) -> bool:
+        """Whether it rules its subject out, always or at its times."""
+        return self.available is False
+
+    @property
+    def may_be_drawback(self) -> bool:
+        """Whether it could speak against its subject."""
+        return not self.available or self.price is not None
+
+    @property
+    def outline(self) -> Self | None:
+        """What others may hear if its words may not be named: like a veto, only what it rules out."""
+        return self.replace(text="", price=None, currency=None) if self.is_obstacle else None
+
+    def agrees_with(self, other: Self) -> bool | None:
+        """Compare the typed fields of two facts about one thing. Return None if they do not settle it."""
+        if (self.intervals, self.recurrences) != (other.intervals, other.recurrences):
+            return None
+        if any(other.typed_values.get(name, value) != value for name, value in self.typed_values.items()):
+            return False
+        return True if self.is_obstacle and other.is_obstacle else None
+
     def describe_details(self, timezone: str) -> str:
         """Describe what is known without its subject, such as "has a terrace, 30 EUR per person"."""
         parts = [self.text or {True: "available", False: "not available", None: ""}[self.available]]

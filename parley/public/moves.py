@@ -7,7 +7,6 @@ from pydantic import Field
 
 from parley.ballots import MoveKind
 from parley.options import Choice
-from parley.profile.conditions import HelpKind
 from parley.public.base import Public
 from parley.schedule import Interval, Recurrence
 from parley.terms import ClaimStatus, CommitmentStatus
@@ -47,9 +46,8 @@ class PublicClaim(PublicTerm):
 
 
 class PublicNeed(PublicTerm):
-    """Help without which a candidate does not work for a person."""
+    """A condition on which a person would accept a candidate."""
 
-    kind: HelpKind
     text: str
 
 

@@ -17,7 +17,7 @@ from parley.profile.facts import Knowledge
 from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
-from parley.terms import Claim, Commitment
+from parley.terms import Claim, Commitment, Need
 from serving.views.changes_of_mind import report_changes
 from serving.views.room_view import RoomView
 from tests.fakes.room_people import issue, make_config, view_openly
@@ -276,3 +276,20 @@ async def test_offline_an_offer_meets_the_condition_of_a_taste() -> None:
     assert [each.text for each in (await room.run()).commitments] == ["review code"]
     (change,) = (await room.history()).current.positions["ana"].changes
     assert change.after > change.before
+
+
+@pytest.mark.parametrize(("offered", "status"), [("get a grant", "delegated"), ("bake a cake", "pending")])
+async def test_a_delegated_offer_is_promised_only_for_a_need_that_it_meets(offered: str, status: str) -> None:
+    model = make_model(
+        ana=lambda _: [call("ask_for_help", candidate=1, evidence=1)],
+        ben=lambda _: [call("offer_help", need=1, evidence=1)],
+    )
+    ana = make_twin("ana", Conditional(subject="heat pump", condition="we get a grant"), model=model)
+    room = Negotiation([ana, make_twin("ben", Offer(text=offered, delegated=True), model=model)], HEATING)
+    await room.run()
+    assert [move.commitment.status for move in (await room.history()).current.moves if move.commitment] == [status]
+
+
+@pytest.mark.parametrize(("kind", "outline"), [("lift", "give a lift"), ("other", "")])
+def test_a_need_from_an_older_journal_loads(kind: str, outline: str) -> None:
+    assert Need.model_validate({"evidence_id": "e", "kind": kind}) == Need(evidence_id="e", outline=outline)
