@@ -28,6 +28,7 @@ from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected
 from parley.disclosure import anonymise_move
 from parley.errors import VoteError
 from parley.events.room import DebateEnded, MoveMade, ProposalAmended, TurnTaken
+from parley.fallback import Fallback
 from parley.moves import label_move, order_moves
 from parley.options import make_option
 from parley.ports import Participant
@@ -38,6 +39,7 @@ log = logging.getLogger(__name__)
 
 _MAX_DEBATED_VERSIONS = 3
 _MAX_TWIN_ADDITIONS = 5  # With the mediator's three, an LLM rates what is new on a ballot in one call.
+_TOO_MANY_DEBATES = Fallback(job="debate", reason="this room has started its debate afresh too often")
 
 
 @dataclass
@@ -135,7 +137,7 @@ class Deliberation:
             restated=bool(restate),
             cues=call.cues,
             cost=speech.cost,
-            fallback=speech.fallback,
+            fallback=_TOO_MANY_DEBATES if view.is_offline else speech.fallback,
             rejected=dict(rejected),
         )
         await self.journal.write(*(MoveMade(move=move) for move in moves), turn)
@@ -233,6 +235,7 @@ class Deliberation:
             moves=tuple(order_moves(heard)),
             extendable=extendable,
             version=self._record.version,
+            is_offline=self._thread.is_offline,
             is_amended=bool(self._list_changes()),
         )
 
@@ -277,10 +280,10 @@ class Deliberation:
     def _check(
         self, move: Move, speaker: str, view: DebateView, earlier: Sequence[Move], restate: Sequence[Move]
     ) -> Move:
-        if restate and all(move.key != each.key for each in restate):
-            raise MoveRejected("move_invalid")
-        if not restate and self._is_too_late(move):
-            raise MoveRejected("move_options_closed")
+        if restate:
+            move = _check_restated(move, restate)
+        elif self.config.model and self._thread.debated_versions >= _MAX_DEBATED_VERSIONS - 1:
+            move = _admit_last_word(move)
         may_decide = speaker == MEDIATOR or self.mandates[speaker].may_negotiate or bool(restate and move.choices)
         ballot = self.standing.ballots.get(speaker)
         rules = MoveRules(
@@ -294,14 +297,6 @@ class Deliberation:
             self.mandates[speaker].vote if ballot else {},
         )
         return rules.check(move, earlier)
-
-    def _is_too_late(self, move: Move) -> bool:
-        """Among last words, only a denial, a fact about a candidate or help that is needed is worth another ballot."""
-        if self._thread.debated_versions < _MAX_DEBATED_VERSIONS - 1:
-            return False
-        if move.claim:
-            return not (move.claim.denies or move.claim.candidate)
-        return move.commitment is not None and not move.commitment.need
 
     def _list_changes(self) -> list[Move]:
         """Return the moves that the last ballot did not take into account. Words alone are never among them."""
@@ -319,6 +314,26 @@ class Deliberation:
             return option.id not in scored and resolve_package(option, self._opinions) is not None
 
         return list(filter(is_change, self._approvals.settle_claims(self._record.moves)))
+
+
+def _check_restated(move: Move, originals: Sequence[Move]) -> Move:
+    """A recount adds no move, and confirms no claim."""
+    original = next((each for each in originals if each.key == move.key), None)
+    if original is None:
+        raise MoveRejected("move_invalid")
+    if move.claim and original.claim and not original.claim.counts:
+        return move.replace(claim=move.claim.replace(status="unconfirmed"))
+    return move
+
+
+def _admit_last_word(move: Move) -> Move:
+    """Only what code applies is worth another ballot. Any other fact is heard, and counts once it is confirmed."""
+    if move.commitment and not move.commitment.need:
+        raise MoveRejected("move_options_closed")
+    claim = move.claim
+    if claim is None or claim.denies or (claim.candidate and claim.fact and claim.fact.typed_values):
+        return move
+    return move.replace(claim=claim.replace(status="unconfirmed"))
 
 
 def _conceal_speakers(moves: Sequence[Move]) -> list[Move]:

@@ -57,6 +57,7 @@ def admit_position(
         importing=position.importing,
         fallback=position.fallback,
         rejected=position.rejected,
+        terms_digest=position.terms_digest,
         has_news=position.has_news,
         has_argument=position.has_argument,
         booking_version=position.booking_version,

@@ -285,6 +285,7 @@ class SealedPosition(Value):
         hours: The most hours of tasks that the person can take on.
         importing: The person's files are still being imported.
         rejected: The number of discarded LLM judgements, by reason.
+        terms_digest: Changes when the twin has other facts, conditions or offers to put to the room.
         has_news: The twin knows something about a candidate, so there is a debate even if all agree.
         has_argument: It has sources that bear on the question. That says nothing about a secret ballot.
         changes: The stances that facts and offers have moved.
@@ -306,6 +307,7 @@ class SealedPosition(Value):
     importing: bool = False
     fallback: Fallback | None = None
     rejected: dict[str, int] = Field(default_factory=dict)
+    terms_digest: str = ""
     has_news: bool = False
     changes: tuple[ChangeOfMind, ...] = ()
     has_argument: bool = False

@@ -53,6 +53,7 @@ class DebateView(Value):
         extendable: The names of the issues that take new candidates now.
         version: The number of the current version, from 1.
         is_amended: A move has already made another ballot necessary, so the last one is out of date.
+        is_offline: The speaker may not use an LLM.
     """
 
     proposal: Proposal
@@ -62,6 +63,7 @@ class DebateView(Value):
     extendable: tuple[str, ...] = ()
     version: int = 1
     is_amended: bool = False
+    is_offline: bool = False
 
     @property
     def open_needs(self) -> list[Need]:

@@ -53,8 +53,8 @@ class Claim(Term):
     Attributes:
         fact: A copy of the cited entry, made by code. It has no text if the entry may not be named.
         status: `supported`: the person's evidence says so. `unconfirmed`: the entry is about a candidate, but is newer
-            than the room or does not name it. `confirmed`: somebody else vouches for it. `disputed`: somebody denies
-            it. `retracted`: its own person does.
+            than the room or does not name it; or it came after the last ballot. `confirmed`: somebody else vouches
+            for it. `disputed`: somebody denies it. `retracted`: its own person does.
         denies: The `key` of the claim that it contradicts, if any.
     """
 

@@ -37,6 +37,8 @@ class _Policy:
     model: ChatModel | None
 
     async def choose(self, request: MoveRequest) -> Speech:
+        if request.turn.is_offline:
+            return await DEBATE.offline(request)
         result = await DEBATE.within(request.timeout_s).run(self.model, request)
         return result.value.replace(fallback=result.fallback)
 

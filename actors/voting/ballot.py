@@ -23,8 +23,9 @@ from parley.ballots import SealedBallot, SealedCandidates, SealedPosition, Seale
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureRecord, Permissions, collect_named, list_stances, seal_stance
+from parley.identity import derive_id
 from parley.options import Candidate, Option
-from parley.profile.conditions import Conditional
+from parley.profile.conditions import Conditional, Offer
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.profile.tastes import Preference
@@ -90,6 +91,7 @@ class Voter:
         evaluation = await self._evaluate(policy, proposal)
         permissions, has_news = _resolve_permissions(policy, evaluation), _has_news(evaluation, policy)
         position = await asyncio.to_thread(build_position, evaluation, permissions, has_news=has_news)
+        position = position.replace(terms_digest=_digest_terms(policy))
         material = await self._gather_material(policy, proposal, {} if position.secret else position.index_stances())
         position = position.replace(has_argument=bool(material.relevant))
         named = collect_named(list_stances(position)) | {
@@ -195,6 +197,11 @@ def cast_ballot(evaluation: Evaluation, options: Sequence[Option], permissions: 
     ballot = SealedBallot(person=evaluation.profile.person, stances=stances, secret=not permissions.open_ballot)
     chosen = ballot.find_stance(ballot.choice)
     return ballot.replace(predicted=chosen is not None and (chosen.predicted or bool(chosen.unknowns)))
+
+
+def _digest_terms(policy: DisclosurePolicy) -> str:
+    terms = [each.id for each in policy.profile.current if isinstance(each.value, Offer) or _is_news(each, policy)]
+    return derive_id("terms", policy.mode, *terms, *map(policy.find_level, terms)).hex
 
 
 def _has_news(evaluation: Evaluation, policy: DisclosurePolicy) -> bool:

@@ -21,7 +21,7 @@ class _Mediator:
     model: ChatModel | None
 
     async def draft(self, request: MediationRequest) -> Speech:
-        if not request.extendable:  # Combining listed candidates is arithmetic.
+        if request.is_offline or not request.extendable:  # Combining listed candidates is arithmetic.
             return await MEDIATE.offline(request)
         job = WRITE_SLATE if request.slate else MEDIATE
         result = await job.within(request.timeout_s).run(self.model, request)

@@ -21,7 +21,7 @@ from parley.events.room import TurnTaken
 from parley.identity import derive_id
 from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
-from parley.rooms.submissions import ConfirmationAnswer, ProfileChanged, Reopened
+from parley.rooms.submissions import ConfirmationAnswer, ProfileChanged
 
 # The limits on a room with an LLM. Offline, turns cost nothing.
 _DRAFTING_TURNS = 2  # the drafts and their revision
@@ -109,7 +109,7 @@ class Agenda:
 
     def _list_position(self, person: str) -> list[str]:
         """A twin states its position again when its person sends a new one, or their profile changes."""
-        if person not in self.positions or not self.positions[person].has_argument or self._is_large_recount:
+        if not self._has_argument(person) or self._is_large_recount:
             return []
         sent = [each.id for each in self.proposal.comments if each.is_position and each.person == person]
         return self._keep_unheard(person, [_make_cue("position", person, sent, self._count_profile_changes(person))])
@@ -117,11 +117,11 @@ class Agenda:
     def _list_news(self, person: str) -> list[str]:
         if person not in self.positions or not self.positions[person].has_news or self._is_large_recount:
             return []
-        return self._keep_unheard(person, [_make_cue("news", self._contents, self._count_updates(person))])
+        return self._keep_unheard(person, [_make_cue("news", self._contents, self.positions[person].terms_digest)])
 
     def _list_facts_to_check(self, person: str) -> list[str]:
         """An LLM looks for facts and offers in its person's comments, and may deny a fact that has moved somebody."""
-        if not (self.config.model and person in self.positions and self.positions[person].has_argument):
+        if not (self.config.model and self._has_argument(person)):
             return []
         cues = [_make_cue("own", each.id) for each in self.proposal.list_comments(person)]
         moving = {key for position in self.positions.values() for change in position.changes for key in change.terms}
@@ -131,10 +131,14 @@ class Agenda:
         return self._keep_unheard(person, cues)
 
     def _list_needs(self, person: str) -> list[str]:
-        moves = () if self._is_large_recount else self.thread.record.moves
+        """An unmet need calls a twin again if it has something else to offer, or after somebody's "no"."""
+        if person not in self.positions or self._is_large_recount:
+            return []
+        moves, known = self.thread.record.moves, self.positions[person].terms_digest
+        refusals = sum(not each.confirms for each in self.submissions.select(ConfirmationAnswer))
         met = {move.commitment.need for move in moves if move.commitment}
         unmet = [move.need.key for move in moves if move.need and move.speaker != person and move.need.key not in met]
-        return self._keep_unheard(person, (_make_cue(key, self._count_updates(person)) for key in unmet))
+        return self._keep_unheard(person, (_make_cue(key, known, refusals) for key in unmet))
 
     def _list_moves_to_answer(self, person: str) -> list[str]:
         """Return the replies to the person, the questions to all, and the drafts that need no new ballot."""
@@ -148,7 +152,7 @@ class Agenda:
 
     def _list_comments(self, person: str) -> list[str]:
         """A comment calls the twin that it answers, and otherwise the first few that have something to say."""
-        if person not in self.positions or not self.positions[person].has_argument:
+        if not self._has_argument(person):
             return []
         own, ids = self._collect_remarks(person), list[str]()
         signed = set[str]().union(*map(self._collect_remarks, self.twins))
@@ -256,10 +260,8 @@ class Agenda:
     def _count_profile_changes(self, person: str) -> int:
         return sum(isinstance(each, ProfileChanged) for each in self.submissions.get_own(person).values())
 
-    def _count_updates(self, person: str) -> int:
-        """Count the events after which a twin may have another fact or offer. A closed room hears of no change."""
-        others = (*self.submissions.select(Reopened), *self.submissions.select(ConfirmationAnswer))
-        return self._count_profile_changes(person) + len(others)
+    def _has_argument(self, person: str) -> bool:
+        return person in self.positions and self.positions[person].has_argument
 
     def _keep_unheard(self, speaker: str, cues: Iterable[str]) -> list[str]:
         heard = {cue for turn in self._turns if turn.speaker == speaker for cue in turn.cues}

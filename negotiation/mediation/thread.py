@@ -7,6 +7,9 @@ from negotiation.state import RoomHistory, RoundRecord
 from parley.ballots import Move
 from parley.events.room import TurnTaken
 
+MAX_FRESH_DEBATES = 10
+"""How often a room's LLM debates again after something was taken back."""
+
 
 class Thread:
     """The current round, and those before it since the issues were edited or something was taken back."""
@@ -28,6 +31,12 @@ class Thread:
     def debated_versions(self) -> int:
         """How many versions before the current one this round has debated."""
         return len({turn.version for turn in self.new_turns} - {self.record.version})
+
+    @property
+    def is_offline(self) -> bool:
+        """Whether the room has started afresh so often that it debates without its LLM."""
+        restarts = sum(record.is_afresh for record in self._history.rounds)
+        return restarts > MAX_FRESH_DEBATES and bool(self._history.get_config(self.record).model)
 
     @cached_property
     def earlier_turns(self) -> list[TurnTaken]:

@@ -8,22 +8,25 @@ from uuid import uuid4
 
 import pytest
 
+from actors.moves.prompt import TASKS
 from negotiation.debate import take_turns
 from negotiation.journal import RoomJournal
 from negotiation.mediation.job import build_mediator
 from negotiation.people.ballot_form import BallotForm
 from negotiation.room import Room
-from parley.arguments import Comment
+from negotiation.tally.audit import AuditedParticipant
+from parley.arguments import Comment, Withdrawal
 from parley.debate import MEDIATOR
 from parley.disclosure import DisclosureSettings
 from parley.profile.conditions import TextConstraint
+from parley.profile.facts import Knowledge
 from parley.profile.tastes import Opinion
 from parley.rooms.submissions import Reopened
 from parley.verdicts import Verdict
 from tests.fakes.room_people import issue
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.negotiation.test_debate import Negotiation, make_twin
-from tests.unit.negotiation.test_llm_debate import call
+from tests.unit.negotiation.test_llm_debate import call, find
 from tests.unit.negotiation.test_room_faults import CrashingJournal, SimulatedCrash
 from tests.unit.privacy.group import Group
 
@@ -214,6 +217,42 @@ async def test_full_recount_keeps_the_conversation_without_a_new_debate() -> Non
     assert read_result(await room.run()) == REVISION
     record = (await room.history()).current
     assert (record.number, record.moves, room.list_prompts("debate")) == (2, moves, [])
+
+
+class LateFact(Dispute):
+    """Dev's twin keeps a fact about the revision for its last word."""
+
+    @override
+    def _talk(self, data: Any) -> list[object]:
+        if (data["you"], data["this_turn"]) != ("Dev", TASKS["closing"]):
+            return super()._talk(data)
+        return [call("inform", evidence=find(data["evidence"], "slow"), candidate=4)]
+
+
+async def test_fact_among_last_words_is_a_warning_until_somebody_confirms_it() -> None:
+    room = LateFact(EITHER, {REVISION: (4.9, 4.9, 4.9, 2), DRAFT: (4.8, 4.8, 4.8, 1), **SPLIT}, [[DRAFT], [REVISION]])
+    known = Knowledge(subject="Risky changes", text="are slow to review"), Opinion(statement="code reviews matter")
+    room.twins["dev"] = make_twin("dev", *known, model=room.model)
+    room.twins["dev"] = AuditedParticipant(room.twins["dev"], room.twins["dev"])
+    for _ in ("debate", "recount"):
+        verdict = await room.run()
+        assert ((await room.history()).current.version, [each.kind for each in verdict.pending]) == (3, ["claim"])
+        await room.submit(Reopened())
+    await room.run()
+    assert [each.status for each in (await room.answer("ana", "claim", "yes")).claims] == ["confirmed"]
+
+
+async def test_withdrawals_pay_for_only_so_many_debates(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("negotiation.mediation.thread.MAX_FRESH_DEBATES", 1)
+    room = Dispute(MOTION, SPLIT, expected=5)
+    verdict = await room.run()
+    for _ in range(2):
+        assert room.list_prompts("debate") and not verdict.fallbacks
+        move = (await room.history()).current.moves[0]
+        await room.submit(Withdrawal(person=move.speaker, remark=move.id))
+        verdict = await room.run()
+    assert verdict.fallbacks and not room.list_prompts("debate")
+    assert any(move.argument for move in (await room.history()).current.moves)
 
 
 async def test_crashes_repeat_no_turn_and_lose_no_move() -> None:

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from actors.matching.job import build_matcher
+from negotiation.comments import find_own_remark, write_withdrawal
 from negotiation.visibility import Reader
 from parley.arguments import Comment
 from parley.ballots import SealedStance
@@ -17,6 +18,7 @@ from parley.profile.facts import Knowledge
 from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
+from parley.rooms.submissions import Reopened
 from parley.terms import Claim, Commitment, Need
 from serving.views.changes_of_mind import report_changes
 from serving.views.room_view import RoomView
@@ -293,3 +295,25 @@ async def test_a_delegated_offer_is_promised_only_for_a_need_that_it_meets(offer
 @pytest.mark.parametrize(("kind", "outline"), [("lift", "give a lift"), ("other", "")])
 def test_a_need_from_an_older_journal_loads(kind: str, outline: str) -> None:
     assert Need.model_validate({"evidence_id": "e", "kind": kind}) == Need(evidence_id="e", outline=outline)
+
+
+async def test_after_reopening_an_unmet_condition_calls_only_a_twin_with_a_new_offer() -> None:
+    model = make_model(ana=lambda data: [call("ask_for_help", candidate=1, evidence=find(data["evidence"], "only if"))])
+    room = make_room(model, Conditional(subject="heat pump", condition="somebody pays"))
+    await room.run()
+    model.prompts.clear()
+    await room.submit(Reopened())
+    await room.run()
+    assert [each["you"] for each in model.prompts if "debate" in each] == []
+    room.twins["ben"] = make_twin("ben", GRANT, Offer(text="pay"), model=model)
+    await room.submit(Reopened())
+    await room.run()
+    assert [each["you"] for each in model.prompts if "debate" in each] == ["Ben"]
+
+
+async def test_a_change_of_mind_can_be_withdrawn() -> None:
+    room = make_room(make_model(ben=inform("grant")))
+    await room.run()
+    (remark,) = (each for each in view_openly(await room.events()).list_remarks() if each.kind == "answer")
+    await room.submit(write_withdrawal(find_own_remark(await room.history(), remark.id, "ana")))
+    assert remark.headline not in read_everything(view_openly(await room.events()))
