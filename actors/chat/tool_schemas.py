@@ -7,6 +7,8 @@ from pydantic import Field, model_validator
 
 from parley.ports import Tool
 
+MIN_QUESTION_LENGTH = 3
+MAX_OPTION_LENGTH = 3_000
 MAX_DAYS = 31
 
 
@@ -52,7 +54,7 @@ class OpenRoom(Tool):
 
     project: str = Field(description="The project's ID.")
     question: str = Field(
-        min_length=3, max_length=2_000, description="As the group will read it, with any options. Nothing private."
+        min_length=MIN_QUESTION_LENGTH, max_length=2_000, description="As the group will read it, with any options. Nothing private."
     )
 
 
@@ -60,7 +62,7 @@ class CastVote(Tool):
     """Offer to cast the person's own vote in a room. The person is then asked to confirm."""
 
     room: str = Field(description="The room's ID.")
-    option: str = Field(min_length=1, max_length=3_000, description="Its exact label.")
+    option: str = Field(min_length=1, max_length=MAX_OPTION_LENGTH, description="Its exact label.")
     against: bool = False
 
 

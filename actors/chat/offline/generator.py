@@ -1,9 +1,7 @@
 """Answer offline with a command, a profile lookup, search results, the nearest tool, or what the chat can do."""
 
+import logging
 from collections.abc import Sequence
-from contextlib import suppress
-
-from pydantic import ValidationError
 
 from actors.chat.interface import AnswerRequest, Command, CommandTarget, Reply, Selection, TextSink, ToolRunner
 from actors.chat.offline.commands import match_targets, parse_command, parse_confirmation
@@ -20,6 +18,8 @@ from parley.errors import RetrievalError
 from parley.ports import Embedder
 from parley.text.quotation import split_quotable
 from parley.text.words import measure_overlap
+
+log = logging.getLogger(__name__)
 
 DONT_KNOW = "I don't know: I found nothing about that."
 
@@ -75,8 +75,10 @@ class OfflineAnswerGenerator:
         if asks_about_profile(question):
             return reply
         if request.tools and _may_be_request(request):
-            with suppress(RetrievalError, ValidationError):
+            try:
                 reply = await self._add_offer(reply, request, request.tools)
+            except RetrievalError as error:
+                log.warning("the reply offers no tool: %s", error)
         if reply.kind == "unknown" and request.command_text and request.tools:
             return reply.replace(text=f"{reply.text} {ABILITIES}")
         return reply

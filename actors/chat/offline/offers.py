@@ -6,10 +6,12 @@ The result is a guess, so it is only ever offered.
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
 
+from pydantic import ValidationError
+
 from actors.chat.interface import AnswerRequest, ToolRunner
 from actors.chat.offline.availability import find_intervals
 from actors.chat.tool_schemas import (
-    MAX_DAYS,
+    MAX_DAYS, MAX_OPTION_LENGTH, MIN_QUESTION_LENGTH,
     CastVote,
     CheckCalendar,
     ExplainDecision,
@@ -144,23 +146,28 @@ def _list_votes(targets: _Targets) -> list[CastVote]:
     for target in targets:
         options = target.get("options")
         if isinstance(options, list):
-            votes += [CastVote(room=str(target["room"]), option=label) for label in options]
+            labels = [each for each in options if 0 < len(each) <= MAX_OPTION_LENGTH]
+            votes += [CastVote(room=str(target["room"]), option=label) for label in labels]
     return votes
 
 
-def _fill_days(request: AnswerRequest) -> CheckCalendar:
+def _fill_days(request: AnswerRequest) -> CheckCalendar | None:
     days = []
     for interval in find_intervals(request.command_text, request):
         days.append(interval.start.astimezone(request.zone).date())
         days.append((interval.end - timedelta.resolution).astimezone(request.zone).date())
     first = min(days, default=request.now.astimezone(request.zone).date())
     last = max(days, default=first + timedelta(_DEFAULT_DAYS - 1))
-    return CheckCalendar(first_day=first, last_day=min(last, first + timedelta(MAX_DAYS - 1)))
+    try:
+        return CheckCalendar(first_day=first, last_day=min(last, first + timedelta(MAX_DAYS - 1)))
+    except ValidationError:  # no calendar covers that year
+        return None
 
 
 async def _fill_question(message: str, targets: _Targets, similarity: SimilarityService) -> OpenRoom | None:
     projects = [each for each in targets if "project" in each]
-    if not projects:
+    question = message.partition(": ")[2] or message
+    if not projects or len(question) < MIN_QUESTION_LENGTH:
         return None
     index = await find_nearest(message, [str(each["title"]) for each in projects], similarity)
-    return OpenRoom(project=str(projects[index or 0]["project"]), question=message.partition(": ")[2] or message)
+    return OpenRoom(project=str(projects[index or 0]["project"]), question=question)
