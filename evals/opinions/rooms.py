@@ -164,6 +164,8 @@ class _Poll:
             "issues": [IssueRequest(name="statement", kind="choice", options=options)],
         }
         self._config = configure_simulation(_PEOPLE, NOW, request).replace(answer_s=WEEK_S, deadline_s=WEEK_S)
+        if model:
+            self._config = self._config.replace(model="benchmark")
         self._paper = BallotPaper(self._config.proposal.issues, ())
         self._panel, self._twins, self._mediator = panel, dict(zip(_PEOPLE, twins, strict=True)), build_mediator(model)
         self._clock, self._leases = FixedClock(NOW), VolatileLeases()
