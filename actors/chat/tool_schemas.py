@@ -54,7 +54,9 @@ class OpenRoom(Tool):
 
     project: str = Field(description="The project's ID.")
     question: str = Field(
-        min_length=MIN_QUESTION_LENGTH, max_length=2_000, description="As the group will read it, with any options. Nothing private."
+        min_length=MIN_QUESTION_LENGTH,
+        max_length=2_000,
+        description="As the group will read it, with any options. Nothing private.",
     )
 
 

@@ -106,6 +106,8 @@ def _build_card(person: str, hand: Sequence[UsefulRating], opinions: Opinions, s
 def _label_row(issue: Issue, shown: Candidate, proposal: Proposal) -> str:
     if issue.subject_kind == "task":
         return f"your task: {shown.label}"
+    if shown.given_up and not issue.judges_candidates:
+        return f"{shown.given_up.label}: {shown.label}"
     if issue.judges_candidates and len(proposal.issues) > 1:
         return f"{issue.name}: {shown.label}"
     return shown.label

@@ -11,7 +11,9 @@ from pydantic import ValidationError
 from actors.chat.interface import AnswerRequest, ToolRunner
 from actors.chat.offline.availability import find_intervals
 from actors.chat.tool_schemas import (
-    MAX_DAYS, MAX_OPTION_LENGTH, MIN_QUESTION_LENGTH,
+    MAX_DAYS,
+    MAX_OPTION_LENGTH,
+    MIN_QUESTION_LENGTH,
     CastVote,
     CheckCalendar,
     ExplainDecision,

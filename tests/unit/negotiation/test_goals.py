@@ -202,3 +202,11 @@ async def test_obedient_llm_cannot_choose_a_vetoed_dish_by_reversing(group: Grou
 async def test_with_an_llm_only_a_fallback_assumes(group: Group, judges: bool, assumption: str) -> None:
     state = await ask_with_model(group, ObedientModel(CHOICE, judges=judges))
     assert (state.understanding.assumption, state.verdict.summary.assumption) == ("", assumption)
+
+
+async def test_card_for_a_reversed_motion_names_its_subject() -> None:
+    group = await Group.create(ana="I love pizza.", ben="I love pizza.")
+    room = (await ask(group, "Shall we cancel the karaoke?")).room_id
+    await reverse(group, room, "give_up")
+    (card,) = (await group.get_history(room)).list_open_questions("ana")
+    assert "doing without it" in card.text and "karaoke" in card.parts[0].label
