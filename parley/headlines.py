@@ -39,6 +39,12 @@ def write_headline(move: Move, proposal: Proposal, option: Option | None) -> str
     return f"A reason {move.side} {_name_parts(parts, proposal)}." if parts else "On the question."
 
 
+def name_candidate(candidate: Candidate) -> str:
+    """Return a label for use inside a sentence. The title of a written proposal is a sentence itself."""
+    label = escape_label(candidate.label)
+    return f"“{label}”" if candidate.text else label
+
+
 def _describe_package(move: Move, proposal: Proposal, amended: Option | None) -> str:
     """Name only what an amendment changes, and both sides of a trade."""
     kept = amended.choices if amended and move.kind == "amend" else ()
@@ -53,7 +59,7 @@ def _describe_package(move: Move, proposal: Proposal, amended: Option | None) ->
 
 def _describe_remark(move: Move, parts: Sequence[_Part], proposal: Proposal) -> str:
     subjects = [each for issue, each in parts if issue.find_subject(each) == each]
-    topic = ", ".join(escape_label(each.label) for each in subjects)
+    topic = ", ".join(map(name_candidate, subjects))
     argument = move.argument
     if move.kind == "ask":
         if argument and argument.text:
@@ -100,6 +106,8 @@ def _name_parts(parts: Sequence[_Part], proposal: Proposal, *, is_brief: bool = 
             names.append(f"the answer “{chosen[0].label}”{about}")
         elif is_brief and len(chosen) > _MAX_RECITED_ITEMS:
             names.append(escape_label(f"{issue.name} ({len(chosen)} items)"))
+        elif any(each.text for each in chosen):
+            names.append(", ".join(map(name_candidate, chosen)))
         elif chosen:
             names.append(escape_label(issue.describe_choice(issue.choose(*chosen))))
     return " · ".join(names)

@@ -12,6 +12,7 @@ class Note(Value):
         options: The issue's name and the candidate's ID of each option that it is about.
     """
 
+    title: str = ""
     text: str
     people: tuple[str, ...]
     remarks: tuple[str, ...]

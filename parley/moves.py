@@ -7,13 +7,12 @@ from zoneinfo import ZoneInfo
 
 from parley.attributes import Price
 from parley.ballots import Move
-from parley.headlines import write_headline
+from parley.headlines import name_candidate, write_headline
 from parley.identity import derive_id
 from parley.options import Candidate, Option
 from parley.profile.facts import Knowledge
 from parley.proposals import Proposal
 from parley.schedule import Interval, expand
-from parley.text.quotation import escape_label
 from parley.text.words import split_words, stem
 
 MAX_MOVE_LENGTH = 600
@@ -95,7 +94,7 @@ def describe_move(move: Move, proposal: Proposal, options: Iterable[Option], *, 
 
 
 def _describe_term(move: Move, candidate: Candidate | None, timezone: str, *, is_named: bool) -> str:
-    label = escape_label(candidate.label) if candidate else "an option"
+    label = name_candidate(candidate) if candidate else "an option"
     if move.commitment:
         promise = move.commitment.text if is_named else move.commitment.redact().text
         return f"If we choose {label}, I can {promise.rstrip('.')}."

@@ -31,7 +31,7 @@ type Mode = Literal["deliberate", "poll"]
 
 _MODES: tuple[Mode, ...] = ("deliberate", "poll")
 _DEADLINE_S = 3600
-SLOW_MODEL_SETTINGS = {"MODEL__TIMEOUT_S": "1800", "INGESTION__WORKERS": "16", "ROOM__ANSWER_S": "1800"}
+SLOW_MODEL_SETTINGS = {"MODEL__TIMEOUT_S": "1800", "INGESTION__WORKERS": "6", "ROOM__ANSWER_S": "1800"}
 
 
 class WrittenRoom(Value):

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from zoneinfo import ZoneInfo
 
-from negotiation.record.counts import list_unsettled, qualify_dissent, state_decision
+from negotiation.record.counts import list_unsettled, list_unsettled_terms, qualify_dissent, state_decision
 from negotiation.record.llm import MinutesPrompt
 from negotiation.record.proceedings import Proceedings
 from negotiation.record.views import Views
@@ -74,12 +74,15 @@ def _list_points(proceedings: Proceedings, minutes: Minutes | None, unsent_draft
     if minutes and minutes.reasons and proceedings.chosen:
         grounds = []  # the LLM has read the same moves
     excluded = describe_checks(each for each in proceedings.verdict.context if each.status == "violated")
+    open_points = list(views.list_open_points())
+    covered = {id for point in open_points for id in point.remarks}
+    open_points += [each for each in list_unsettled_terms(proceedings) if covered.isdisjoint(each.remarks)]
     return {
         "decision": list(state_decision(proceedings)),
         "reasons": [*_merge_equal(reasons), *(RecordPoint(text=each) for each in grounds)],
         "alternatives": [*_merge_equal(views.list_alternatives()), *(RecordPoint(text=each) for each in excluded)],
         "dissent": [*dissent, *qualify_dissent(proceedings, is_listed=bool(dissent))],
-        "open_points": [*views.list_open_points(), *list_unsettled(proceedings, unsent_drafts)],
+        "open_points": [*open_points, *list_unsettled(proceedings, unsent_drafts)],
         "also_said": list(views.list_other_remarks()),
     }
 

@@ -52,7 +52,7 @@ def count_sides(proceedings: Proceedings, sides: Sides) -> str:
     neutral = sorted(sides.scores.keys() - {*sides.supporters, *sides.opponents})
     groups = {in_favour: sides.supporters, against: sides.opponents}
     if len(proceedings.chosen) == 1 and sides.is_chosen:
-        groups["without a clear view"] = neutral
+        groups["on neither side"] = neutral
     counts = []
     for side, people in groups.items():
         if people and proceedings.config.is_large:
@@ -169,7 +169,6 @@ def list_unsettled(proceedings: Proceedings, unsent_drafts: int) -> Iterator[Rec
     doubts = describe_checks(each for each in verdict.context if each.status == "unknown")
     for text in (*describe_pending(config, verdict), *doubts, verdict.summary.assumption, verdict.summary.next_step):
         yield RecordPoint(text=text)
-    yield from _list_unsettled_terms(proceedings)
     unfilled = [each.name for each in config.proposal.issues if all(x.key[0] != each.name for x in proceedings.chosen)]
     if unfilled and verdict.winner:
         yield RecordPoint(text=f"Nothing was chosen for {join_all(unfilled)}.")
@@ -186,7 +185,8 @@ def list_unsettled(proceedings: Proceedings, unsent_drafts: int) -> Iterator[Rec
         yield RecordPoint(text=f"{people} not sent the position that their twin drafted.")
 
 
-def _list_unsettled_terms(proceedings: Proceedings) -> Iterator[RecordPoint]:
+def list_unsettled_terms(proceedings: Proceedings) -> Iterator[RecordPoint]:
+    """Yield the facts that do not count, and the offers that their people have yet to approve."""
     verdict = proceedings.verdict
     pending = {(each.candidate, each.text) for each in verdict.commitments if each.status == "pending"}
     for move in proceedings.view.list_moves():

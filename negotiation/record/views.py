@@ -1,11 +1,12 @@
 """The points that give people's views: from an LLM's notes where there are any, and otherwise in quotes."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from negotiation.record.counts import count_sides, describe_dissent, describe_obstacle, describe_rejection, name_option
 from negotiation.record.proceedings import Proceedings
 from negotiation.results.sides import Reason, Sides
-from negotiation.results.wording import MAX_LISTED, join_all, quote_briefly
+from negotiation.results.wording import MAX_LISTED, quote_briefly
 from parley.drafts import is_idea_line
 from parley.minutes import Minutes, Note
 from parley.public.conversation import Remark
@@ -54,39 +55,36 @@ class Views:
         left = {each.key: each for each in proceedings.rejected}
         for note in notes:
             group = [left.pop(key) for key in note.options if key in left]
-            yield self._reject(group, [self._attribute(note)])
+            obstacle = describe_obstacle(proceedings, group[0]) if len(group) == 1 else ""
+            subject = note.title or "; ".join(name_option(proceedings, each) for each in group)
+            yield _join(subject, [self._attribute(note), RecordPoint(text=obstacle)])
         others = []
         for sides in sorted(left.values(), key=lambda each: (-len(each.reasons), -len(each.supporters))):
             quotes = [] if notes else self._quote(sides.list_reasons(is_for=False))
             quotes += self._quote_mentions(sides)
-            point = self._reject([sides], quotes)
+            votes = RecordPoint(text=describe_rejection(proceedings, sides))
+            point = _join(name_option(proceedings, sides), [*quotes, votes])
             if quotes or describe_obstacle(proceedings, sides) or (point.text and not notes):
                 yield point
-            else:
+            elif not (notes and sides.candidate.text):  # the conversation has every draft
                 others.append(point.subject)
         if others:
             yield RecordPoint(text=f"Also considered: {'; '.join(others)}.")
 
-    def _reject(self, group: Sequence[Sides], views: Sequence[RecordPoint]) -> RecordPoint:
-        if not group:
-            return _join("", views)
-        best = max(group, key=lambda each: len(each.supporters))
-        subject = name_option(self._proceedings, best)
-        similar = [each.label for each in group if each is not best]
-        if similar:
-            subject += f" (similar: {join_all(similar)})"
-        return _join(subject, [*views, RecordPoint(text=describe_rejection(self._proceedings, best))])
-
     def list_dissent(self) -> Iterator[RecordPoint]:
-        """Yield everybody whose public vote dissents, and those without one who argued against the winner."""
+        """Yield everybody whose public vote dissents, and those who argued for something else."""
         proceedings, people = self._proceedings, dict[RecordPoint, list[str]]()
         for person in proceedings.config.proposal.participants if proceedings.chosen else ():
             dissent = proceedings.dissent.get(person)
             notes = [each for each in self._minutes.dissent if person in each.people]
             views = [RecordPoint(text=each.text, remarks=each.remarks) for each in notes]
             views = views or self._quote_dissenter(person)
-            if dissent:
+            if dissent and notes:
+                vote = describe_dissent(proceedings, replace(dissent, preferred=[]))  # the note says what they wanted
+            elif dissent:
                 vote = describe_dissent(proceedings, dissent)
+            elif notes:
+                vote = ""
             elif views:
                 vote = "Objected in the discussion."
             else:
@@ -165,12 +163,11 @@ class Views:
         return points
 
     def _attribute(self, note: Note) -> RecordPoint:
-        """Every sentence of an LLM is marked as the view of particular speakers, never of the group."""
-        names = list(map(self._proceedings.get_name, note.people))
-        speakers = dict.fromkeys(self._proceedings.remarks[id].label for id in note.remarks)
-        return RecordPoint(
-            text=f"{note.text.removesuffix('.')} ({', '.join(names or speakers)}).", remarks=note.remarks
-        )
+        """Add whose view it is, unless the note names them."""
+        text, names = note.text, list(map(self._proceedings.get_name, note.people))
+        if names and not any(name in text for name in names):
+            text = f"{text.removesuffix('.')} ({', '.join(names)})."
+        return RecordPoint(subject=note.title, text=text, remarks=note.remarks)
 
 
 def _join(subject: str, parts: Sequence[RecordPoint]) -> RecordPoint:

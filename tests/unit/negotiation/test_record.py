@@ -174,14 +174,15 @@ async def test_an_llm_words_the_views_and_code_the_votes() -> None:
     assert record.is_summarised and model.prompts[0]["dissenters"] == ["Cem"]
     assert "- It is familiar (Ana). [1]" in format_record(record)
     (alternative,) = list_lines(record, "alternatives")
-    assert alternative.startswith("SQLite (similar: SQLite 3): Simpler, but unknown (Ana).")
-    assert list_lines(record, "dissent") == ["Cem: Against this result. Preferred SQLite. A server is a burden."]
+    assert alternative == "SQLite; SQLite 3: Simpler, but unknown (Ana)."
+    assert list_lines(record, "dissent") == ["Cem: Against this result. A server is a burden."]
     assert list_lines(record, "open_points")[0] == "Who pays is open (Ben)."
 
 
 async def test_an_llm_cannot_invent_support_or_hide_dissent() -> None:
     reasons = [
         point("Uncited.", "Ana"),
+        point("Everybody agreed.", "", 1),
         point("No such remark.", "Ana", 9),
         point("Not his remark.", "Ben", 1),
         point("Cem came round.", "Ana", 1),
