@@ -155,7 +155,9 @@ def find_knowledge(candidate: Candidate, profile: Profile, proposal: Proposal) -
 
 def add_own_knowledge(option: MatchOption, profile: Profile, proposal: Proposal) -> MatchOption:
     """Return the option with what the person knows about it in its description."""
-    facts = find_knowledge(option.candidate, profile, proposal).values()
+    facts = list(find_knowledge(option.candidate, profile, proposal).values())
+    if option.candidate.text:  # A written proposal may change the very thing that they know. Code still checks prices.
+        facts = [each for each in facts if each.price is not None]
     return option.replace(candidate=add_facts(option.candidate, facts))
 
 

@@ -18,6 +18,7 @@ from parley.matching import MatchOption, News, Screening, is_only_a_time
 from parley.options import NO_OPINION
 from parley.profile.assessment import Assessment, Shift, build_check, build_passage_check
 from parley.profile.base import Finding
+from parley.profile.conditions import TextConstraint
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy, Diet
 from parley.text.words import collect_stems
@@ -223,7 +224,9 @@ def _reconcile(
         is_catered_for = isinstance(value, Diet) and value.name is not None and diets.get(value.name)
         return "met" if is_catered_for else "unknown"
     if table == "unknown" and judged == "met" and entry.id in screened.screening.suspected:
-        return "unknown"
+        is_principle = isinstance(value, TextConstraint) and value.topic == "other"
+        if not (is_principle and screened.option.candidate.text):  # a proposal written to respect it shares its words
+            return "unknown"
     return judged
 
 
