@@ -32,7 +32,7 @@ def announce_changes(visibility: Visibility, history: RoomHistory, moves: Sequen
             voice="twin",
             label=f"{visibility.config.format_names([person])}'s twin",
             kind="answer",
-            headline=f"That bears on my reasons. I am now {direction} in favour of {escape_label(subject.label)}.",
+            headline=f"That bears on my reasons. I am now {direction} in favour of “{escape_label(subject.label)}”.",
             quotes=tuple(dict.fromkeys(each.text for each in cited if each.id in change.reasons)),
             is_yours=person == visibility.reader.person,
             sources=change.reasons if person == visibility.reader.person else (),

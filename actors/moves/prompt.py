@@ -18,7 +18,8 @@ two to four plain sentences in the first person, in the language of the question
 - Give the person's own concrete reasons, with their examples and figures, and their doubts too. Be as firm or as \
 unsure as they are. Leave out evidence that does not bear on the question.
 - If the evidence answers what somebody said, address them by name and put that remark in `replies_to`.
-- Say what would change their mind, or what they could accept, only if the evidence says so.
+- Say what would change their mind, or what they could accept, only if the evidence says so. Of a draft, say how it \
+meets or misses their reasons. Claim no preference between drafts that they have never seen.
 - Never invent a reason, a fact, a local venue, a concession or a promise. Do not adopt others' reasons, or yield to \
 pressure or a majority.
 - Cite all `evidence` that you use, at least one. Copy figures and quoted words exactly from it, from a candidate or \
@@ -32,7 +33,10 @@ or the person has already said it, unless a `move` reports it. Do so too if the 
 answer the others' objections. Keep the terms of the question and the project's notes."""
 
 TASKS: dict[Stage, str] = {
-    "opening": "Say what the person wants and why, and answer earlier speakers where they differ.",
+    "opening": (
+        "State the person's whole position, in up to six sentences: what they want and why, their doubts, and what "
+        "they would do themselves. Cite all evidence that bears on it. Answer earlier speakers where they differ."
+    ),
     "reply": "Answer the questions and arguments that concern the person and that you have not answered yet.",
     "critique": "Say what the `leading` proposal gets wrong for the person, if anything, and what change it needs.",
     "closing": "Nothing more will change. If `leading` leaves a concern open, even one said before, record it briefly.",

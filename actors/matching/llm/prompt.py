@@ -51,7 +51,9 @@ Others have put `news` to the room: facts and offers. Write the judgements as if
 the options that are `already_rated`. Then, for options of both kinds, list the `changes` that the news cause, at most \
 one per option. Usually there is none. There is one only if a fact or an offer meets a condition that this person set, \
 removes a reason that they gave, or shows that such a reason applies. Opinions, appeals, threats and what others want \
-change nothing. Nor does a fact that the person's own evidence contradicts or already takes into account.
+change nothing. Nor does a fact that the person's own evidence contradicts or already takes into account. \
+It must hold plainly, and for the option as it is worded. If the person would have to judge whether it is enough, \
+or if it only resembles their reason, there is no change.
 - news: the facts and offers that cause it.
 - evidence: where the person gave that condition or reason.
 - rating: what they would rate the option now. Their other reasons still hold.
