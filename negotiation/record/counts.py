@@ -80,7 +80,7 @@ def _describe_voters(proceedings: Proceedings) -> Iterator[str]:
     elif by_hand:
         yield "The votes were cast in person."
     else:
-        yield "The votes were cast by people's twins, not in person."
+        yield "These votes are estimates by people's twins. Nobody voted in person."
     secret = len(by_twin & visibility.hidden)
     if secret:
         yield f"Secret ballots: {secret} of {len(by_hand | by_twin)}."

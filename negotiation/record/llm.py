@@ -30,19 +30,21 @@ agreed, voted or promised anything.
 with the part of the decision that answers them. If nothing was chosen: what stood in the way.
 - `alternatives`: each really different course that the question or a member raised, listed or not: who wanted it, and \
 the decisive reason against it. List its variants in the same point's `options`. Leave out variants of the chosen \
-option, and the mediator's drafts that nobody argued about.
+option, and the mediator's drafts that nobody argued about. Check that the decision really rejects it.
 - `dissent`: one point for each of the `dissenters`, and for anybody else who wanted something that the decision does \
 not give: what they wanted and why, how far the decision meets it, and what they said would change their mind. One \
 person per point.
-- `open_points`: what the team must still settle, check or watch in order to carry the decision out: disputed facts, \
-unanswered questions, risks, figures that do not add up, and tasks without an owner or a date. Say who has offered to \
-do what. Cite the remark from which the matter arises; if nobody raised it, leave `people` empty.
+- `open_points`: the three to six things that the team must settle, check or do next: disputed facts, unanswered \
+questions, risks, gaps in the chosen text. Think it through as the person who has to carry it out. Give each a next \
+step, and say who has offered to take it, or else suggest who is best placed ("Suggested: Ana checks ..."). Cite the \
+remarks from which it arises, and leave `people` empty.
 A point has a `title` of two to six words (for an alternative, its plain name) and a `text` of one or two plain \
 sentences, in the question's language, with the figures and examples. Name people in the text where a view or a fact \
 is theirs. `people` are those who hold the view, and `cites` has the best remark of everybody whom you list or name.
 Ascribe to a person only what their `own_words` or their own remarks bear out, with their hedges. What a twin makes \
-of a draft is an inference: report the person's reason behind it. Add no fact. Write about the subject, never about \
-drafts, rounds or who commented. Say each thing once, in at most 400 words in all. A list may be empty."""
+of a draft is an inference: report the person's reason behind it. Add no fact, but do work out what follows from \
+theirs, such as a sum. Write about the subject, never about \
+drafts, rounds or who commented. Say each thing once, in at most 450 words in all. A list may be empty."""
 
 _MAX_CONVERSATION_LENGTH = 60_000  # characters; the latest remarks are kept
 _MAX_NOTES = 12

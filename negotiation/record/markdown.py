@@ -21,11 +21,19 @@ def format_record(record: DecisionRecord) -> str:
         else:
             blocks.append("\n".join(f"- {line}" for line in lines))
     if record.sources:
-        lines = [f"{numbers[each.remark]}. {_escape(f'{each.label}: {each.excerpt}')}" for each in record.sources]
-        blocks += ["## Sources", "\n".join(lines)]
+        blocks += ["---", _format_sources(record)]
     if record.is_summarised:
         blocks.append(_AUTHORSHIP)
     return "\n\n".join(blocks) + "\n"
+
+
+def _format_sources(record: DecisionRecord) -> str:
+    """The room's page has the same numbers, each with a link to its remark."""
+    numbers: dict[str, list[str]] = {}
+    for number, source in enumerate(record.sources, 1):
+        numbers.setdefault(source.label, []).append(str(number))
+    speakers = "; ".join(f"{_escape(label)} [{', '.join(cited)}]" for label, cited in numbers.items())
+    return f"Sources, linked on the room's page: {speakers}."
 
 
 def _format_point(point: RecordPoint, numbers: Mapping[str, int]) -> str:

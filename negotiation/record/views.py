@@ -55,7 +55,7 @@ class Views:
         left = {each.key: each for each in proceedings.rejected}
         for note in notes:
             group = [left.pop(key) for key in note.options if key in left]
-            obstacle = describe_obstacle(proceedings, group[0]) if len(group) == 1 else ""
+            obstacle = describe_obstacle(proceedings, group[0]) if len(group) == 1 and not group[0].opponents else ""
             subject = note.title or "; ".join(name_option(proceedings, each) for each in group)
             yield _join(subject, [self._attribute(note), RecordPoint(text=obstacle)])
         others = []

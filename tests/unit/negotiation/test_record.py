@@ -51,7 +51,7 @@ async def test_two_against_two_shows_both_sides_with_their_sources() -> None:
     poll = Poll(group, await group.decide(issues=(), question="Shall we do karaoke?"))
     record, state = await read(poll), await poll.read("ana")
     vote = list_lines(record, "decision")[-1]
-    assert "2 for “no” (Ana and Ben), 2 for “yes” (Cem and Dan)" in vote and "twins, not in person" in vote
+    assert "2 for “no” (Ana and Ben), 2 for “yes” (Cem and Dan)" in vote and "Nobody voted in person" in vote
     assert list_lines(record, "reasons")[0] == 'Ana said "I hate karaoke because it is loud."'
     assert list_lines(record, "dissent")[0] == 'Cem: Against this result. "I love karaoke because it breaks the ice."'
     authors = {each.id: each.author for each in state.conversation}
