@@ -41,7 +41,7 @@ test: .venv/.dev ## Run the full test suite
 test-wheel: .venv/.dev ## Install the wheels into empty environments and run a room
 	@tools/test_wheel.sh
 
-neo4j-for-tests:
+neo4j-for-tests: .venv/.dev
 	@if command -v java >/dev/null && command -v mvn >/dev/null; then $(PARLEY) neo4j fetch; \
 	elif [ -n "$$CI" ]; then echo "CI needs Neo4j: apt-get install openjdk-17-jre-headless maven" >&2; exit 1; \
 	else echo "NOT RUN: the Neo4j half of the graph contract suite. Requires: apt-get install openjdk-17-jre-headless maven" >&2; fi
