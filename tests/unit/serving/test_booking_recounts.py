@@ -1,11 +1,13 @@
 """A released time goes to open rooms, whenever the projector gets to see the release."""
 
+from collections.abc import Collection, Sequence
 from typing import Any, cast, override
 from unittest.mock import AsyncMock
 
 import pytest
 
 from parley.ballots import SealedPosition, SealedStance
+from parley.disclosure import Permissions
 from parley.events.twin import TwinEvent
 from parley.journal import Draft
 from parley.profile.entries import Profile
@@ -24,6 +26,9 @@ class BookedTwin(ScriptedTwin):
 
     async def profile(self) -> Profile:
         return make_profile()
+
+    async def resolve_permissions(self, project: str, evidence: Sequence[Collection[str]]) -> list[Permissions]:
+        return [Permissions.allow(frozenset(ids)) for ids in evidence]
 
     async def preview_position(self, proposal: Proposal) -> SealedPosition:
         return await self.take_position(proposal)
