@@ -4,13 +4,14 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, RunningServer, make_options, running_server
 from tests.e2e.stores import damage_events
 
 
 @pytest.fixture(scope="module")
 def isolated(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
-    with running_server(tmp_path_factory.mktemp("invalid"), **SINGLE_PROCESS) as server:
+    with running_server(tmp_path_factory.mktemp("invalid"), **SINGLE_PROCESS, **NO_ENTITIES) as server:
         yield server
 
 
