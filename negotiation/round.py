@@ -224,6 +224,7 @@ class VotingRound:
                 fallback=position.fallback,
                 sources=position.sources,
                 read=position.read,
+                echoed=position.echoed,
                 secret=position.secret,
             )
             return CandidatesProposed(proposed=proposed)

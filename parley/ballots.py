@@ -6,7 +6,7 @@ from typing import Literal, Self
 
 from pydantic import AwareDatetime, Field
 
-from parley.arguments import Argument, Side
+from parley.arguments import Argument, Side, Source
 from parley.attributes import ConstraintStatus
 from parley.errors import ErrorCode
 from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Basis, Ground
@@ -262,6 +262,7 @@ class SealedCandidates(Value):
     Attributes:
         candidates: Best first, by name of the open issue.
         read: The IDs of the evidence that an LLM was given to write them.
+        echoed: The sources among it that have a word of them. Never published.
         importing: The person's files are still being imported.
         secret: Nobody else is told who proposed them.
     """
@@ -270,6 +271,7 @@ class SealedCandidates(Value):
     candidates: dict[str, tuple[Candidate, ...]] = Field(default_factory=dict)
     sources: tuple[CandidateSource, ...] = ()
     read: tuple[str, ...] = ()
+    echoed: tuple[Source, ...] = ()
     importing: bool = False
     fallback: Fallback | None = None
     secret: bool = False
@@ -375,6 +377,7 @@ class Move(Value):
         option: The ID of the option that it is about.
         text: What it does, worded by code.
         argument: Why. A secret move has none.
+        echoed: The sources that an LLM read and may have repeated without quoting them. Never published.
         side: Whether `argue` is for or against its `candidates`, if either. It is not a vote.
         evidence: The IDs of supporting evidence.
         candidates: The IDs of the candidates that an argument, an objection or a question is about.
@@ -395,6 +398,7 @@ class Move(Value):
     option: str | None = None
     text: str = Field(default="", max_length=600)
     argument: Argument | None = None
+    echoed: tuple[Source, ...] = ()
     side: Side | None = None
     evidence: tuple[str, ...] = ()
     candidates: tuple[str, ...] = ()

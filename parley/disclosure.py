@@ -153,9 +153,11 @@ class Permissions(Value):
         open_ballot: Others may see the person's scores and hear their twin in the debate.
         named: The IDs of the evidence that may be named.
         quotable: The IDs of the sources that may be quoted under the person's name, even with a secret ballot.
-        unquotable: Fingerprints of the sentences of those entries that may now be given only by their value.
+        unquotable: Fingerprints of the sentences of named entries that may now be given only by their value.
         releasable: The IDs of the entries that a position which the person has sent may go on stating.
+        lapsed: The IDs of what can no longer be quoted or named, although the person has not taken it back.
         speaks: The twin may do more than vote.
+        speaks_to_guests: A room's guests may read its sources too, whether or not the ballot is open.
     """
 
     open_ballot: bool = False
@@ -163,7 +165,9 @@ class Permissions(Value):
     quotable: frozenset[str] = frozenset()
     unquotable: frozenset[str] = frozenset()
     releasable: frozenset[str] = frozenset()
+    lapsed: frozenset[str] = frozenset()
     speaks: bool = False
+    speaks_to_guests: bool = False
 
     @classmethod
     def allow(cls, evidence: frozenset[str]) -> "Permissions":

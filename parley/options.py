@@ -82,6 +82,11 @@ class Candidate(Value):
         return ", ".join(filter(None, (self.label, self.text, *self.facts)))
 
     @property
+    def words(self) -> str:
+        """The description, and what it is said to contain."""
+        return ", ".join([self.description, *self.attributes.contains])
+
+    @property
     def fingerprint(self) -> str:
         """A hash of the description that ignores case and punctuation and is stable across rooms."""
         return derive_id("candidate", "".join(filter(str.isalnum, self.description.casefold())) or self.description).hex

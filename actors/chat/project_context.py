@@ -61,6 +61,8 @@ class SharedContext:
     async def list_own_posts(self, project: str, question: str) -> list[Source]:
         """Return the paragraphs of the person's notes and own shared words: the best keyword matches, then the newest.
 
+        One with a sentence that they have withheld has no text.
+
         Raises:
             RetrievalError: The project's stream cannot be read.
         """
@@ -75,7 +77,10 @@ class SharedContext:
                 self._posts[id] = [Source(id=f"{id}:{at}", text=x) for at, x in paragraphs if not has_credentials(x)]
             posts += self._posts[id]
         withheld = set[str]().union(*self._withheld.get(self._person, {}).values())
-        return [each for each in posts if remove_withheld(each.text, withheld) == each.text]
+        for at, post in enumerate(posts):
+            if remove_withheld(post.text, withheld) != post.text:
+                posts[at] = post.replace(text="")
+        return posts
 
     def _is_own(self, project: str, text: NoteAdded | PassageShared) -> bool:
         if isinstance(text, NoteAdded):

@@ -38,7 +38,7 @@ def _check_words(move: Move, request: MoveRequest) -> Move:
     listed = (each.description for issue in proposal.issues for each in issue.candidates)
     public = _collect_words(named) | collect_stems(" ".join([proposal.question, *listed]))
     new = [each for one in move.choices for each in one.candidates if not proposal.find_candidate(one.issue, each.id)]
-    words = collect_stems(" ".join(text for each in new for text in (each.description, *each.attributes.contains)))
+    words = collect_stems(" ".join(each.words for each in new))
     cites_unnamed = not request.nameable.issuperset(move.evidence)
     if new and (cites_unnamed or (words - public) & _collect_words(each for each in others if each.private)):
         raise MoveRejected("move_not_disclosable")
@@ -49,6 +49,7 @@ def _check_words(move: Move, request: MoveRequest) -> Move:
         kind=move.kind,
         option=move.option,
         evidence=tuple(evidence),
+        echoed=move.echoed,
         candidates=move.candidates,
         against=move.against,
         choices=move.choices,

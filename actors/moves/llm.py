@@ -23,7 +23,7 @@ from actors.moves.prompt import (
     Propose,
     Say,
 )
-from actors.moves.sources import select_sources
+from actors.moves.sources import find_echoed, select_sources
 from parley.arguments import Argument, Source
 from parley.ballots import Move
 from parley.debate import MoveRejected, Speech
@@ -118,8 +118,14 @@ class _LlmTurn:
             move = Move(speaker=self._request.person, kind="propose", choices=self.prompt.build_choices(call))
         argument = self._build_argument(call)
         if self._is_signed:
-            return move.replace(argument=argument)
-        return move.replace(evidence=argument.read)  # it may rest on more than it cites
+            return move.replace(argument=argument, echoed=self._find_echoed(move, argument))
+        return move.replace(evidence=argument.source_ids or argument.read, echoed=self._find_echoed(move, Argument()))
+
+    def _find_echoed(self, move: Move, argument: Argument) -> tuple[Source, ...]:
+        written = [argument.text]
+        for choice in move.choices:
+            written += (each.words for each in choice.candidates)
+        return find_echoed(self._list_read(), written, [self._turn.proposal.question, *argument.quotes])
 
     def _build_argument(self, call: Say | Propose) -> Argument:
         """Prose that cites something which does not exist gives way to its other citations."""
@@ -131,15 +137,15 @@ class _LlmTurn:
             text=trim_prose(call.text) if len(citations) == len(call.evidence) else "",
             citations=tuple(citations),
             replies_to=self.prompt.resolve_replies(call.replies_to),
-            read=self._list_read(),
+            read=tuple(dict.fromkeys(each.id for each in self._list_read())),
         )
 
-    def _list_read(self) -> tuple[str, ...]:
+    def _list_read(self) -> list[Source]:
         """A sentence that states several entries is taken back with any of them."""
         shown = [each.source for each in self._evidence]
         texts = {each.text for each in shown}
         shown += (each for each in self._request.material.sources if each.text in texts)
-        return tuple(dict.fromkeys(each.id for each in shown))
+        return list(dict.fromkeys(shown))
 
     def _convert_statement(self, call: Say) -> Move:
         cited = make_option(self.prompt.build_choices(DraftTool(listed=call.candidates)) if call.candidates else ())

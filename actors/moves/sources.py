@@ -76,6 +76,12 @@ def select_sources(sources: Iterable[Source], proposal: Proposal, essential: Col
     return selected
 
 
+def find_echoed(read: Iterable[Source], written: Iterable[str], known: Iterable[str]) -> tuple[Source, ...]:
+    """Return the sources that share a word with what an LLM has `written`, unless the `known` texts have it too."""
+    stems = collect_stems(" ".join(written)) - collect_stems(" ".join(known))
+    return tuple(each for each in read if stems & collect_stems(each.text))
+
+
 def _list_topics(proposal: Proposal) -> list[str]:
     return [proposal.question, *(each.label for issue in proposal.issues for each in issue.list_subjects())]
 

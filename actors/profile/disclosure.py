@@ -209,7 +209,9 @@ class DisclosurePolicy:
 
     def _may_quote_post(self, post: Source) -> bool:
         """A post has no category, so the restriction of any category covers it."""
-        return self.mode != "only_vote" and not self.settings.categories and self._states_only_allowed(post.text)
+        if self.mode == "only_vote" or self.settings.categories or not post.text:
+            return False
+        return self._states_only_allowed(post.text)
 
     def _states_only_allowed(self, text: str, apart_from: ProfileEntry | None = None) -> bool:
         for other in self._list_stated_in(text):
@@ -284,16 +286,30 @@ class DisclosurePolicy:
         signed = list(filter(self.is_attributable, entries))
         posts = [each for each in self._posts if each.id in levels and self._may_quote_post(each)]
         quotable = {each.id for each in (*signed, *posts, *self._comments, *self._released.values())}
-        unquotable = [_quote_entry(each, self.whole.timezone) for each in signed if not self._may_quote(each)]
-        values = {fingerprint_sentence(each.value.describe(self.whole.timezone)) for each in signed}
+        named = [each for each in entries if levels[each.id] == "named"]
+        by_value = [each for each in named if not (self.is_attributable(each) and self._may_quote(each))]
+        unquotable = [_quote_entry(each, self.whole.timezone) for each in by_value]
+        values = {fingerprint_sentence(each.value.describe(self.whole.timezone)) for each in named}
         return Permissions(
             open_ballot=self.mode == "speak_for_me" and not is_revealing,
             named=frozenset(id for id, level in levels.items() if level == "named"),
             releasable=frozenset(id for id, level in levels.items() if self._is_releasable(id, level)),
+            lapsed=frozenset(id for id, level in levels.items() if level == "counts" and self._has_lapsed(id)),
             speaks=self.mode != "only_vote",
+            speaks_to_guests=self.mode == "speak_for_me",
             quotable=frozenset(quotable & levels.keys()),
             unquotable=frozenset(map(fingerprint_sentence, unquotable)) - values,
         )
+
+    def _has_lapsed(self, id: str) -> bool:
+        """Whether something was replaced or removed at its source, or was found unrelated after it had been used."""
+        if self.settings.get_level(id) in ("counts", "unused") or id in self._calendar:
+            return False
+        entry = self._entries.get(id)
+        if entry is None:
+            return all(each.id != id for each in self._posts)
+        is_allowed = self.mode == "speak_for_me" and self.follows_mode(entry)
+        return is_allowed and self.find_sensitivity(entry) != "sensitive"
 
     def _is_releasable(self, id: str, level: DisclosureLevel) -> bool:
         is_private = id in self._entries and self._entries[id].private

@@ -5,11 +5,13 @@ from collections.abc import Iterable
 from datetime import timedelta
 from itertools import islice, product
 
+from actors.moves.sources import find_echoed
 from actors.voting.checks import list_capacities
 from actors.voting.conflicts import digest_limits
 from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.evidence import assess_by_arithmetic
 from actors.voting.scores import StanceBuilder
+from parley.arguments import Source
 from parley.ballots import CandidateSource, IssueStance, Objection, SealedCandidates, SealedPosition, Stance
 from parley.disclosure import Permissions, seal_objection, seal_stance
 from parley.matching import MatchOption, Suggestions
@@ -39,13 +41,17 @@ async def propose_candidates(
 
     issues = [each for each in proposal.open_issues if each.concerns(profile.person) and each.subject_kind != "task"]
     found = await asyncio.gather(*map(suggest, issues))
-    proposed = (each for ideas in found for each in ideas.candidates if each.start is None)
-    sources = (_trace_candidate(each, profile, evaluator) for each in proposed)
+    proposed = [each for ideas in found for each in ideas.candidates if each.start is None]
+    sources = [_trace_candidate(each, profile, evaluator) for each in proposed]
+    read = {id for ideas in found if ideas.candidates for id in ideas.read}
+    used = read.union(*(each.evidence for each in sources))
+    texts = [each for each in (*_list_values(profile, evaluator), *evaluator.sources) if each.id in used]
     return SealedCandidates(
         person=profile.person,
         secret=secret,
         sources=tuple(each for each in sources if each.evidence),
-        read=tuple(sorted({id for ideas in found if ideas.candidates for id in ideas.read})),
+        read=tuple(sorted(read)),
+        echoed=find_echoed(texts, (each.words for each in proposed), [proposal.question]),
         candidates={issue.name: each.candidates for issue, each in zip(issues, found, strict=True) if each.candidates},
         fallback=next((each.fallback for each in found if each.fallback), None),
     )
@@ -54,14 +60,16 @@ async def propose_candidates(
 def _trace_candidate(candidate: Candidate, profile: Profile, evaluator: Evaluator) -> CandidateSource:
     """Find the sentence that a proposed candidate quotes, or else the entries and sources that share a word with it."""
     quoted = [each.id for each in evaluator.sources if each.text == candidate.text]
-    texts = [
-        (each.id, each.value.describe(profile.timezone)) for each in profile.current if each.id in evaluator.nameable
-    ]
-    entries = {id for id, _ in texts}
-    texts += [(each.id, each.text) for each in evaluator.sources if each.id not in entries]
+    texts = _list_values(profile, evaluator)
+    texts += [each for each in evaluator.sources if each.id not in evaluator.nameable]
     wanted = collect_stems(" ".join([candidate.label, *candidate.attributes.contains]))
-    evidence = quoted or [id for id, text in texts if wanted & collect_stems(text)]
+    evidence = quoted or [each.id for each in texts if wanted & collect_stems(each.text)]
     return CandidateSource(candidate=candidate.id, evidence=tuple(dict.fromkeys(evidence)))
+
+
+def _list_values(profile: Profile, evaluator: Evaluator) -> list[Source]:
+    nameable = (each for each in profile.current if each.id in evaluator.nameable)
+    return [Source(id=each.id, text=each.value.describe(profile.timezone)) for each in nameable]
 
 
 def _propose_days(profile: Profile, proposal: Proposal, issue: TimeIssue) -> tuple[Candidate, ...]:

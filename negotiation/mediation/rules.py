@@ -62,6 +62,7 @@ class MoveRules:
             raise MoveRejected("move_invalid")
         checked = self._check_content(move.replace(argument=argument), earlier).replace(
             argument=argument,
+            echoed=move.echoed,
             evidence=tuple(evidence),
             secret=self.ballot is not None and self.ballot.secret and argument is None,
             version=self.proposal.version,

@@ -7,7 +7,7 @@ from negotiation.withdrawal.placeholders import Placeholders
 from negotiation.withdrawal.tracing import TakenBack, find_candidates
 from parley.arguments import Comment
 from parley.events import JournalEvent
-from parley.events.room import MoveMade, ProposalAmended, RecordWritten, Submitted
+from parley.events.room import CandidatesProposed, MoveMade, ProposalAmended, RecordWritten, Submitted
 from parley.journal import Episode
 
 
@@ -20,9 +20,11 @@ def remove_taken_back(episodes: Sequence[Episode], history: RoomHistory, taken_b
         return episodes
     opening, *later = episodes
     later = [each.with_event(remove_words(_identify_move(each), taken_back)) for each in later]
-    if taken_back.candidates or taken_back.paragraphs:
+    chosen = _list_chosen(history)
+    paragraphs = taken_back.reduce_paragraphs(chosen)
+    if taken_back.candidates or paragraphs:
         candidates = list(find_candidates(tuple(each.event for each in episodes)))
-        placeholders = Placeholders(candidates, taken_back.candidates - _list_chosen(history), taken_back.paragraphs)
+        placeholders = Placeholders(candidates, taken_back.candidates - chosen, paragraphs)
         later = [each.with_event(placeholders.rebuild(each.event)) for each in later]
     return [opening, *later]
 
@@ -32,6 +34,8 @@ def remove_words(event: JournalEvent, taken_back: TakenBack) -> JournalEvent:
     match event:
         case Submitted(submission=Comment() as comment):
             return event.replace(submission=taken_back.reduce_comment(comment))
+        case CandidatesProposed(proposed=proposed):
+            return event.replace(proposed=taken_back.reduce_echoes(proposed))
         case MoveMade(move=move):
             return event.replace(move=taken_back.reduce_move(move))
         case ProposalAmended(version=version):

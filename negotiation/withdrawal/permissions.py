@@ -82,14 +82,14 @@ def _list_disclosing(history: RoomHistory) -> set[str]:
 
 
 def list_cited_evidence(history: RoomHistory, record: RoundRecord, person: str) -> frozenset[str]:
-    """Return the IDs of a person's evidence that a round cites or that its LLMs read, and of all that they released."""
+    """Return the IDs of a person's evidence that a round cites or may repeat, and of all that they released."""
     cited = set[str]()
     for submission in history.get_submissions().get_own(person).values():
         if isinstance(submission, Comment):
             cited |= submission.entry_ids
     for move in record.moves:
         if move.speaker == person:
-            cited.update(move.evidence, move.argument.read if move.argument else ())
+            cited.update(move.evidence, (each.id for each in move.echoed))
     for answer in record.list_answers(person):
         if isinstance(answer, SealedCandidates):
             cited.update(answer.read, *(source.evidence for source in answer.sources))

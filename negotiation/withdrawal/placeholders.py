@@ -1,7 +1,7 @@
 """Replace withdrawn candidates wherever a room's events mention them."""
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from parley.options import Candidate
 from parley.records import Value
@@ -18,17 +18,17 @@ class Placeholders:
 
     Args:
         lost: The IDs of those to replace.
-        paragraphs: The wordings to remove, also from candidates that keep their labels.
+        paragraphs: What remains of each wording that is taken back, for the candidates that keep their labels.
     """
 
-    def __init__(self, candidates: Sequence[Candidate], lost: Collection[str], paragraphs: Collection[str]) -> None:
+    def __init__(self, candidates: Sequence[Candidate], lost: Collection[str], paragraphs: Mapping[str, str]) -> None:
         self._paragraphs = paragraphs
         gone = [each for each in candidates if each.id in lost]
         numbers = {id: number for number, id in enumerate(dict.fromkeys(each.id for each in gone), 1)}
         self._ids = {id: f"withdrawn-proposal-{number}" for id, number in numbers.items()}
         self._labels = {each.label: f"Withdrawn proposal {numbers[each.id]}" for each in gone}
         self._labels |= {each.label: each.label for each in candidates if each.id not in numbers}
-        self._labels = dict.fromkeys(paragraphs, LOST_WORDING) | self._labels
+        self._labels = dict(paragraphs) | self._labels
         longest_first = sorted(self._labels, key=len, reverse=True)  # a label that stays may contain one that goes
         self._pattern = re.compile(rf"(?<!\w)(?:{'|'.join(map(re.escape, longest_first))})(?!\w)")
 
@@ -49,7 +49,7 @@ class Placeholders:
                 text = value.text and LOST_WORDING
                 return Candidate(id=id, label=label, text=text, start=value.start, end=value.end, price=value.price)
             case Candidate() if value.text in self._paragraphs:
-                return value.replace(text=LOST_WORDING)
+                return value.replace(text=self._paragraphs[value.text])
             case Value():
                 return self.rebuild(value)
             case tuple():

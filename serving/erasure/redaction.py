@@ -22,6 +22,7 @@ from parley.events.room import (
     Submitted,
 )
 from parley.journal import Episode, select
+from parley.options import MAX_PROPOSAL_LENGTH
 from parley.text.times import parse_time_pattern
 from serving.erasure.payloads import Payload, collect_strings, dump_event, get_event_id, map_texts, walk_objects
 
@@ -75,26 +76,29 @@ class RoomRedaction:
         self._own_texts = {
             text for part in self._find_affected_parts(self._payloads) for text in _collect_phrases(part)
         }
-        withdrawn = self._find_withdrawn(room, _list_chosen(history))
+        chosen = _list_chosen(history)
+        withdrawn = self._find_withdrawn(room, chosen)
         self._ids = {id: f"withdrawn-{number}" for number, (id, _) in withdrawn.items()}
         self._replacements = {
             spelling: f"Withdrawn option {number}"
             for number, (_, label) in withdrawn.items()
             for spelling in (label, label.lower())
         }
-        self._replacements = dict.fromkeys(self._taken_back.paragraphs, LOST_WORDING) | self._replacements
-        self._replacements |= self._build_replacements(names)
+        personal, self._paragraphs = self._build_replacements(names), self._taken_back.reduce_paragraphs(chosen)
+        self._replacements |= personal
+        for paragraph, remainder in self._paragraphs.items():
+            redacted = _compile(personal).sub(lambda found: personal[found[0]], remainder)
+            self._replacements.setdefault(paragraph, redacted[:MAX_PROPOSAL_LENGTH])
         self._replacements |= {
             each["label"]: each["label"] for each in _find_candidates(self._payloads) if _is_date(each)
         }
-        longest_first = "|".join(map(re.escape, sorted(filter(None, self._replacements), key=len, reverse=True)))
-        self._pattern = re.compile(rf"(?<!\w)(?:{longest_first or '(?!)'})(?!\w)")
+        self._pattern = _compile(self._replacements)
 
     @property
     def is_empty(self) -> bool:
         """Whether there is nothing to change."""
         return not (
-            self._pseudonym or self._own_texts or self._ids or self._has_lost_words or self._taken_back.paragraphs
+            self._pseudonym or self._own_texts or self._ids or self._has_lost_words or self._paragraphs
         )
 
     def redact(self, event: JournalEvent) -> JournalEvent:
@@ -199,6 +203,11 @@ def remove_prose(event: JournalEvent) -> JournalEvent:
         if part.get("argument"):
             part["argument"]["text"] = ""
     return event.model_validate(payload)
+
+
+def _compile(phrases: Iterable[str]) -> re.Pattern[str]:
+    longest_first = "|".join(map(re.escape, sorted(filter(None, phrases), key=len, reverse=True)))
+    return re.compile(rf"(?<!\w)(?:{longest_first or '(?!)'})(?!\w)")
 
 
 def _list_chosen(history: RoomHistory) -> set[str]:

@@ -12,6 +12,9 @@ from parley.records import Value
 PROSE = "echoing"
 """Is in all that it writes."""
 
+TERMS = "Everybody pays an equal share."
+"""Is in each of the mediator's proposals, and comes from nobody."""
+
 
 def find_markers(text: str) -> set[str]:
     return set(re.findall(r"zqx[a-z]+", text.lower()))
@@ -27,7 +30,8 @@ def echo_calls(prompt: str, tools: Sequence[str], also: Sequence[str] = ()) -> l
     text = _repeat(prompt, also)
     if "draft_compromise" in tools:
         labels = ("Pizza and sushi", f"Gruel {text}"[:70])
-        return [("draft_compromise", {"new": [{"issue": 1, "label": x, "text": text}], "why": text}) for x in labels]
+        wording = f"{TERMS} {text.capitalize()}"
+        return [("draft_compromise", {"new": [{"issue": 1, "label": x, "text": wording}], "why": text}) for x in labels]
     idea = ("propose", {"new": [{"issue": 1, "label": "Porridge", "text": text}], "evidence": [1], "text": text})
     if "say" not in tools:
         return [idea]

@@ -13,14 +13,15 @@ from negotiation.mediation.job import build_mediator
 from negotiation.visibility import Reader
 from parley.arguments import Comment
 from parley.events.room import RecordWritten
-from parley.identity import new_pseudonym, room_address
-from parley.journal import Episode
+from parley.events.twin import Retracted
+from parley.identity import new_pseudonym, room_address, twin_address
+from parley.journal import Draft, Episode
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import CloseRequested, ProfileChanged, Reopened
 from parley.verdicts import Verdict
 from serving.erasure.redaction import RoomRedaction
 from serving.views.room_view import RoomView
-from tests.fakes.echo import PROSE, EchoModel, find_markers
+from tests.fakes.echo import PROSE, TERMS, EchoModel, find_markers
 from tests.fakes.twin_handle import make_handle
 from tests.unit.privacy.group import Group
 
@@ -28,6 +29,8 @@ ANAS = """\
 I love sushi with zqxaside.
 
 I like zqxcited tea.
+
+I really like rowing.
 
 I am allergic to zqxhealth.
 
@@ -58,7 +61,7 @@ class Table(Group):
             move_policy=build_policy(table.model),
         )
         table.twins = {person: await world.twin(person) for person in table.twins}
-        ticked = [await table.find_entry("ana", each) for each in ALLOWED if mode == "speak_for_me"]
+        ticked = [await table.find_entry("ana", each) for each in (*ALLOWED, "rowing") if mode == "speak_for_me"]
         await table.allow("ana", mode=mode, entries=dict.fromkeys(ticked, "quoted"))
         await table.allow_everything("ben")
         return table
@@ -166,6 +169,7 @@ async def test_what_is_taken_back_leaves_a_closed_room_and_its_later_prompts(how
     after = (await table.load()).build_state()
     assert marker not in await table.find_shown()
     assert (after.status, after.winner) == ("closed", before.winner)
+    assert after.verdict.winner.text == f"{TERMS} [Sentence withdrawn]."
     assert any("basil" in quote for each in after.conversation for quote in each.quotes)
 
     table.model.prompts.clear()
@@ -226,6 +230,38 @@ async def test_ordinary_life_takes_nothing_back() -> None:
     assert after.build_record() == before.build_record()
 
 
+@pytest.mark.parametrize("how", ["untick", "private", "not_me"])
+async def test_an_entry_that_was_only_read_takes_nothing_with_it(how: str) -> None:
+    table = await Table.seat()
+    await table.debate()
+    before = await table.load()
+    assert "rowing" in str(table.model.prompts)
+    await table.take_back(how, "rowing")
+    after = await table.load()
+    assert (after.build_state(), after.build_record()) == (before.build_state(), before.build_record())
+
+
+async def test_withdrawing_a_remark_that_the_decision_does_not_repeat_leaves_all_its_wording() -> None:
+    table = await Table.seat()
+    await table.debate()
+    before = (await table.load()).build_state()
+    move = next(x for x in (await table.get_history(table.room)).current.moves if x.speaker == "ben" and x.argument)
+    await table.submit(table.room, write_withdrawal(move), reopen=False)
+    assert (await table.load()).build_state().verdict.winner == before.verdict.winner
+
+
+async def test_an_entry_that_its_source_removes_takes_only_its_own_words() -> None:
+    table = await Table.seat()
+    world, entry = table.world, await table.find_entry("ben", "basil")
+    await table.debate()
+    before = [each for each in (await table.load()).list_remarks() if each.voice == "mediator"]
+    removal = Draft(stream=twin_address("ben"), key="sync", occurred_at=world.clock.now(), event=Retracted(ids=[entry]))
+    await world.journal.append([removal], "test")
+    after = (await table.load()).list_remarks()
+    assert "basil" not in str(after)
+    assert before and [each for each in after if each.voice == "mediator"] == before
+
+
 @pytest.mark.parametrize("erased", ["zqxcited", "zqxaside", "person"])
 async def test_erasure_leaves_no_copy_in_the_rooms_journal(erased: str) -> None:
     table = await Table.seat()
@@ -242,4 +278,5 @@ async def test_erasure_leaves_no_copy_in_the_rooms_journal(erased: str) -> None:
     assert find_markers(to_json(events).decode()) & gone == set()
     view = await table.load(events=events)
     assert view.build_state().winner == before.winner
+    assert TERMS in view.build_state().verdict.winner.text
     assert "basil" in str(view.list_remarks()) and view.build_record().sections
