@@ -118,8 +118,6 @@ class DisclosurePolicy:
         )
 
     def _adds_reason(self, entry: ProfileEntry) -> bool:
-        if not entry.reason:
-            return False
         replaced = [each for each in self.whole.entries if each.value.key == entry.value.key and not each.private]
         return bool(replaced) and is_repetition(entry, replaced[-1])
 
@@ -244,7 +242,8 @@ class DisclosurePolicy:
 
     @cached_property
     def _outdated(self) -> frozenset[str]:
-        return frozenset(each.id for each in list_outdated(self.whole))
+        """What is unsaid in this project outdates nothing, since the change of wording would give it away."""
+        return frozenset(each.id for each in list_outdated(self.profile))
 
     def is_draftable(self, entry: ProfileEntry) -> bool:
         """Return whether a draft may state an entry. Its sensitivity may be unknown, because the person reads it."""

@@ -85,9 +85,9 @@ def _mentions_name(text: str, names: Set[str]) -> bool:
 def shows_in_scores(entry: Statement, screening: Screening | None) -> bool:
     """Return whether a public ballot that rests on an entry could give away something private or personal.
 
-    A score tells what somebody thinks of an option. A veto does not tell which constraint caused it.
+    A score tells what somebody thinks of an option. It does not tell which limit, hard or soft, has lowered it.
     """
-    if entry.value.is_hard:
+    if entry.value.is_hard or entry.value.is_soft_limit:
         return False
     if entry.private or is_about_person(entry, screening):
         return True

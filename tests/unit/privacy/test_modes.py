@@ -9,8 +9,10 @@ import pytest
 from pydantic import ValidationError
 
 from actors.profile.sensitivity import judge_sensitivity
+from negotiation.visibility import Reader
 from parley.errors import LlmError
 from parley.events.project import NoteAdded
+from parley.events.twin import PreferenceStated
 from parley.journal import Draft
 from parley.ports import ChatMessage
 from parley.profile.access import AccessNeed
@@ -19,6 +21,7 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.values import ProfileValue
 from serving.schemas.disclosure import DisclosureIn
+from serving.views.room_view import RoomView
 from tests.unit.actors.world import PROJECT
 from tests.unit.parsers.builders import NOW
 from tests.unit.privacy.group import Group, find_scores
@@ -125,6 +128,47 @@ async def test_private_entries_cost_neither_the_public_ballot_nor_the_voice() ->
     assert find_scores(await group.read(room, "ben"), "ana")["Sushi"] > 4
     seen = await group.read_everything(room, "ben")
     assert "i love sushi." in seen and "allergic" not in seen and "hate karaoke" not in seen
+
+
+async def seat_speakers() -> Group:
+    group = await Group.create(ana="I love sushi because it is light.", ben="I like pizza.")
+    for person in group.twins:
+        await group.allow_everything(person)
+    return group
+
+
+@pytest.mark.parametrize("remark", ["Between us, I hate sushi.", "I love sushi because it helps with my depression."])
+async def test_a_private_remark_on_the_topic_changes_nothing_that_others_read(remark: str) -> None:
+    group = await seat_speakers()
+    before = await group.read(await group.decide("Sushi", "Pizza"), "ben")
+    await group.world.upload("ana", "later.md", remark, shared=False)
+    after = await group.read(await group.decide("Sushi", "Pizza"), "ben")
+    assert find_scores(after, "ana") == find_scores(before, "ana")
+    assert after.verdict.summary == before.verdict.summary
+    assert "it is light" in str(after.conversation)
+
+
+async def test_a_private_soft_limit_lowers_a_score_on_a_ballot_that_stays_open() -> None:
+    group, options = await seat_speakers(), ("Sushi (€35 each)", "Pizza (€12 each)")
+    before = find_scores(await group.read(await group.decide(*options), "ben"), "ana")
+    now, limit = group.world.clock.now(), PriceLimit(amount=27, soft=True)
+    stated = Statement(value=limit, quote="Money is tight.", origin="form", stated_at=now, valid_from=now, private=True)
+    draft = Draft(stream="twin/ana", key="limit", occurred_at=now, event=PreferenceStated(statement=stated))
+    await group.world.journal.append([draft], "test")
+    room = await group.decide(*options)
+    state, shown = await group.read(room, "ben"), await group.read_everything(room, "ben")
+    assert find_scores(state, "ana")[options[0]] < before[options[0]]
+    assert "it is light" in str(state.conversation)
+    assert not [each for each in ("tight", "€27", "27 eur", "undisclosed") if each in shown]
+
+
+async def test_a_guest_hears_a_twin_whose_ballot_has_to_be_secret() -> None:
+    group = await seat_speakers()
+    await group.world.upload("ana", "later.md", "I don't like Zorba.", shared=False)
+    episodes = (await group.view(await group.decide("Sushi", "Pizza at Zorba"), "ben")).episodes
+    view = await RoomView.load(episodes, Reader("ben", insider=True, is_guest=True), group.twins.__getitem__)
+    assert not find_scores(view.build_state(), "ana")
+    assert "it is light" in str(view.list_remarks())
 
 
 async def test_unticking_half_of_a_sentence_takes_the_sentence_back() -> None:
