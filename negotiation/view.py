@@ -351,6 +351,15 @@ class RoundView:
         """Return all the sentences of which the summary of this round's `published` verdict has a few."""
         return self._explain(verdict, published, self._collect_visible_inputs(verdict))
 
+    def list_lasting_lines(self, verdict: Verdict) -> list[str]:
+        """Return the lines of the summary that may be stored elsewhere, because nobody can take their words back."""
+        published = self.publish_verdict(verdict)
+        if verdict.outcome in ("failed", "held"):
+            return published.summary.lines
+        facts = (self.explain_verdict(verdict, published).report, " ".join(published.disputed_facts))
+        quoting = {published.summary.wording, *facts, *self._cite_views(verdict)}
+        return [line for line in published.summary.lines if line not in quoting]
+
     def _explain(self, verdict: Verdict, result: PublicResult, inputs: TallyInput) -> Explanation:
         ruled_out = find_ruled_out(verdict.certificate.vetoes, inputs.proposal, inputs.options)
         return explain_count(inputs, result, self.list_moves(), self.votes, ruled_out)

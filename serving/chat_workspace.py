@@ -66,10 +66,15 @@ class ChatWorkspace:
         """Report on a room, by default the newest with a verdict."""
         view = await self._load_room(person, room)
         state = await get_room(self._replica, self._act_as(person), view.history.get_config().proposal.room)
-        outcome = " ".join(state.verdict.summary.lines) if state.verdict else state.headline
+        shown, outcome = view.get_latest_round(), state.headline
+        record = shown.record
+        if state.verdict and record.verdict:
+            lines = shown.list_lasting_lines(record.verdict)
+            outcome = " ".join(lines)
+            if lines != state.verdict.summary.lines:
+                outcome += " The room's record has the rest, in people's own words."
         if state.phase == "recount":
             outcome += " It is being counted again."
-        record = view.get_latest_round().record
         ballot = record.sealed_ballots.get(person) if record.is_unsealed else None
         options = {state.labels[each.option]: each for each in ballot.stances} if ballot else {}
         return OwnBallotReport(

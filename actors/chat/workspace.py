@@ -44,7 +44,7 @@ class Workspace(Protocol):
         ...
 
     async def report_room(self, person: str, room: str | None) -> OwnBallotReport:
-        """Report on a room, by default the newest with a verdict. Of others, it has what the verdict's summary says."""
+        """Report on a room, by default the newest with a verdict. It quotes nobody, since a chat keeps its answers."""
         ...
 
     async def list_waiting(self, person: str) -> Sequence[ToolResult]:

@@ -60,6 +60,7 @@ class Explanation:
         grounds: The facts, offers and votes that decided it, the most informative first.
         vote: The one of `grounds` that says how the winner came out on top.
         promises: The one that says who has promised what, or "".
+        report: The one that repeats a fact which somebody reported, if it is among them.
         losers: What could not win. Some of it is `ruled_out`.
     """
 
@@ -68,6 +69,7 @@ class Explanation:
     grounds: tuple[str, ...]
     vote: str
     promises: str
+    report: str
     losers: tuple[str, ...]
     ruled_out: RuledOut
 
@@ -101,6 +103,7 @@ def explain_count(
         grounds=tuple(filter(None, grounds)),
         vote=vote,
         promises=_describe_commitments(inputs, verdict),
+        report=_describe_claim(inputs, verdict, winner),
         losers=tuple(filter(None, _describe_losers(inputs, verdict, ruled_out))),
         ruled_out=ruled_out,
     )

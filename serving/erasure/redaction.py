@@ -97,9 +97,7 @@ class RoomRedaction:
     @property
     def is_empty(self) -> bool:
         """Whether there is nothing to change."""
-        return not (
-            self._pseudonym or self._own_texts or self._ids or self._has_lost_words or self._paragraphs
-        )
+        return not (self._pseudonym or self._own_texts or self._ids or self._has_lost_words or self._paragraphs)
 
     def redact(self, event: JournalEvent) -> JournalEvent:
         """Return a redacted copy of a room's event, or of a twin's event about the room."""

@@ -49,13 +49,12 @@ def test_a_room_is_opened_explained_voted_in_and_erased(client: ApiClient) -> No
     assert "satay" not in client.http.get(f"/twin/{jonas}/sessions/tools").text
 
 
-def test_an_explanation_gives_disclosed_reasons_and_is_erased_with_them(client: ApiClient) -> None:
+def test_an_explanation_copies_no_reason_that_could_be_withdrawn(client: ApiClient) -> None:
     notes = {"olga": {"notes.md": "I love pizza because it is easy to share."}, "piet": {"notes.md": "I like pizza."}}
     olga, piet = people = client.create_group("chat-reasons", notes)
     client.opt_in(olga, "chat-reasons")
     client.decide("chat-reasons", "Dinner: pizza or sushi?", people)
-    assert "easy to share" in use(client, piet, "explain_decision")["answer"]
-    client.http.delete(f"/people/{olga}").raise_for_status()
+    assert "The room's record has the rest" in use(client, piet, "explain_decision")["answer"]
     assert "easy to share" not in client.http.get(f"/twin/{piet}/sessions/tools").text
 
 
