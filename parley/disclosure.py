@@ -157,7 +157,7 @@ class Permissions(Value):
         releasable: The IDs of the entries that a position which the person has sent may go on stating.
         lapsed: The IDs of what can no longer be quoted or named, although the person has not taken it back.
         speaks: The twin may do more than vote.
-        speaks_to_guests: A room's guests may read its sources too, whether or not the ballot is open.
+        speaks_freely: The person has chosen `speak_for_me`, even if this ballot has to be secret.
     """
 
     open_ballot: bool = False
@@ -167,12 +167,14 @@ class Permissions(Value):
     releasable: frozenset[str] = frozenset()
     lapsed: frozenset[str] = frozenset()
     speaks: bool = False
-    speaks_to_guests: bool = False
+    speaks_freely: bool = False
 
     @classmethod
     def allow(cls, evidence: frozenset[str]) -> "Permissions":
         """Return the permissions of somebody whose ballot is open, and who allows any use of this evidence."""
-        return cls(open_ballot=True, named=evidence, quotable=evidence, releasable=evidence, speaks=True)
+        return cls(
+            open_ballot=True, named=evidence, quotable=evidence, releasable=evidence, speaks=True, speaks_freely=True
+        )
 
     @property
     def usable(self) -> frozenset[str]:

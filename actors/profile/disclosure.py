@@ -295,7 +295,7 @@ class DisclosurePolicy:
             releasable=frozenset(id for id, level in levels.items() if self._is_releasable(id, level)),
             lapsed=frozenset(id for id, level in levels.items() if level == "counts" and self._has_lapsed(id)),
             speaks=self.mode != "only_vote",
-            speaks_to_guests=self.mode == "speak_for_me",
+            speaks_freely=self.mode == "speak_for_me",
             quotable=frozenset(quotable & levels.keys()),
             unquotable=frozenset(map(fingerprint_sentence, unquotable)) - values,
         )

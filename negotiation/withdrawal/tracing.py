@@ -208,20 +208,26 @@ class TakenBack:
         return bool(withdrawn)
 
     def _trace_ballots(self, record: RoundRecord) -> bool:
-        """Return whether the mediator or the record may have read scores or a reason that are taken back."""
-        if not (record.moves or record.closed_by):
-            return False
+        """Return whether the mediator or the record may have read a ballot or a reason that is taken back."""
         is_taken_back = False
-        for person, ballot in record.sealed_ballots.items():
-            if any(each.secret for each in record.list_answers(person)):
-                continue
-            allowed = self._get_allowed(record, person)
+        for ballot in _list_read_ballots(record):
+            allowed = self._get_allowed(record, ballot.person)
             lost = collect_named(list_stances(ballot)) - self._votes - allowed.named
             for reason in _list_reasons(ballot):
                 if reason.id in lost:
                     self._words.lose(reason.text)
-            is_taken_back |= bool(lost - allowed.lapsed) or not allowed.open_ballot
+            is_taken_back |= bool(lost - allowed.lapsed) or not allowed.speaks_freely
+            if not allowed.open_ballot:
+                self.stale_rounds.add(record.number)
         return is_taken_back
+
+    def _list_readers_of_closed_ballots(self, record: RoundRecord) -> set[str]:
+        """A ballot turns secret when an entry behind it is withheld. Its twin and the mediator had read its scores."""
+        readers = set[str]()
+        for ballot in _list_read_ballots(record):
+            if not self._get_allowed(record, ballot.person).open_ballot:
+                readers.update([ballot.person, MEDIATOR])
+        return readers
 
     @cached_property
     def _votes(self) -> frozenset[str]:
@@ -231,17 +237,13 @@ class TakenBack:
     def _trace_moves(self, record: RoundRecord, *, is_stale: bool) -> bool:
         """Return whether the debate is stale at its end. A restated move stays as fresh as when it was written."""
         listed, has_llm = _list_first_candidates(record), bool(self._history.get_config(record).model)
+        readers = self._list_readers_of_closed_ballots(record)
         for move in record.moves:
             allowed, argument = self._get_allowed(record, move.speaker), move.argument or Argument()
             lost = self._list_lost_evidence(move, allowed)
             is_silenced = move.argument is not None and move.speaker != MEDIATOR and not allowed.speaks
             is_stale |= move.id in self.remarks or is_silenced or bool(lost - allowed.lapsed)
-
-            self._note_sources(_list_sources(move), allowed)
-            if move.term and (lost or move.id in self.remarks):
-                self._words.lose(move.text)
-            if move.id in self.remarks:
-                self._words.lose_prose(argument.text)
+            self._note_lost_words(move, allowed, has_lost_evidence=bool(lost))
 
             new = [each for each in find_candidates(move.choices) if each.id not in listed]
             listed.update(each.id for each in new)
@@ -249,7 +251,7 @@ class TakenBack:
             is_hidden = is_stale or bool(lost) or any(map(self._words.is_repeated_in, texts))
             if is_hidden:
                 self.stale_rounds.add(record.number)
-            self._note_argument(move, allowed, is_stale=is_hidden)
+            self._note_argument(move, allowed, is_stale=is_hidden or move.speaker in readers)
             is_written = has_llm or move.speaker == MEDIATOR or bool(argument.read)
             is_lost = move.id in self.remarks or (is_hidden and is_written)
             for candidate in new:
@@ -262,6 +264,13 @@ class TakenBack:
         if move.argument is None:
             return set(move.evidence) - allowed.usable
         return {each.id for each in move.argument.citations if not self._may_quote(each, allowed)}
+
+    def _note_lost_words(self, move: Move, allowed: Permissions, *, has_lost_evidence: bool) -> None:
+        self._note_sources(_list_sources(move), allowed)
+        if move.term and (has_lost_evidence or move.id in self.remarks):
+            self._words.lose(move.text)
+        if move.argument and move.id in self.remarks:
+            self._words.lose_prose(move.argument.text)
 
     def _note_sources(self, sources: Sequence[Source], allowed: Permissions) -> bool:
         """Return whether any of them may no longer be used."""
@@ -305,6 +314,13 @@ class TakenBack:
 
 def _list_sources(move: Move) -> tuple[Source, ...]:
     return (*move.echoed, *(move.argument or Argument()).citations)
+
+
+def _list_read_ballots(record: RoundRecord) -> Iterator[SealedBallot]:
+    """Yield the ballots that were cast openly, if the round has a debate or a record."""
+    for person, ballot in record.sealed_ballots.items():
+        if (record.moves or record.closed_by) and not any(each.secret for each in record.list_answers(person)):
+            yield ballot
 
 
 def _list_reasons(ballot: SealedBallot) -> Iterator[Source]:

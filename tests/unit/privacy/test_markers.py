@@ -230,15 +230,19 @@ async def test_ordinary_life_takes_nothing_back() -> None:
     assert after.build_record() == before.build_record()
 
 
-@pytest.mark.parametrize("how", ["untick", "private", "not_me"])
-async def test_an_entry_that_was_only_read_takes_nothing_with_it(how: str) -> None:
+async def test_an_entry_that_was_only_read_leaves_the_debate_standing() -> None:
     table = await Table.seat()
     await table.debate()
     before = await table.load()
     assert "rowing" in str(table.model.prompts)
-    await table.take_back(how, "rowing")
+    await table.take_back("untick", "rowing")
     after = await table.load()
     assert (after.build_state(), after.build_record()) == (before.build_state(), before.build_record())
+
+    await table.take_back("not_me", "rowing")  # a guess rests on it, so her scores go, and the prose written from them
+    state = (await table.load()).build_state()
+    assert state.options == before.build_state().options
+    assert {each.author for each in state.conversation if PROSE in each.text} == {"ben"}
 
 
 async def test_withdrawing_a_remark_that_the_decision_does_not_repeat_leaves_all_its_wording() -> None:
