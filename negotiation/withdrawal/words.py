@@ -41,10 +41,8 @@ class LostWords:
 
     def remove_from(self, paragraph: str, title: str) -> str:
         """Return a paragraph with a mark for each sentence that has lost words, beyond those of its title."""
-        lost, sentences = self._lost - _collect_phrases(title), []
-        for sentence in split_quotable(paragraph):
-            if not lost.isdisjoint(_collect_phrases(sentence)):
-                sentences.append(sentence)
+        lost = self._lost - _collect_phrases(title)
+        sentences = [each for each in split_quotable(paragraph) if lost & _collect_phrases(each)]
         for sentence in sorted(sentences, key=len, reverse=True):  # one can be the end of another
             paragraph = paragraph.replace(sentence, LOST_SENTENCE)
         return paragraph[:MAX_PROPOSAL_LENGTH]
