@@ -158,7 +158,8 @@ class RoomState(Schema):
     closed_by: CloseReason | None = Field(description="Why the room is closed, if it is.")
     turnout: Turnout | None = Field(description="Null if the room does not wait for people.")
     unsent_drafts: int | None = Field(
-        default=None, description="How many people have a draft to send. Null during a count, and in a large room."
+        default=None,
+        description="How many people have a draft to send. Null during a count, with `as_of`, and in a large room.",
     )
     may_manage: bool = Field(default=False, description="You may edit, close and cancel the room.")
     may_reopen: bool = Field(

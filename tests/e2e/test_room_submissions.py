@@ -101,7 +101,7 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     assert [each["winner"] for each in wait_for_phase(client, room)["history"]] == ["pizza", "sushi", "burgers"]
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Pizza"}), 409)
     then = {"as_of": find_time(first, "verdict")}
-    assert client.http.get(f"/rooms/{room}", params=then).json() == first | {"may_reopen": False}
+    assert client.http.get(f"/rooms/{room}", params=then).json() == first | {"may_reopen": False, "unsent_drafts": None}
     client.wait_for_projections()
     path = f"/proposals/{first['proposal_id']}/status"
     before, now = (client.http.get(path, params=params).json() for params in (then, {}))
@@ -256,5 +256,6 @@ def test_person_lets_a_private_idea_end_a_deadlock(client: ApiClient) -> None:
     client.wait_for_projections()
     state = client.decide("deadlock", "What do we eat: pizza or sushi?", people)
     assert state["verdict"]["outcome"] == "tied" and "tacos" not in str(state).lower()
-    approve(client, state["room_id"], people[0], "Tacos")
+    assert "I propose: Tacos" in client.api.get_draft(state["room_id"], people[0]).text
+    client.api.send_draft(state["room_id"], people[0])
     assert wait_for_phase(client, state["room_id"], verdicts=2)["winner"] == "Tacos"

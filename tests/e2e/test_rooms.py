@@ -218,7 +218,7 @@ def test_phases_come_in_order_and_ballots_stay_sealed_until_all_are_in(
 ) -> None:
     people, (_, received) = sorted([cast["ana"], cast["ben"], cast["dora"]]), streamed
     kinds = [event.kind for event in received]
-    phases = ["opened", "position", "pool", "ballot", "unsealed", "tally", "verdict"]
+    phases = ["opened", "position", "pool", "ballot", "unsealed", "move", "turn", "debated", "tally", "verdict"]
     assert [each for each in list_distinct(kinds) if each != "concessions"] == phases  # that depends on earlier rooms
     unsealed = kinds.index("unsealed")
     sealed = [event.json for event in received[:unsealed] if event.kind == "ballot"]
