@@ -1897,7 +1897,7 @@ class RoomState(Model):
     turnout: parley.outcomes.Turnout | None
     """Null if the room does not wait for people."""
     unsent_drafts: int | None = None
-    """How many people have a draft to send. Null during a count, and in a large room."""
+    """How many people have a draft to send. Null during a count, with `as_of`, and in a large room."""
     may_manage: bool = False
     """You may edit, close and cancel the room."""
     may_reopen: bool = False

@@ -2,7 +2,7 @@
 
 from typing import Annotated, Literal
 
-from pydantic import Field
+from pydantic import ConfigDict, Field
 
 from parley.arguments import MAX_COMMENT_LENGTH
 from parley.fallback import Fallback
@@ -24,6 +24,7 @@ class OwnDraft(Schema):
 class PositionIn(Schema):
     """The position to send."""
 
+    model_config = ConfigDict(json_schema_extra={"examples": [{"text": "I would rather meet outdoors."}, {}]})
     text: Annotated[FreeText, Field(max_length=MAX_COMMENT_LENGTH)] | None = Field(
         default=None, description="Your own wording. By default, the draft as you last read it."
     )
