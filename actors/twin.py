@@ -556,7 +556,7 @@ class Twin:
         """Return what the person allows now, for each of several ballots with these evidence IDs."""
         await self._catch_up()
         policy = await self._load_policy(project)
-        return [policy.resolve_permissions(each) for each in evidence]
+        return [policy.resolve_permissions(each, is_sent=True) for each in evidence]
 
     async def brief(self, project: str, topic: str) -> MemberBrief:
         """Return what the person discloses on a topic, after journaling it."""

@@ -198,7 +198,7 @@ class Visibility:
 
     def _may_read(self, person: str, source: str) -> bool:
         """What somebody only shared with the project's members is not for its guests, unlike what they sent here."""
-        if not self.reader.is_guest or self.shows(person) or self.get_permissions(person).speaks_freely:
+        if not self.reader.is_guest or person == self.reader.person or self.get_permissions(person).speaks_freely:
             return True
         return any(source == each.id or source in each.entry_ids for each in self.submissions.select(Comment))
 

@@ -47,11 +47,13 @@ class DisclosureSettings(Value):
         mode: None until they choose.
         entries: Exceptions by journal ID, which take precedence over the mode and `categories`.
         categories: Restrictions from before there were modes. They can be lifted, but no longer set.
+        once_allowed: What they allowed back then. Until they choose, rooms go on showing what was disclosed under it.
     """
 
     mode: SpeakingMode | None = None
     entries: dict[str, EntryChoice] = Field(default_factory=dict)
     categories: dict[DisclosureCategory, DisclosureLevel] = Field(default_factory=dict)
+    once_allowed: tuple[DisclosureCategory | Literal["open_ballot"], ...] = ()
 
     def get_level(self, entry_id: str) -> DisclosureLevel | None:
         """Return the level that the person chose for this very entry, if any."""
@@ -81,7 +83,18 @@ class DisclosureChange(Value):
             mode=self.mode or settings.mode,
             entries=kept | {id: level for id, level in self.entries.items() if level is not None},
             categories={name: level for name, level in categories.items() if level and level in lasting},
+            once_allowed=self._list_once_allowed(settings),
         )
+
+    def _list_once_allowed(self, settings: DisclosureSettings) -> list[DisclosureCategory | Literal["open_ballot"]]:
+        if self.mode or settings.mode:
+            return []
+        allowed = dict.fromkeys(settings.once_allowed, True)
+        for category, level in self.categories.items():
+            allowed[category] = level == "named"
+        if self.open_ballot is not None:
+            allowed["open_ballot"] = self.open_ballot
+        return [name for name, is_allowed in allowed.items() if is_allowed]
 
 
 Screening = Literal["harmless", "sensitive_wording", "sensitive"]

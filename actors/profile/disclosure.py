@@ -271,13 +271,20 @@ class DisclosurePolicy:
         draftable = {entry.id for entry in self.whole.current if sent and self.is_draftable(entry)}
         return {each.id: each for each in sent if each.id in draftable}
 
-    def resolve_permissions(self, evidence: Iterable[str]) -> Permissions:
+    def resolve_permissions(self, evidence: Iterable[str], *, is_sent: bool = False) -> Permissions:
         """Return what may be disclosed of a ballot that rests on this evidence.
 
         An open ballot is kept secret if its scores would give away something that is sensitive or no longer used.
+
+        Args:
+            is_sent: A room already has it, so what the person allowed before there were modes still counts.
         """
         levels: dict[str, DisclosureLevel] = {id: self.find_level(id) for id in evidence}
         entries = [self._entries[id] for id in levels if id in self._entries]
+        once_allowed = self.settings.once_allowed if is_sent else ()
+        for entry in entries:
+            if entry.value.disclosure in once_allowed and self.follows_mode(entry) and not entry.private:
+                levels[entry.id] = "named"
         unnamed = (each for each in entries if levels[each.id] == "counts")
         is_revealing = "unused" in levels.values() or any(
             shows_in_scores(each, self._get_screening(each)) for each in unnamed
@@ -290,7 +297,7 @@ class DisclosurePolicy:
         unquotable = [_quote_entry(each, self.whole.timezone) for each in by_value]
         values = {fingerprint_sentence(each.value.describe(self.whole.timezone)) for each in named}
         return Permissions(
-            open_ballot=self.mode == "speak_for_me" and not is_revealing,
+            open_ballot=(self.mode == "speak_for_me" or "open_ballot" in once_allowed) and not is_revealing,
             named=frozenset(id for id, level in levels.items() if level == "named"),
             releasable=frozenset(id for id, level in levels.items() if self._is_releasable(id, level)),
             lapsed=frozenset(id for id, level in levels.items() if level == "counts" and self._has_lapsed(id)),

@@ -216,7 +216,7 @@ class TakenBack:
             for reason in _list_reasons(ballot):
                 if reason.id in lost:
                     self._words.lose(reason.text)
-            is_taken_back |= bool(lost - allowed.lapsed) or not allowed.speaks_freely
+            is_taken_back |= bool(lost - allowed.lapsed) or not (allowed.open_ballot or allowed.speaks_freely)
             if not allowed.open_ballot:
                 self.stale_rounds.add(record.number)
         return is_taken_back

@@ -250,3 +250,15 @@ async def test_an_old_restriction_holds_and_an_old_permission_lapses() -> None:
     assert await read_brief(group) == {"I love sushi.", "I am vegan."}
     with pytest.raises(ValidationError, match="`mode` has replaced"):
         DisclosureIn.model_validate({"open_ballot": True})
+
+
+async def test_an_old_permission_covers_what_rooms_already_have_until_the_person_chooses() -> None:
+    group = await Group.create(ana="I love sushi.", ben="I like pizza.")
+    await group.allow("ana", open_ballot=True, categories={"tastes": "named"})
+    ana, taste = group.twins["ana"], await group.find_entry("ana", "sushi")
+    assert not find_scores(await group.read(await group.decide("Sushi", "Pizza"), "ben"), "ana")
+    (allowed,) = await ana.resolve_permissions(PROJECT, [[taste]])
+    assert (allowed.open_ballot, allowed.named, allowed.quotable) == (True, {taste}, set())
+    await group.allow("ana", mode="show_me_first")
+    (allowed,) = await ana.resolve_permissions(PROJECT, [[taste]])
+    assert (allowed.open_ballot, allowed.named) == (False, set())

@@ -179,3 +179,10 @@ async def test_other_prices_do_not_hide_a_bisection(group: Group) -> None:
 
 async def test_several_prices_a_poll_do_not_get_round_the_limit(group: Group) -> None:
     assert count_allowed(group, [price(32, 64, 96), price(40, 48, 56), price(42, 44, 46)]) == 2
+
+
+async def test_the_ideas_of_successive_positions_count_together(group: Group) -> None:
+    await run(group, configure(group, []).replace(wait_for_people=True))
+    ideas = [f"I propose: {each}" for each in price(50, 51, 52, 53)]
+    assert (await group.send_draft(ROOM, "mal", "\n".join(ideas[:3]))).outcome != "held"
+    assert (await group.send_draft(ROOM, "mal", ideas[3])).outcome == "held"
