@@ -150,6 +150,8 @@ def repeat_prompt(request: Request) -> ChatReply:
             unchecked=True,
         )
     marks = " ".join(sorted(set(re.findall(r"zqx[a-z]+", request.prompt))))
+    if request.schema_name == "UnrelatedItems":
+        return ChatReply({"unrelated": []})
     if request.schema_name == "WrittenValues":
         return ChatReply({"values": [{"text": f"{OWN_EYES} {marks}", "cites": [1]}]})
     if request.schema_name == "DraftQuestions":
@@ -329,6 +331,24 @@ def test_withdrawal_reaches_every_route_and_erasure_every_store(repeating: Runni
         kept = [stores.events(repeating, each) for each in (f"room/{room}", f"twin/{ben}", f"twin/{ana}")]
         assert re.findall(f".{{80}}{marker}", str([kept, stores.memories(repeating, ben)])) == []
         assert "i love pizza" in club.read_room(club.ben, room)
+
+
+def test_an_erased_file_leaves_drafts_and_reviews(repeating: RunningServer) -> None:
+    with create_club(repeating, "I love tea.") as club:
+        ana = club.uid("ana")
+        upload = club.ana.post_upload(ana, {"more.md": "I love sushi with zqxdrafted."}).json()["upload_id"]
+        club.ana.wait_for_upload(upload)
+        entry, room = club.find_entry("sushi"), club.decide("Sushi", "Pizza")
+        assert "zqxdrafted" in club.ana.api.get_draft(room, ana).text
+        club.allow(mode="speak_for_me")
+
+        def read_reviews() -> str:
+            return str([each for each in stores.events(repeating, f"twin/{ana}") if "is_relevant" in str(each)])
+
+        assert entry in read_reviews()
+        club.ana.http.delete(f"/uploads/{upload}").raise_for_status()
+        assert "zqxdrafted" not in str(stores.events(repeating, f"twin/{ana}"))
+        assert entry not in read_reviews() and club.find_entry("tea") in read_reviews()
 
 
 def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline: RunningServer) -> None:
