@@ -376,11 +376,12 @@ def disputes(
 
     The parts are speak_for_me, drafts, only_vote, mixed and untouched.
     """
+    from evals.negotiation import scoring
     from evals.negotiation.disputes import rooms, runner
 
     conditions = select_choices(only, rooms.CONDITIONS)
     options = {"judge": judge, "split": split, "only": conditions, "details": details, "slow_model": slow_model}
-    return Benchmark(runner.run, data, options=options)
+    return Benchmark(runner.run, data, scoring.print_results, options)
 
 
 @register

@@ -288,3 +288,15 @@ async def test_capacity_also_binds_an_option_that_is_work_for_everybody() -> Non
 async def test_an_option_that_offline_mode_does_not_recognise_may_be_work() -> None:
     request = make_request(make_profile(Capacity(amount=1, unit="tasks")), "Ana handles everything", question="How?")
     assert (await match(None, request)).assessments[0].checks[0].status == "unknown"
+
+
+@pytest.mark.parametrize(
+    ("value", "text", "status"),
+    [
+        (TextConstraint(text="No unpaid on-call", excludes=("unpaid on-call",)), "A service takes each call.", "met"),
+        (PEANUT, "Serve brownies.", "unknown"),
+    ],
+)
+async def test_a_written_proposal_may_share_words_with_a_principle(value: ProfileValue, text: str, status: str) -> None:
+    result = await match(always("met"), make_request(make_profile(value), make_option("Evenings", text=text)))
+    assert [check.status for check in result.assessments[0].checks] == [status]
