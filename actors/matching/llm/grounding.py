@@ -217,6 +217,9 @@ def _reconcile(
 ) -> Finding:
     """Combine the LLM's status with that of the tables. Where they disagree about a veto, the person is asked."""
     value = entry.value
+    is_principle = isinstance(value, TextConstraint) and value.topic == "other" and entry.status != "confirmed"
+    if is_principle and screened.option.candidate.text:  # a proposal that is written to respect it shares its words
+        return judged
     if table == "violated" and judged != "violated":
         if judged == "unknown" or entry.status == "confirmed" or isinstance(value, Allergy):
             return "disputed"
@@ -224,9 +227,7 @@ def _reconcile(
         is_catered_for = isinstance(value, Diet) and value.name is not None and diets.get(value.name)
         return "met" if is_catered_for else "unknown"
     if table == "unknown" and judged == "met" and entry.id in screened.screening.suspected:
-        is_principle = isinstance(value, TextConstraint) and value.topic == "other"
-        if not (is_principle and screened.option.candidate.text):  # a proposal written to respect it shares its words
-            return "unknown"
+        return "unknown"
     return judged
 
 
