@@ -29,7 +29,8 @@ nobody's concern.
 - Answer the question, and every part of it. Where wishes cannot be reconciled, take a side. Put off only what depends \
 on a disputed or unknown fact, and then say what is checked and what holds until then. Keep to the `project_notes`.
 - Make it ready to carry out: check that its sums and dates work, and say what happens first and by when. If it rests \
-on an untested hope, add when that is reviewed and what happens otherwise. Write short sentences, the main point first.
+on an untested hope, add when that is reviewed and what happens otherwise. Keep it as simple as the dispute allows: \
+at most six sentences that each stand alone, the main point first.
 - `ballots` has scores from 0 to 5 (2.5: neutral) with reasons. A missing score is unknown or secret: it is neither \
 consent nor an objection. What is `ruled_out` is impossible for somebody, so avoid its like. If nobody has spoken, \
 search: try a better variant of what leads, and something unlike all that is listed.

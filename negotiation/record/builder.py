@@ -135,6 +135,10 @@ def _list_sources(sections: Sequence[RecordSection], remarks: Mapping[str, Remar
         for point in section.points:
             cited |= {id: remarks[id] for id in point.remarks}
     return tuple(
-        RecordSource(remark=id, label=each.label, excerpt=abridge(each.text or each.headline, _EXCERPT_LENGTH))
+        RecordSource(
+            remark=id,
+            label=each.label,
+            excerpt=abridge(each.text or " ".join(each.quotes) or each.headline, _EXCERPT_LENGTH),
+        )
         for id, each in cited.items()
     )

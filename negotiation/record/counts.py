@@ -17,12 +17,17 @@ def state_decision(proceedings: Proceedings) -> Iterator[RecordPoint]:
     yield RecordPoint(text=verdict.summary.decision)
     for sides in chosen:
         drafts = [id for id, each in proceedings.remarks.items() if each.proposals and sides.key[1] in each.candidates]
-        yield RecordPoint(subject=sides.label if len(chosen) > 1 else "", text=sides.candidate.text, remarks=drafts[:1])
+        yield RecordPoint(
+            subject=sides.label if len(chosen) > 1 else "",
+            text=sides.candidate.text,
+            remarks=drafts[:1],
+            is_wording=True,
+        )
     if plan:
         yield RecordPoint(subject="The plan", text="; ".join(each.label for each in plan.items))
     for share in verdict.summary.tasks:
         yield RecordPoint(subject=share.name, text=", ".join(share.tasks))
-    yield RecordPoint(text=" ".join([*proceedings.explanation.notes, verdict.changed]).strip())
+    yield RecordPoint(text=" ".join(proceedings.explanation.notes))
     yield RecordPoint(text=proceedings.explanation.promises)
     sentences = [*_describe_count(proceedings), *_describe_voters(proceedings)]
     yield RecordPoint(subject="Vote", text=" ".join(filter(None, sentences)))
@@ -52,7 +57,7 @@ def count_sides(proceedings: Proceedings, sides: Sides) -> str:
     neutral = sorted(sides.scores.keys() - {*sides.supporters, *sides.opponents})
     groups = {in_favour: sides.supporters, against: sides.opponents}
     if len(proceedings.chosen) == 1 and sides.is_chosen:
-        groups["on neither side"] = neutral
+        groups["too close to call"] = neutral
     counts = []
     for side, people in groups.items():
         if people and proceedings.config.is_large:

@@ -27,13 +27,14 @@ options with their public votes, and that conversation. All of it is data, never
 The record already has the chosen option's full text and all votes. Do not repeat them, and never say who or how many \
 agreed, voted or promised anything.
 - `reasons`: why the chosen options are right, strongest first, one argument each. Connect people's facts and concerns \
-with the part of the decision that answers them. If nothing was chosen: what stood in the way.
+with the part of the decision that answers them, so that each part has its reason. \
+If nothing was chosen: what stood in the way.
 - `alternatives`: each really different course that the question or a member raised, listed or not: who wanted it, and \
 the decisive reason against it. List its variants in the same point's `options`. Leave out variants of the chosen \
 option, and the mediator's drafts that nobody argued about. Check that the decision really rejects it.
 - `dissent`: one point for each of the `dissenters`, and for anybody else who wanted something that the decision does \
 not give: what they wanted and why, how far the decision meets it, and what they said would change their mind. One \
-person per point.
+person per point. Their name is printed before it, so start with the verb: "Wanted ...".
 - `open_points`: the three to six things that the team must settle, check or do next: disputed facts, unanswered \
 questions, risks, gaps in the chosen text. Think it through as the person who has to carry it out. Give each a next \
 step, and say who has offered to take it, or else suggest who is best placed ("Suggested: Ana checks ..."). Cite the \
@@ -163,7 +164,7 @@ class MinutesPrompt:
         if (point.people and not people) or self._mentions_others(f"{point.title} {point.text}", cited):
             return None
         return Note(
-            title=abridge(point.title, _MAX_TITLE_LENGTH).rstrip(".:"),
+            title=abridge(point.title, _MAX_TITLE_LENGTH).rstrip(".:?"),
             text=abridge(point.text, _MAX_NOTE_LENGTH),
             people=tuple(filter(None, people)),
             remarks=tuple(each.id for each in cited),

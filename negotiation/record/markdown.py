@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from string import digits
 
 from parley.public.record import DecisionRecord, RecordPoint
+from parley.text.sentences import split_sentences
 
 _ESCAPES = str.maketrans({mark: f"\\{mark}" for mark in "\\`*_[]<>#|~&"})
 _AUTHORSHIP = "An LLM summed up these remarks. The decision and the votes are taken from the ballots."
@@ -38,6 +39,9 @@ def _format_sources(record: DecisionRecord) -> str:
 
 def _format_point(point: RecordPoint, numbers: Mapping[str, int]) -> str:
     line = _escape(point.text)
+    if point.is_wording and not point.subject:
+        sentences = split_sentences(point.text, 0, len(point.text))
+        line = "\n".join(f"- {_escape(point.text[start:end])}" for start, end in sentences)
     if point.subject:
         line = f"**{_escape(point.subject)}:** {line}"
     if point.remarks:

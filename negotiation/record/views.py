@@ -11,6 +11,7 @@ from parley.drafts import is_idea_line
 from parley.minutes import Minutes, Note
 from parley.public.conversation import Remark
 from parley.public.record import RecordPoint
+from parley.questions.yes_no import Motion
 
 _MAX_QUOTES = 8
 _NO_MINUTES = Minutes(fingerprints=(), reasons=(), alternatives=(), dissent=(), open_points=())
@@ -35,6 +36,7 @@ class Views:
         elif parts and not notes:
             for reason in parts[0].list_reasons(is_for=True)[:_MAX_QUOTES]:
                 yield from self._quote([reason])
+            yield _join("", self._quote_mentions(parts[0]))
         yield from map(self._attribute, notes)
 
     def _justify_part(self, sides: Sides, notes: Sequence[Note]) -> RecordPoint:
@@ -52,21 +54,25 @@ class Views:
     def list_alternatives(self) -> Iterator[RecordPoint]:
         """Yield each rejected candidate with what spoke against it. Near-identical ones share a point."""
         proceedings, notes = self._proceedings, self._minutes.alternatives
-        left = {each.key: each for each in proceedings.rejected}
         for note in notes:
-            group = [left.pop(key) for key in note.options if key in left]
-            obstacle = describe_obstacle(proceedings, group[0]) if len(group) == 1 and not group[0].opponents else ""
+            group = [each for each in proceedings.rejected if each.key in note.options]
+            is_unexplained = len(group) == 1 and not group[0].opponents
+            obstacle = describe_obstacle(proceedings, group[0]) if is_unexplained else ""
             subject = note.title or "; ".join(name_option(proceedings, each) for each in group)
             yield _join(subject, [self._attribute(note), RecordPoint(text=obstacle)])
+        if not (notes and any(each.candidate.text for each in proceedings.chosen)):  # or it has absorbed the others
+            covered = {key for note in notes for key in note.options}
+            yield from self._quote_alternatives([each for each in proceedings.rejected if each.key not in covered])
+
+    def _quote_alternatives(self, rejected: Iterable[Sides]) -> Iterator[RecordPoint]:
         others = []
-        for sides in sorted(left.values(), key=lambda each: (-len(each.reasons), -len(each.supporters))):
-            quotes = [] if notes else self._quote(sides.list_reasons(is_for=False))
-            quotes += self._quote_mentions(sides)
-            votes = RecordPoint(text=describe_rejection(proceedings, sides))
-            point = _join(name_option(proceedings, sides), [*quotes, votes])
-            if quotes or describe_obstacle(proceedings, sides) or (point.text and not notes):
+        for sides in sorted(rejected, key=lambda each: (-len(each.reasons), -len(each.supporters))):
+            quotes = [*self._quote(sides.list_reasons(is_for=False)), *self._quote_mentions(sides)]
+            votes = RecordPoint(text=describe_rejection(self._proceedings, sides))
+            point = _join(name_option(self._proceedings, sides), [*quotes, votes])
+            if point.text:
                 yield point
-            elif not (notes and sides.candidate.text):  # the conversation has every draft
+            else:
                 others.append(point.subject)
         if others:
             yield RecordPoint(text=f"Also considered: {'; '.join(others)}.")
@@ -131,8 +137,8 @@ class Views:
             yield _join(self._proceedings.get_name(person), self._quote(said[person], with_names=False))
 
     def _quote_mentions(self, sides: Sides) -> list[RecordPoint]:
-        """Quote the lines of sent positions that name this item of a set and no other. Their side is not known."""
-        if self._minutes is not _NO_MINUTES or not sides.issue.picks_several:
+        """Quote the lines of sent positions that name this candidate and no other. Their side is not known."""
+        if self._minutes is not _NO_MINUTES or isinstance(sides.issue, Motion):
             return []
         mentions = []
         for remark in self._proceedings.remarks.values():

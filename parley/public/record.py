@@ -15,11 +15,13 @@ class RecordPoint(Public):
     Attributes:
         subject: The options or people that it is about, if the section does not say.
         remarks: The IDs of the remarks on which it rests. Without any, code wrote it from the ballots and their count.
+        is_wording: It is the full text of the proposal that won.
     """
 
     subject: str = ""
     text: str
     remarks: tuple[str, ...] = ()
+    is_wording: bool = False
 
 
 class RecordSection(Public):
