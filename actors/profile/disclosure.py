@@ -9,6 +9,7 @@ from itertools import islice
 from actors.profile.bookings import list_competing
 from actors.profile.corrections import find_entry, find_repetitions
 from actors.profile.fold import ProfileFold, drop_credential_entries
+from actors.profile.likings import find_given_up
 from actors.profile.sensitivity import (
     Sensitivity,
     has_harmless_wording,
@@ -178,23 +179,37 @@ class DisclosurePolicy:
         """Return the current entries that others may know to be this person's."""
         return list(filter(self.is_attributable, self.profile.current))
 
-    def list_sources(self) -> list[Source]:
-        """Return the words that the twin may repeat under the person's name, in the project and in this room."""
+    def list_sources(self, without: Collection[str] = ()) -> list[Source]:
+        """Return the words that the twin may repeat under the person's name, in the project and in this room.
+
+        Args:
+            without: The IDs of entries to leave out, together with the sentences and posts that state them.
+        """
         if self.mode == "only_vote":
             return []
-        sources = [Source(id=each.id, text=self.find_words(each)) for each in self.list_attributable()]
-        sources += islice(self._find_further_posts(fingerprint_texts(each.text for each in sources)), _MAX_POSTS)
+        sources = list(self._word_entries(self._given_up.union(without)))
+        quoted = fingerprint_texts(each.text for each in sources)
+        sources += islice(self._find_further_posts(quoted, self._outdated.union(without)), _MAX_POSTS)
         said = [Source(id=each.id, text=each.text) for each in self._comments]
         said += self._released.values()
         standing = _remove_withdrawn(sources, self._withdrawn) + [x for x in said if x.id not in self._withdrawn]
         return list({each.id: each for each in standing}.values())
+
+    def _word_entries(self, skipped: Collection[str]) -> Iterator[Source]:
+        for entry in self.list_attributable():
+            if entry.id in skipped:
+                continue
+            if self._states_any(entry.quote, skipped):
+                yield Source(id=entry.id, text=entry.value.describe(self.whole.timezone))
+            else:
+                yield Source(id=entry.id, text=self.find_words(entry))
 
     def find_words(self, entry: ProfileEntry, *, if_ticked: bool = False) -> str:
         """Return the words in which an attributable entry may be repeated: the person's sentence, or else its value.
 
         With `if_ticked`, return those that would apply if the person set this entry to `quoted`.
         """
-        if self._may_quote(entry, if_ticked=if_ticked) and not self._is_outdated(entry.quote):
+        if self._may_quote(entry, if_ticked=if_ticked) and not self._states_any(entry.quote, self._outdated):
             return _quote_entry(entry, self.whole.timezone)
         return entry.value.describe(self.whole.timezone)
 
@@ -218,16 +233,16 @@ class DisclosurePolicy:
                 return False
         return remove_withheld(text, self._fold.silenced) == text
 
-    def _find_further_posts(self, quoted: frozenset[str]) -> Iterator[Source]:
-        """Yield the posts that say more than the sentences with these fingerprints."""
+    def _find_further_posts(self, quoted: frozenset[str], skipped: Collection[str]) -> Iterator[Source]:
+        """Yield the posts that say more than the sentences with these fingerprints, and state no `skipped` entry."""
         for post in self._posts:
             sentences = fingerprint_texts([post.text])
-            if sentences - quoted and self._may_quote_post(post) and not self._is_outdated(post.text):
+            if sentences - quoted and self._may_quote_post(post) and not self._states_any(post.text, skipped):
                 quoted |= sentences
                 yield post
 
-    def _is_outdated(self, text: str) -> bool:
-        return any(each.id in self._outdated for each in self._list_stated_in(text))
+    def _states_any(self, text: str, ids: Collection[str]) -> bool:
+        return any(each.id in ids for each in self._list_stated_in(text))
 
     def _list_stated_in(self, text: str) -> list[ProfileEntry]:
         return [entry for part in fingerprint_clauses(text) for entry in self._by_sentence.get(part, ())]
@@ -243,7 +258,11 @@ class DisclosurePolicy:
     @cached_property
     def _outdated(self) -> frozenset[str]:
         """What is unsaid in this project outdates nothing, since the change of wording would give it away."""
-        return frozenset(each.id for each in list_outdated(self.profile))
+        return frozenset(each.id for each in list_outdated(self.profile)) | self._given_up
+
+    @cached_property
+    def _given_up(self) -> set[str]:
+        return find_given_up(self.profile)
 
     def is_draftable(self, entry: ProfileEntry) -> bool:
         """Return whether a draft may state an entry. Its sensitivity may be unknown, because the person reads it."""
@@ -255,9 +274,11 @@ class DisclosurePolicy:
         """Return the entries that a draft may state. One loses its words if they say something that it may not."""
         entries = []
         for entry in filter(self.is_draftable, self.profile.current):
+            if entry.id in self._given_up:
+                continue
             is_safe = all(map(self.is_draftable, self._list_stated_in(entry.quote)))
             is_taken_back = remove_withheld(entry.quote, self._fold.silenced) != entry.quote
-            is_stale = is_taken_back or self._is_outdated(entry.quote)
+            is_stale = is_taken_back or self._states_any(entry.quote, self._outdated)
             if is_safe and not is_stale and self._get_screening(entry) != "sensitive_wording":
                 entries.append(entry.replace(quote=_quote_entry(entry, self.whole.timezone)))
             else:

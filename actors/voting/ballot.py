@@ -15,6 +15,7 @@ from actors.moves.interface import MovePolicy, MoveRequest
 from actors.moves.offline import OfflinePolicy
 from actors.moves.sources import Material, Target, gather_material
 from actors.profile.disclosure import DisclosurePolicy
+from actors.profile.likings import find_ruled_out
 from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.evidence import exclude_room_votes, find_knowledge
 from actors.voting.position import build_position, propose_candidates
@@ -162,7 +163,8 @@ class Voter:
     ) -> Material:
         if proposal.disclosure != "reasons":
             return Material()
-        return await gather_material(policy.list_sources(), proposal, stances, self._similarity)
+        sources = policy.list_sources(without=find_ruled_out(policy.profile, proposal, stances))
+        return await gather_material(sources, proposal, stances, self._similarity)
 
     async def _evaluate(self, policy: DisclosurePolicy, proposal: Proposal) -> Evaluation:
         profile = exclude_room_votes(policy.profile, proposal.room)

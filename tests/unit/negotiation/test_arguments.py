@@ -260,3 +260,23 @@ async def test_twin_answers_only_a_need_that_was_delivered(is_delivered: bool) -
 def test_yes_and_no_are_not_used_as_names(fields: dict[str, Any], headline: str) -> None:
     proposal = make_config(["ana", "ben"], {"issues": [issue("move", "yes", "no")]}).proposal
     assert describe_move(Move(speaker="ana", **fields), proposal, ()) == headline
+
+
+@pytest.mark.parametrize(
+    ("later", "mode"),
+    [
+        ("I hate pork ribs.", "show_me_first"),
+        ("I don't eat pork any more.", "show_me_first"),
+        ("I am vegetarian.", "speak_for_me"),
+        ("I am allergic to pork.", "speak_for_me"),
+    ],
+)
+async def test_twin_does_not_argue_from_a_liking_that_no_longer_holds(later: str, mode: str) -> None:
+    group = await Group.create(ana="", ben=later)
+    posted = "Date: 2020-08-17\n\nA long evening. I love pork ribs and corn.\n\nI like tofu."
+    await group.world.upload("ben", "old.md", posted)
+    await group.allow("ben", mode=mode)
+    room = await group.decide("Pork ribs", "Tofu")
+    said = await group.read_everything(room, "ana") + (await group.read_draft(room, "ben")).text.lower()
+    assert "i like tofu" in said
+    assert "love pork" not in said and "loves pork" not in said
