@@ -76,7 +76,7 @@ from parley.text.quotation import sanitise_name
 
 _BATCH_SIZE = 1000
 _SNAPSHOT_INTERVAL = 200  # events
-_SNAPSHOT_SCHEMA = "profile-6"  # Change it when the fold changes, so that older snapshots are ignored.
+_SNAPSHOT_SCHEMA = "profile-7"  # Change it when the fold changes, so that older snapshots are ignored.
 
 
 class _Snapshot(Value):

@@ -53,7 +53,8 @@ class DraftStore:
 
     def is_waiting(self, policy: DisclosurePolicy, room: str) -> bool:
         """Return whether the person has a draft for a room, or may get one when they look."""
-        if policy.mode != "show_me_first" or room in self._fold.state.rooms_without_draft:
+        state = self._fold.state
+        if policy.mode != "show_me_first" or room in state.discarded_drafts or room in state.empty_drafts:
             return False
         return any(map(policy.is_draftable, policy.profile.current))
 

@@ -101,7 +101,8 @@ class FoldState(BaseModel):
     forgotten_version: int = 0  # of the latest event that forgot anything
     explained: dict[str, str] = Field(default_factory=dict)  # the latest `Explained` event since then, by room
     drafts: dict[str, str] = Field(default_factory=dict)  # the latest event about a draft, by room
-    rooms_without_draft: set[str] = Field(default_factory=set)  # it was empty, or discarded
+    discarded_drafts: set[str] = Field(default_factory=set)  # their rooms
+    empty_drafts: set[str] = Field(default_factory=set)  # their rooms, until the next statement
     disclosure: dict[str, DisclosureSettings] = Field(default_factory=dict)  # by project
     screenings: dict[str, Screening] = Field(default_factory=dict)
     relevance: dict[str, dict[str, Relevance]] = Field(default_factory=dict)  # by project first
@@ -288,12 +289,16 @@ class ProfileFold:
                 state.forgotten_version, state.explained = episode.version, {}
             case Explained(room=room):
                 state.explained[room] = event_id
-            case PositionDrafted(room=room, draft=draft) if draft.text:
+            case PositionDrafted(room=room, draft=draft):
                 state.drafts[room] = event_id
-                state.rooms_without_draft.discard(room)
-            case PositionDrafted(room=room) | DraftDiscarded(room=room):
+                state.discarded_drafts.discard(room)
+                if draft.text:
+                    state.empty_drafts.discard(room)
+                else:
+                    state.empty_drafts.add(room)
+            case DraftDiscarded(room=room):
                 state.drafts[room] = event_id
-                state.rooms_without_draft.add(room)
+                state.discarded_drafts.add(room)
             case _:
                 pass
         if isinstance(event, ProjectScoped) and event.project:
@@ -331,6 +336,8 @@ class ProfileFold:
     def _add_statement(self, episode: Episode, statement: Statement) -> None:
         state, entry_id = self.state, str(episode.id)
         state.statements[entry_id] = statement
+        if not statement.private:
+            state.empty_drafts.clear()
         is_unmarked_secret = not statement.private and has_credentials(statement.quote)
         if is_unmarked_secret or episode.transaction_id in state.confidential_transactions:
             self._make_confidential(entry_id)

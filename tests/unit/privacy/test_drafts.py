@@ -133,3 +133,12 @@ async def test_no_draft_awaits_in_another_mode_or_for_sensitive_entries_alone() 
     proposal = (await group.get_history(room)).get_config().proposal
     assert [await twin.has_draft(proposal) for twin in group.twins.values()] == [True, False, False]
     assert (await group.read_draft(room, "cleo")).absent == "off"
+
+
+async def test_an_empty_draft_awaits_again_once_the_twin_has_learnt_something() -> None:
+    group = await Group.create(ana="", ben="I love pizza.")
+    room = await group.decide("Satay", "Pizza")
+    proposal = (await group.get_history(room)).get_config().proposal
+    assert not (await group.read_draft(room, "ana")).text
+    await group.world.upload("ana", "later.md", "I love satay.", shared=False)
+    assert await group.twins["ana"].has_draft(proposal)
