@@ -41,10 +41,10 @@ def report(as_json: bool, result: object, *lines: str | Table) -> None:
 
 
 def build_table(columns: Sequence[str], rows: Iterable[Iterable[object]]) -> Table:
-    """Build a table whose cells are plain text, never markup."""
+    """Build a table whose cells are plain text, never markup. An ID stays on one line, so that it can be copied."""
     table = Table()
     for column in columns:
-        table.add_column(column, overflow="fold")
+        table.add_column(column, overflow="fold", no_wrap=column == "ID")
     for row in rows:
         table.add_row(*(Text(_remove_control_characters(str(cell))) for cell in row))
     return table
