@@ -31,7 +31,6 @@ from serving.schemas.people import ProjectSummary
 from serving.schemas.recommendations import Recommendation, RecommendationIn
 from serving.schemas.rooms import ReopenIn, RoomAnswerIn, VoteIn
 from serving.services.conflicts import ask_to_reopen, list_conflicts, report_conflicts
-from serving.services.drafts import has_unsent_draft
 from serving.services.notifications import list_notifications
 from serving.services.projects import list_projects
 from serving.services.recommendations import recommend
@@ -213,10 +212,7 @@ class ChatWorkspace:
                 return _cite_room(each.text, view, *each.evidence)
             return _cite_room(text, view)
         questions = (each.text.partition("\n")[0] for each in view.history.list_open_questions(person))
-        sentences = [text, *questions, notification.text]
-        if await has_unsent_draft(self._replica, self._act_as(person), person, view.history):
-            sentences.append("Open the room to see what I would say for you there.")
-        return _cite_room(" ".join(sentences), view)
+        return _cite_room(" ".join([text, *questions, notification.text]), view)
 
 
 def _name_others(person: str, project: ProjectSummary) -> list[str]:

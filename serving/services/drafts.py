@@ -14,7 +14,6 @@ from serving.schemas.rooms import SubmissionOut
 from serving.services.operation import operation
 from serving.services.room_submissions import submit
 from serving.services.rooms import load_own_room
-from serving.views.unsent_drafts import count_unsent_drafts
 
 
 @operation(is_self("uid") & in_room("id"))
@@ -58,12 +57,6 @@ async def discard_draft(replica: Replica, access: Access, id: Uid, uid: Uid) -> 
     """Discard your twin's draft. A position that you have sent stays until you withdraw it."""
     history = (await load_own_room(uid, id, replica)).history
     await replica.twin(uid).call(Twin.discard_draft, history.get_config().proposal.project, id)
-
-
-@operation(is_self("uid"))
-async def has_unsent_draft(replica: Replica, access: Access, uid: str, history: RoomHistory) -> bool:
-    """Return whether a person's twin has a draft for them to send in a room, without writing it."""
-    return bool(await count_unsent_drafts(history, [uid], replica.twin, replica.adapters.clock.now()))
 
 
 def _write_notice(history: RoomHistory, topic: DraftTopic) -> str:

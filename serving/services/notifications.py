@@ -32,9 +32,11 @@ from serving.schemas.notifications import (
 )
 from serving.services.operation import operation
 from serving.services.reopening import load_conflict
+from serving.views.unsent_drafts import count_unsent_drafts
 
 UnsubscribeToken = Annotated[str, Field(pattern=r"^[A-Za-z0-9-]{1,100}$")]
 
+_UNSENT_DRAFT = "Your position is not sent yet. Open the room to see what your twin would say."
 _CONFIRMATION = """This address was entered for the Parley account of "{name}".
 If that was you, confirm it within 24 hours:
 
@@ -56,15 +58,28 @@ async def list_notifications(
     adapters = replica.adapters
     person, inbox = await adapters.registry.get_person(uid), InboxStore(adapters.postgres)
     builder = ContentBuilder(adapters.journal, adapters.registry)
-    notifications = []
+    notifications, seen = [], set[str]()
     for each in await inbox.list_latest(uid, limit, offset):
         content = await builder.describe(each, person.timezone)
         if content and each.stream and each.kind == "conflict":
             content = await _name_conflict(content, uid, each.stream, builder, replica)
+        if content and each.stream and each.stream not in seen:
+            seen.add(each.stream)
+            content = await _mention_draft(content, uid, each.stream, builder, replica)
         if content:
             fields = each.model_dump(include={"id", "kind", "project", "created_at", "read"}) | content.model_dump()
             notifications.append(NotificationOut(**fields, room_id=each.stream and parse_owner(each.stream)))
     return Inbox(unread=await inbox.count_unread(uid), notifications=notifications)
+
+
+async def _mention_draft(
+    content: NotificationContent, person: str, stream: str, builder: ContentBuilder, replica: Replica
+) -> NotificationContent:
+    """A draft is written when its person looks, so the words do not promise one."""
+    room = await builder.load_room(stream)
+    if room and await count_unsent_drafts(room.history, [person], replica.twin, replica.adapters.clock.now()):
+        return content.replace(text=f"{content.text} {_UNSENT_DRAFT}")
+    return content
 
 
 async def _name_conflict(

@@ -404,8 +404,10 @@ def test_only_what_is_sent_of_a_draft_gets_out(offline: RunningServer) -> None:
         assert {"I propose: Sushi", "I propose: Tacos"} <= set(lines)
         assert "sushi" not in club.read_room(club.ben, room)
         assert club.ben.room(room)["unsent_drafts"] == 2
+        wait_for(lambda: "position is not sent" in str(club.ben.api.list_notifications(ben)), "the reminder")
 
         club.ben.api.discard_draft(room, ben)
+        assert "position is not sent" not in str(club.ben.api.list_notifications(ben))
         assert club.ben.api.get_draft(room, ben).status == "discarded"
         edited = "\n".join(line for line in lines if "tacos" not in line.lower())
         sent = club.ana.api.send_draft(room, ana, text=edited)
