@@ -105,10 +105,12 @@ def _assess_member(
     scores = {person: 0.0 if each.veto else each.score for person, each in (clear or held).items()}
     vetoers = opinions.collect_vetoes(issue, candidate.id)
     supporters = len(_list_supporters(scores))
-    against = len({*vetoers, *(person for person, score in scores.items() if score <= NO_OPINION - _OPINION_MARGIN)})
+    opponents = {person for person, score in scores.items() if score <= NO_OPINION - _OPINION_MARGIN}
+    against = len(opponents.union(vetoers))
+    is_outvoted = len(opponents.difference(vetoers)) > supporters  # a vetoer may only be staying away
     if barred == "past" or not all(veto.skippable for veto in vetoers.values()):
         status = "out"
-    elif supporters and against and issue.personal:
+    elif supporters and against and issue.personal and not is_outvoted:
         status = "optional"
     elif barred or vetoers or not supporters or supporters < against:
         status = "out"

@@ -205,11 +205,17 @@ async def test_item_must_not_be_there_unless_it_can_be_skipped(skippable: bool, 
     assert {each.id: each.status for each in verdict.members} == {"raffle": "in", "fireworks": status}
 
 
+@pytest.mark.parametrize(("ballots", "status"), [("yy yy yn", "optional"), ("yy yn yn", "out")])
+async def test_item_that_most_oppose_is_not_even_optional(ballots: str, status: str) -> None:
+    verdict = await (await Poll.open(EXTRAS)).vote(ballots)
+    assert {each.id: each.status for each in verdict.members} == {"raffle": "in", "fireworks": status}
+
+
 @pytest.mark.parametrize(("answer", "status"), [("no", "out"), (SKIP, "optional")])
 async def test_person_says_whether_a_doubtful_item_may_be_there(answer: str, status: str) -> None:
     menu = make_issue("menu", "water", "house special", kind="subset", personal=True)
     poll = await Poll.open(menu, ana="I am allergic to peanuts.", question="What shall we eat?")
-    verdict = await poll.vote("y- yy yn")
+    verdict = await poll.vote("y- yy yy")
     assert verdict.provisional
     paper = await poll.group.get_paper(poll.room)
     verdict = await poll.group.submit(poll.room, paper.parse_answer(verdict.questions[0], answer))
