@@ -75,7 +75,7 @@ function explainSilence({ status, phase, secret, config, conversation, project, 
   if (verdict?.outcome === "held") return "The twins wait until everybody has agreed to this question.";
   if (status === "open" && phase !== "done") return "The twins are thinking…";
   const closed = status === "closed" && "The room is closed, so twins no longer reply. ";
-  if (conversation.some(({ voice, author }) => voice === "twin" && author)) return closed;
+  if (conversation.some(({ author, is_withdrawn }) => author && !is_withdrawn)) return closed;
   return [
     closed,
     "No twin has given a reason: each uses only what its person allows. Write your own view, or ",
