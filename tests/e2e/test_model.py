@@ -241,7 +241,7 @@ def test_llm_mediator_ends_a_deadlock(client: ApiClient, endpoint: ModelEndpoint
     issues = [{"name": "Dinner", "options": make_options("Peanut curry", "Kare-kare")}]
     state = client.decide("stuck", "What shall we eat?", ["ana-stuck", "ben-stuck"], issues=issues)
     assert (get_winner(state), [move["speaker"] for move in state["debate"]]) == ("Sushi", ["@mediator"])
-    assert any("offer_trade" in each.tool_names for each in endpoint.requests)
+    assert any("say" in each.tool_names for each in endpoint.requests)
 
 
 def test_llm_sums_up_a_room_when_it_closes(client: ApiClient) -> None:
@@ -251,7 +251,8 @@ def test_llm_sums_up_a_room_when_it_closes(client: ApiClient) -> None:
     client.api.post_comment(room, person=people[1], text="Is the fish fresh?")
     client.api.close_room(room)
     client.api.wait_for_room(room)
-    assert "Freshness matters (Ben" in client.api.get_record_markdown(room)
+    record = client.api.get_record_markdown(room)
+    assert "Freshness matters. [1]" in record and "Ben [1]" in record
 
 
 def test_ungrounded_question_parse_falls_back_to_offline(client: ApiClient) -> None:

@@ -16,14 +16,14 @@ def test_a_running_server_stops_using_a_model_that_fails_every_job(tmp_path: Pat
             environment = server_environment(tmp_path, server.now, settings)
             command = [sys.executable, "-m", "serving", "doctor"]  # exits with 1 while the stores are still starting
             doctor = subprocess.run(command, env=environment, capture_output=True, text=True)
-            assert doctor.stdout.count("this job stays offline") == 6, doctor.stderr
+            assert doctor.stdout.count("this job stays offline") == 7, doctor.stderr
             endpoint.requests.clear()
 
             files = {"ana": {"a.md": "I love sushi. I am allergic to peanuts."}, "ben": {"b.md": "I hate sushi."}}
             assert client.http.delete("/settings/llm").status_code == 409  # The environment has precedence.
             people = client.create_group("dinner", files)
             for uid in people:
-                client.opt_in(uid, "dinner")  # a twin with a secret ballot does not speak in the debate
+                client.opt_in(uid, "dinner")  # so that the twins have something to say
             answer = client.ask(people[0], "Is there anything you cannot eat?")
             room = client.decide("dinner", "What shall we eat: sushi or satay?", people)
 
