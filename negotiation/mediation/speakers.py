@@ -9,7 +9,6 @@ cues, and no cue calls a speaker twice. So a restart or a recount repeats nothin
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from itertools import takewhile
 from typing import NamedTuple
 
 from negotiation.mediation.standing import Standing
@@ -29,7 +28,7 @@ _MAX_DRAFTING_TURNS = 10  # with one more whenever people add something
 _MAX_REPLIES = 2  # second turns in a round, and answers to a comment
 _MAX_CRITICS = 6  # on one version
 
-_DRAFTING = "drafting"
+_DRAFTING = "drafting"  # the cue that marks a turn in which the mediator could write
 
 
 class Call(NamedTuple):
@@ -65,12 +64,15 @@ class Agenda:
     def list_calls(self) -> list[Call]:
         """Return who has not spoken on this version, then replies, then the mediator, then who may meet a need."""
         first, replies, helpers = list[Call](), list[Call](), list[Call]()
-        for call in filter(None, map(self._call_twin, self.twins)):
-            if not self._count_turns(call.speaker):
+        for person in self.twins:
+            call = self._call_twin(person)
+            if call is None:
+                continue
+            if not self._count_turns(person):
                 first.append(call)
             elif self._may_reply:
                 replies.append(call)
-            elif self._list_needs(call.speaker) and not self.is_amended:  # or else it is called on the next version
+            elif self._list_needs(person) and not self.is_amended:  # or else it is called on the next version
                 helpers.append(call)
         mediator = [self._mediator_call] if self._mediator_call else []
         if self.config.proposal.open_issues and not (self.config.model or self.thread.current_turns):
@@ -93,19 +95,26 @@ class Agenda:
     def _call_twin(self, person: str) -> Call | None:
         if self._count_turns(person) >= self.config.speeches:
             return None
-        position, news = self._list_position(person), self._list_news(person)
-        remarks = [*self._list_moves_to_answer(person), *self._list_comments(person), *self._list_needs(person)]
-        remarks += self._list_facts_to_check(person)
-        is_critic = self._is_critic(person)
-        if not (position or news or remarks or is_critic):
+        cues = [
+            *self._list_position(person),
+            *self._list_news(person),
+            *self._list_moves_to_answer(person),
+            *self._list_comments(person),
+            *self._list_needs(person),
+            *self._list_facts_to_check(person),
+        ]
+        if not (cues or self._is_critic(person)):
             return None
-        stage: Stage = "reply"
-        if position or all(turn.speaker != person for turn in self._turns):
-            stage = "opening"
-        elif is_critic:
-            stage = "closing" if self.is_closing else "critique"
-        ballot = (self._ballot_cue, self._leader_cue) if self.standing.needs_debate else ()
-        return Call(person, stage, (*position, *news, *remarks, *ballot))
+        if self.standing.needs_debate:  # Whatever a twin is called for, it also answers the ballot.
+            cues += [self._ballot_cue, self._leader_cue]
+        return Call(person, self._choose_stage(person), tuple(cues))
+
+    def _choose_stage(self, person: str) -> Stage:
+        if self._list_position(person) or not self._has_had_turn(person):
+            return "opening"
+        if not self._is_critic(person):
+            return "reply"
+        return "closing" if self.is_closing else "critique"
 
     def _list_position(self, person: str) -> list[str]:
         """A twin states its position again when its person sends a new one, or their profile changes."""
@@ -125,9 +134,10 @@ class Agenda:
             return []
         cues = [_make_cue("own", each.id) for each in self.proposal.list_comments(person)]
         moving = {key for position in self.positions.values() for change in position.changes for key in change.terms}
-        for turn in takewhile(lambda each: each.speaker != person, reversed(self.thread.new_turns)):
-            moves = [self.thread.record.moves[number - 1] for number in turn.moves]
-            cues += [move.id for move in moves if move.claim and move.claim.key in moving]
+        for turn in reversed(self.thread.new_turns):
+            if turn.speaker == person:
+                break
+            cues += [move.id for move in self._list_moves(turn) if move.claim and move.claim.key in moving]
         return self._keep_unheard(person, cues)
 
     def _list_needs(self, person: str) -> list[str]:
@@ -142,11 +152,14 @@ class Agenda:
 
     def _list_moves_to_answer(self, person: str) -> list[str]:
         """Return the replies to the person, the questions to all, and the drafts that need no new ballot."""
-        own, scored, ids = self._collect_remarks(person), {each.id for each in self.standing.options}, list[str]()
+        own = self._collect_remarks(person)
+        scored = {each.id for each in self.standing.options}
+        ids = list[str]()
         for move in self._current_moves:
             addressed = move.argument.replies_to if move.argument and move.speaker != MEDIATOR else ()
             asks_all = move.kind == "ask" and not (addressed or move.need)
-            if move.speaker != person and (asks_all or move.package in scored or not own.isdisjoint(addressed)):
+            answers_person = not own.isdisjoint(addressed)
+            if move.speaker != person and (answers_person or asks_all or move.package in scored):
                 ids.append(move.id)
         return self._keep_unheard(person, ids)
 
@@ -168,11 +181,11 @@ class Agenda:
         cue = self._leader_cue if self.is_closing else self._ballot_cue
         if not (standing.needs_debate and self._keep_unheard(person, [cue])):
             return False
-        is_under_way = bool(self.thread.new_turns or not self.thread.earlier_turns or self._mediator_call)
-        if all(turn.speaker != person for turn in self._turns):
-            return is_under_way or (standing.is_deadlocked and not self.config.is_large)
-        if not (is_under_way and self.config.model):
-            return is_under_way
+        is_newcomer = not self._has_had_turn(person)
+        if self._is_at_rest:
+            return is_newcomer and standing.is_deadlocked and not self.config.is_large
+        if is_newcomer or not self.config.model:
+            return True
         if sum(bool(turn.moves) for turn in self.thread.current_turns) >= _MAX_CRITICS:
             return False
         return standing.ballots[person].secret or not self._is_content(person)
@@ -188,10 +201,17 @@ class Agenda:
         accepting = {move.speaker for move in moves if move.kind == "accept" and move.option == leader}
         return person in accepting | standing.list_content(leader)
 
+    @property
+    def _is_at_rest(self) -> bool:
+        """Whether an earlier round has held the debate, and nothing has taken it up again."""
+        return bool(self.thread.earlier_turns) and not (self.thread.new_turns or self._mediator_call)
+
     @cached_property
     def _may_reply(self) -> bool:
+        """Whether a twin may speak a second time on one version."""
         turns = [(each.speaker, each.version) for each in self.thread.new_turns if each.speaker != MEDIATOR]
-        return not self.config.model or len(turns) - len(set(turns)) < _MAX_REPLIES
+        second_turns = len(turns) - len(set(turns))
+        return not self.config.model or second_turns < _MAX_REPLIES
 
     # The mediator
 
@@ -208,12 +228,15 @@ class Agenda:
         cues = [*self._keep_unheard(MEDIATOR, cues), *self._list_new_input()]
         if not cues:
             return None
-        return Call(MEDIATOR, cues=(*cues, _DRAFTING) if self.may_write else tuple(cues))
+        if self.may_write:
+            cues.append(_DRAFTING)
+        return Call(MEDIATOR, cues=tuple(cues))
 
     def _list_new_input(self) -> list[str]:
         """Return the comments and positions that it has not read. A written leader can improve even if all like it."""
         leader = self.standing.leader
-        if not (self.config.model and self.may_write and (self.standing.needs_debate or (leader and leader.text))):
+        can_improve = self.standing.needs_debate or (leader and leader.text)
+        if not (self.config.model and self.may_write and can_improve):
             return []
         cues = [_make_cue(each.id) for each in self.proposal.comments]
         arguing = {move.speaker for move in self.thread.record.moves if move.argument} - {MEDIATOR}
@@ -247,7 +270,13 @@ class Agenda:
 
     @cached_property
     def _current_moves(self) -> list[Move]:
-        return [self.thread.record.moves[number - 1] for turn in self.thread.current_turns for number in turn.moves]
+        return [move for turn in self.thread.current_turns for move in self._list_moves(turn)]
+
+    def _list_moves(self, turn: TurnTaken) -> list[Move]:
+        return [self.thread.record.moves[number - 1] for number in turn.moves]
+
+    def _has_had_turn(self, person: str) -> bool:
+        return any(turn.speaker == person for turn in self._turns)
 
     def _collect_remarks(self, person: str) -> set[str]:
         """Return the IDs of what has been said under the person's name."""
@@ -255,6 +284,7 @@ class Agenda:
         return moves | {each.id for each in self.proposal.comments if each.person == person}
 
     def _count_turns(self, speaker: str) -> int:
+        """Count those on the current version only."""
         return sum(turn.speaker == speaker for turn in self.thread.current_turns)
 
     def _count_profile_changes(self, person: str) -> int:
@@ -264,6 +294,7 @@ class Agenda:
         return person in self.positions and self.positions[person].has_argument
 
     def _keep_unheard(self, speaker: str, cues: Iterable[str]) -> list[str]:
+        """Return the cues for which the speaker has not been called yet."""
         heard = {cue for turn in self._turns if turn.speaker == speaker for cue in turn.cues}
         return [cue for cue in cues if cue not in heard]
 
