@@ -37,6 +37,10 @@ class RoundDeadline:
         """Return a deadline that ends after this share of the remaining time."""
         return RoundDeadline(self._answer_s, share * self.left_s)
 
+    def lengthen_answers(self, factor: float) -> "RoundDeadline":
+        """Return the same deadline, with this many times as long for each answer."""
+        return RoundDeadline(factor * self._answer_s, self.left_s)
+
 
 async def call_twin[Answer](person: str, call: Coroutine[Any, Any, Answer], deadline: RoundDeadline) -> Answer:
     """Await a call to a person's twin. On timeout, cancel it without waiting for it to stop.

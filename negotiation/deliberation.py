@@ -39,6 +39,7 @@ log = logging.getLogger(__name__)
 
 _MAX_DEBATED_VERSIONS = 3
 _MAX_TWIN_ADDITIONS = 5  # With the mediator's three, an LLM rates what is new on a ballot in one call.
+_MEDIATOR_TIME_FACTOR = 2  # Three drafts are over twice as long as a twin's turn.
 _TOO_MANY_DEBATES = Fallback(job="debate", reason="this room has started its debate afresh too often")
 
 
@@ -263,15 +264,16 @@ class Deliberation:
 
     async def _call_mediator(self, view: DebateView) -> Speech:
         speakers = self._ballots if self._record.grouping else self.positions
+        deadline = self.deadline.lengthen_answers(_MEDIATOR_TIME_FACTOR)
         request = MediationRequest(
             **dict(view),
             positions={person: self.positions[person] for person in speakers},
             ruled_out=self.standing.list_vetoed(),
-            timeout_s=0.8 * self.deadline.timeout_s,
+            timeout_s=0.8 * deadline.timeout_s,
         )
         with collect_costs(costs := list[Cost]()):
             try:
-                speech = await call_twin(MEDIATOR, self.mediator.draft(request), self.deadline)
+                speech = await call_twin(MEDIATOR, self.mediator.draft(request), deadline)
             except VoteError as cause:
                 log.warning("the mediator made no draft: %s", cause)
                 speech = Speech()
