@@ -4,6 +4,7 @@ from collections.abc import Collection
 
 from negotiation.people.own_input import OwnInput
 from negotiation.state import RoomHistory, RoundRecord
+from parley.options import make_option
 from parley.outcomes import Turnout
 from parley.rooms.submissions import CardSkipped, GroupSizeChanged, Left, Removed, Reopened
 from parley.verdicts import Verdict
@@ -47,7 +48,24 @@ def _list_voted(history: RoomHistory) -> set[str]:
         own = OwnInput(person, submissions)
         if not own.is_outdated and (own.has_voted or own.approves is not None):
             voted.add(person)
-    return voted
+    return voted - _list_stranded(history, history.current)
+
+
+def _list_stranded(history: RoomHistory, record: RoundRecord) -> set[str]:
+    """Return who voted by hand for a proposal that a fresh debate has dropped. In a secret poll that must not show."""
+    config, rounds = history.get_config(record), history.rounds[: record.number]
+    if config.is_secret or not any(each.is_afresh for each in rounds):
+        return set()
+    dropped, proposal = set[tuple[str, str]](), history.merge_candidates(record)
+    for earlier in rounds:
+        for move in earlier.changes:
+            dropped.update(part for part in make_option(move.choices).parts if not proposal.find_candidate(*part))
+    stranded = set[str]()
+    for person in config.electors:
+        votes = [each for each in history.get_submissions(record).list_votes(person) if not each.card]
+        if votes and any(mark.is_in_favour and mark.target in dropped for mark in votes[-1].marks):
+            stranded.add(person)
+    return stranded
 
 
 def list_answered(history: RoomHistory, record: RoundRecord, verdict: Verdict) -> set[str]:
@@ -70,7 +88,7 @@ def list_answered(history: RoomHistory, record: RoundRecord, verdict: Verdict) -
             has_answered = may_decide and (knows_enough or person in skipped)
         if has_answered:
             answered.add(person)
-    return answered
+    return answered - _list_stranded(history, record)
 
 
 def _list_possible_options(record: RoundRecord, verdict: Verdict) -> set[str]:
