@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from itertools import count
 from typing import Any, override
+from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
@@ -13,9 +14,11 @@ from negotiation.debate import take_turns
 from negotiation.journal import RoomJournal
 from negotiation.mediation.job import build_mediator
 from negotiation.people.ballot_form import BallotForm
+from negotiation.people.submissions import BallotPaper
 from negotiation.room import Room
 from negotiation.tally.audit import AuditedParticipant
 from parley.arguments import Comment, Withdrawal
+from parley.client import Timeouts
 from parley.debate import MEDIATOR
 from parley.disclosure import DisclosureSettings
 from parley.profile.conditions import TextConstraint
@@ -255,6 +258,32 @@ async def test_withdrawals_pay_for_only_so_many_debates(monkeypatch: pytest.Monk
     assert any(move.argument for move in (await room.history()).current.moves)
 
 
+async def test_room_waits_again_for_somebody_whose_choice_went_with_a_withdrawal() -> None:
+    room = Dispute(OPEN, {"Risky": (4.9,) * 4, "": (1,) * 4}, [[DRAFT], [REVISION]], expected=5)
+
+    async def vote_for_winner(verdict: Verdict) -> Verdict:
+        assert verdict.winner is not None
+        await room.submit(BallotPaper((), [verdict.winner]).parse_vote("dev", verdict.winner.id, {}))
+        return await room.run()
+
+    voted = await vote_for_winner(await room.run())
+    move = next(each for each in (await room.history()).current.moves if each.speaker == "ana")
+    await room.submit(Withdrawal(person="ana", remark=move.id))
+    rewritten = await room.run()
+    voted_again = await vote_for_winner(rewritten)
+    assert [each.turnout and each.turnout.answered for each in (voted, rewritten, voted_again)] == [4, 3, 4]
+
+
+async def test_default_timeouts_leave_room_for_long_drafts_and_a_whole_debate() -> None:
+    room = revise()
+    mediator = Mock(wraps=build_mediator(room.model))
+    stream = RoomJournal("r1", room.journal, room.leases, room.clock, "test")
+    await Room(room.config, room.twins, stream, take_turns, mediator).run()
+    tokens, tokens_per_s = 2000, 50
+    assert mediator.draft.call_args.args[0].timeout_s > tokens / tokens_per_s
+    assert Timeouts().wait_s > room.config.deadline_s
+
+
 async def test_crashes_repeat_no_turn_and_lose_no_move() -> None:
     room, unbroken = revise(MOTION), revise(MOTION)
     await unbroken.run()
@@ -278,6 +307,27 @@ async def test_comment_continues_the_debate_and_can_lead_to_a_revision(is_positi
     assert (await room.history()).current.moves[: len(moves)] == moves
     assert len(room.list_prompts("task")) == 1
     assert len(room.list_prompts("you")) <= len(PEOPLE) + 2
+
+
+class SecondThoughts(Dispute):
+    """A twin that reads its person's "never mind" rates everything low, and cites that."""
+
+    @override
+    def _judge(self, data: Any, number: int, option: Any) -> object:
+        cited = [int(key) for key, each in data["evidence"].items() if "Never mind" in str(each)]
+        if cited:
+            return {"options": [number], "basis": "stated", "rating": 0.5, "supporting": cited}
+        return super()._judge(data, number, option)
+
+
+async def test_sent_position_moves_only_its_own_twin_and_only_until_it_is_replaced() -> None:
+    room = SecondThoughts(EITHER, {"": (4.5,) * 4}, expected=5)
+    await room.run()
+    for text, against in (("Never mind reviews.", {"dev"}), ("Reviews are fine.", set())):
+        await room.submit(Comment(id=str(uuid4()), person="dev", text=text, is_position=True))
+        await room.run()
+        ballots = (await room.history()).current.ballots.values()
+        assert {each.person for each in ballots if each.stances[0].score < 2.5} == against
 
 
 async def test_offline_opinions_are_quoted_as_ideas_only_if_disclosed() -> None:
