@@ -93,7 +93,7 @@ def test_the_assumption_is_reversed_in_the_preview_and_after_the_result(
     tab.press("Ask the group")
     expect(tab.page.get_by_role("definition")).to_have_text('dropping "sushi"')
     tab.check_layout("drop-result")
-    tab.unfold("Your answer")
+    tab.expect_text("Draft not sent")  # which unfolds the ballot
     expect(tab.page.get_by_role("radiogroup", name="sushi").get_by_label("Yes")).not_to_be_checked()
     tab.press("Reverse and reopen")
     tab.expect_text("Pizza leads.")
