@@ -19,5 +19,6 @@ class RemarkIn(Schema):
 class CommentIn(RemarkIn):
     """A comment. It is shown with the person's name, even in a secret poll."""
 
+    model_config = ConfigDict(json_schema_extra={"examples": [{"text": "Is there a bus back?", "person": "ana"}]})
     person: PersonId | None = Field(None, description="Who writes. Needed only on a server without sign-in.")
     replies_to: str | None = Field(None, description="The ID of a remark in the `conversation`.")
