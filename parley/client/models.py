@@ -1780,11 +1780,13 @@ class RecordPoint(Model):
 
     Attributes:     subject: The options or people that it is about, if the section does not say.     remarks:
     The IDs of the remarks on which it rests. Without any, code wrote it from the ballots and their count.
+    is_wording: It is the full text of the proposal that won.
     """
 
     subject: str
     text: str
     remarks: list[str]
+    is_wording: bool
 
 
 class RecordSection(Model):
