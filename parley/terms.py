@@ -6,17 +6,15 @@ from pydantic import AliasChoices, Field, field_validator
 
 from parley.identity import derive_id
 from parley.options import Candidate
-from parley.profile.conditions import OUTLINES, Offer
+from parley.profile.conditions import OUTLINES
 from parley.profile.facts import Knowledge
 from parley.records import Value
-from parley.text.words import measure_overlap
 
 ClaimStatus = Literal["supported", "confirmed", "unconfirmed", "disputed", "retracted"]
 COUNTED_CLAIMS: tuple[ClaimStatus, ...] = ("supported", "confirmed")
 CommitmentStatus = Literal["pending", "approved", "delegated"]
 
 MAX_EXCERPT_LENGTH = 400
-_MIN_OFFER_OVERLAP = 0.5
 
 
 class Term(Value):
@@ -100,12 +98,6 @@ class Need(Term):
     def condition(self) -> str:
         """The words that follow "only if"."""
         return self.text.rstrip(".") or f"somebody can {self.outline or 'help'}"
-
-    def is_met_by(self, offer: Offer) -> bool:
-        """Return whether an offer plainly meets it, so that no LLM has to judge that."""
-        if self.outline:
-            return self.outline == offer.outline
-        return measure_overlap(self.text, offer.text) >= _MIN_OFFER_OVERLAP
 
 
 class Commitment(Term):

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from actors.moves.interface import MoveRequest
 from actors.moves.quotes import add_quotes
+from actors.moves.terms import meets_need
 from parley.ballots import Move, SealedStance
 from parley.debate import DISLIKED_BELOW, MAX_NEW_CANDIDATES, Speech
 from parley.moves import names_candidate
@@ -92,7 +93,7 @@ def _offer_help(request: MoveRequest) -> Iterator[Move]:
             continue
         for entry in request.entries:
             offer = entry.value
-            if not (isinstance(offer, Offer) and need.is_met_by(offer) and request.applies(entry, candidate)):
+            if not (isinstance(offer, Offer) and meets_need(offer, need) and request.applies(entry, candidate)):
                 continue
             if offer.subject is None or names_candidate(offer.subject, candidate):
                 promise = Commitment(issue=need.issue, candidate=need.candidate, evidence_id=entry.id, need=need.key)

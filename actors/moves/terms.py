@@ -10,6 +10,9 @@ from parley.profile.facts import Knowledge
 from parley.profile.tastes import Preference
 from parley.terms import MAX_EXCERPT_LENGTH, Claim, Commitment, Need, Term
 from parley.text.quotation import split_quotable
+from parley.text.words import measure_overlap
+
+_MIN_OFFER_OVERLAP = 0.5
 
 
 def ground_term(move: Move, term: Claim | Need | Commitment, request: MoveRequest) -> Move:
@@ -85,7 +88,7 @@ def _ground_commitment(promise: Commitment, entry: ProfileEntry | None, request:
         return grounded.replace(excerpt=excerpt, text=f"act on this: “{excerpt.rstrip('.')}”")
     offer = entry.value
     is_in_scope = offer.subject is None or names_candidate(offer.subject, candidate)
-    if need and need.is_met_by(offer) and offer.delegated and is_in_scope and entry.status == "confirmed":
+    if need and meets_need(offer, need) and offer.delegated and is_in_scope and entry.status == "confirmed":
         grounded = grounded.replace(status="delegated")
     if entry.id in request.nameable:
         return grounded.replace(text=offer.text)
@@ -109,3 +112,10 @@ def _copy_sentences(term: Term, request: MoveRequest) -> str:
     if start < 0 or not 0 < len(excerpt) <= MAX_EXCERPT_LENGTH:
         raise MoveRejected("move_without_evidence")
     return excerpt
+
+
+def meets_need(offer: Offer, need: Need) -> bool:
+    """Return whether an offer plainly meets a need, so that no LLM has to judge that."""
+    if need.outline:
+        return need.outline == offer.outline
+    return measure_overlap(need.text, offer.text) >= _MIN_OFFER_OVERLAP
