@@ -48,6 +48,9 @@ evening 17:30-23:30, a night 20:00-24:00 ("Friday night": from 17:30).
 - Lasting tastes, priorities, opinions and skills, close relations, and key facts (home, job, has a car). Give a \
 taste or an opinion its `because`, `only_if` and `importance` where the text states them. Never put a reason in \
 `object` or `only_if`: others may see those.
+- The whole of a position on what a group should do, since the twin can argue only from the sentences that you list. \
+Each sentence with a proposal, an argument, an example, a doubt, a concession or an unresolved question is an opinion. \
+So is how far they would go: that they insist, abstain, or object but will not block. None of these is `once`.
 - With `soft`, a price, diet or intolerance that the author clearly would exceed ("about 20 euros", "a little milk is \
 fine"). If in doubt, it is hard. What they call an allergy is always hard.
 - What a project or organisation should spend is an opinion. `price` is only for what the author pays.
