@@ -66,7 +66,8 @@ order, except those it rules out. If it leaves them to the group, list none. Nev
 - "task": who does something. One issue for each task.
 - "yes_no": whether to carry out one plan.
 Background, what is already settled, a deadline for replies and "what do you think?" are not issues. Neither is a \
-price or date that belongs to an option.
+price or date that belongs to an option. A policy, rule or design that has to be written as one coherent text is ONE \
+"choice" of "one", even if the question asks about several of its aspects or uses a plural.
 
 If the input has `issues`, return exactly those, in order, with their `type` where it is given. For a choice, return \
 each given option, in order, with its label unchanged. Add what the labels, their facts and the question state.
@@ -169,7 +170,7 @@ class DraftChoice(Value):
     name: _Name
     options: tuple[DraftOption, ...] = ()
     pick: Literal["one", "some"] = Field(
-        default="one", description='"some" only if several are wanted together, such as the dishes of a menu'
+        default="one", description='"some" only for a list of separate, named things: the dishes of a menu, the fields of a form'
     )
     goal: Goal = Field(default="take", description="give_up only if the chosen options are dropped or cancelled")
     seats: int | None = Field(default=None, ge=1, description='for "some": how many, if stated')
