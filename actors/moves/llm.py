@@ -70,7 +70,7 @@ def select_evidence(request: MoveRequest) -> list[CitableWords]:
         essential = {each.id for each in shown if each.value.is_hard or isinstance(each.value, Offer)}
         return [CitableWords(each, entries[each.id]) for each in select_sources(values, proposal, essential)]
     evidence = list[CitableWords]()
-    for source in material.selected:
+    for source in sorted(material.selected, key=material.sources.index):  # each sentence is context for the next
         entry = entries.get(source.id)
         if entry is None or entry.value.repeatable or source in material.relevant:
             evidence.append(CitableWords(source, entry))
