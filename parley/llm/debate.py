@@ -131,6 +131,15 @@ class DebatePrompt:
             if key in self.numbers and each.is_clear
         }
 
+    def present_own_words(self) -> dict[str, list[str]]:
+        """Return the sentences that twins have cited in `debate`, once each, by their person's name."""
+        words = defaultdict[str, list[str]](list)
+        for remark in self._remarks:
+            if isinstance(remark, Move) and remark.argument and remark.argument.quotes and not remark.secret:
+                known = words[self._view.proposal.get_name(remark.speaker)]
+                known += [quote for quote in remark.argument.quotes if quote not in known]
+        return words
+
     def _convert_candidate(self, new: NewCandidate) -> tuple[Issue, Candidate]:
         issue = get_numbered(self._view.proposal.issues, new.issue, "move_invalid")
         if issue.subject_kind != "time":
