@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from zoneinfo import ZoneInfo
 
-from negotiation.record.counts import list_unsettled, list_unsettled_terms, qualify_dissent, state_decision
+from negotiation.record.counts import describe_vote, list_unsettled, list_unsettled_terms, qualify_dissent, state_decision
 from negotiation.record.llm import MinutesPrompt
 from negotiation.record.proceedings import Proceedings
 from negotiation.record.views import Views
@@ -24,9 +24,10 @@ _TITLES: dict[SectionName, str] = {
     "decision": "Decision",
     "reasons": "Reasons",
     "alternatives": "Rejected alternatives",
-    "dissent": "Dissent",
+    "dissent": "Dissent and reservations",
     "open_points": "Open points",
     "also_said": "Also said",
+    "vote": "Vote",
 }
 _OPEN_TITLES = _TITLES | {"decision": "Not decided yet", "alternatives": "Other options"}
 
@@ -82,8 +83,9 @@ def _list_points(proceedings: Proceedings, minutes: Minutes | None, unsent_draft
         "reasons": [*_merge_equal(reasons), *(RecordPoint(text=each) for each in grounds)],
         "alternatives": [*_merge_equal(views.list_alternatives()), *(RecordPoint(text=each) for each in excluded)],
         "dissent": [*dissent, *qualify_dissent(proceedings, is_listed=bool(dissent))],
-        "open_points": [*open_points, *list_unsettled(proceedings, unsent_drafts)],
+        "open_points": [*open_points, *list_unsettled(proceedings)],
         "also_said": list(views.list_other_remarks()),
+        "vote": [describe_vote(proceedings, unsent_drafts)],
     }
 
 

@@ -10,9 +10,11 @@ from parley.context import describe_checks
 from parley.public.record import RecordPoint
 from parley.questions.yes_no import Motion
 
+_AWAITS_CONFIRMATION = "The result is provisional until those who were asked confirm that it is possible for them."
+
 
 def state_decision(proceedings: Proceedings) -> Iterator[RecordPoint]:
-    """Yield the result, its full wording, and how the vote went."""
+    """Yield the result and its full wording."""
     verdict, plan, chosen = proceedings.verdict, proceedings.config.proposal.plan, proceedings.chosen
     yield RecordPoint(text=verdict.summary.decision)
     for sides in chosen:
@@ -29,12 +31,20 @@ def state_decision(proceedings: Proceedings) -> Iterator[RecordPoint]:
         yield RecordPoint(subject=share.name, text=", ".join(share.tasks))
     yield RecordPoint(text=" ".join(proceedings.explanation.notes))
     yield RecordPoint(text=proceedings.explanation.promises)
+
+
+def describe_vote(proceedings: Proceedings, unsent_drafts: int) -> RecordPoint:
+    """Say how the vote went, who cast it, and who has not been heard."""
     sentences = [*_describe_count(proceedings), *_describe_voters(proceedings)]
-    yield RecordPoint(subject="Vote", text=" ".join(filter(None, sentences)))
+    sentences += _describe_unheard(proceedings, unsent_drafts)
+    return RecordPoint(text=" ".join(filter(None, sentences)))
 
 
 def _describe_count(proceedings: Proceedings) -> list[str]:
     verdict, chosen, how = proceedings.verdict, proceedings.chosen, proceedings.explanation.vote
+    is_ordinary = not (verdict.accepted or verdict.outcome == "tied" or verdict.certificate.turn_taking)
+    if is_ordinary and len(chosen) == 1 and chosen[0].candidate.text:  # `how` ignores what a proposal replaced
+        return [count_sides(proceedings, chosen[0]) or "This proposal won the last ballot."]
     if not any(each.scores for each in chosen):
         return [verdict.summary.works_for, how]
     if len(chosen) > 1:  # the reasons have a count for each part
@@ -43,8 +53,7 @@ def _describe_count(proceedings: Proceedings) -> list[str]:
     has_majority = 2 * len(winner.supporters) > len(proceedings.config.electors)
     is_ahead = all(len(winner.supporters) > len(each.supporters) for each in proceedings.rejected)
     count = count_sides(proceedings, winner)
-    is_ordinary = not (verdict.accepted or verdict.outcome == "tied" or verdict.certificate.turn_taking)
-    if has_majority and is_ordinary and (is_ahead or winner.candidate.text):  # `how` ignores what a proposal replaced
+    if has_majority and is_ordinary and is_ahead:
         return [count]
     return [count, how]
 
@@ -85,7 +94,7 @@ def _describe_voters(proceedings: Proceedings) -> Iterator[str]:
     elif by_hand:
         yield "The votes were cast in person."
     else:
-        yield "These votes are estimates by people's twins. Nobody voted in person."
+        yield "Nobody voted in person: each twin estimated its person's vote."
     secret = len(by_twin & visibility.hidden)
     if secret:
         yield f"Secret ballots: {secret} of {len(by_hand | by_twin)}."
@@ -168,9 +177,12 @@ def qualify_dissent(proceedings: Proceedings, *, is_listed: bool) -> Iterator[Re
         yield RecordPoint(text=f"No vote was {against} this result.")
 
 
-def list_unsettled(proceedings: Proceedings, unsent_drafts: int) -> Iterator[RecordPoint]:
-    """Yield what makes the result less than firm, and who has not been heard."""
+def list_unsettled(proceedings: Proceedings) -> Iterator[RecordPoint]:
+    """Yield what makes the result less than firm. A record is passed around, so it does not say who has a limit."""
     verdict, config = proceedings.verdict, proceedings.config
+    if any(each.kind == "constraint" for each in verdict.pending):
+        yield RecordPoint(subject="Confirmation", text=_AWAITS_CONFIRMATION)
+        verdict = verdict.replace(pending=[each for each in verdict.pending if each.kind != "constraint"])
     doubts = describe_checks(each for each in verdict.context if each.status == "unknown")
     for text in (*describe_pending(config, verdict), *doubts, verdict.summary.assumption, verdict.summary.next_step):
         yield RecordPoint(text=text)
@@ -179,15 +191,19 @@ def list_unsettled(proceedings: Proceedings, unsent_drafts: int) -> Iterator[Rec
         yield RecordPoint(text=f"Nothing was chosen for {join_all(unfilled)}.")
     if verdict.turnout and verdict.turnout.expected and not verdict.turnout.is_complete:
         yield RecordPoint(text=f"{verdict.turnout.describe()}.")
+
+
+def _describe_unheard(proceedings: Proceedings, unsent_drafts: int) -> Iterator[str]:
+    config = proceedings.config
     heard = {each.author for each in proceedings.remarks.values() if each.author and (each.text or each.quotes)}
     for sides in proceedings.sides:
         heard.update(each.person for each in sides.reasons)
     silent = set(config.proposal.participants) - heard
     if heard and silent:
-        yield RecordPoint(text=f"No reasons are on record from {config.format_names(silent)}.")
+        yield f"No reasons are on record from {config.format_names(silent)}."
     if unsent_drafts:
         people = "1 person has" if unsent_drafts == 1 else f"{unsent_drafts} people have"
-        yield RecordPoint(text=f"{people} not sent the position that their twin drafted.")
+        yield f"{people} not sent the position that their twin drafted."
 
 
 def list_unsettled_terms(proceedings: Proceedings) -> Iterator[RecordPoint]:

@@ -17,7 +17,7 @@ def format_record(record: DecisionRecord) -> str:
     for section in record.sections:
         lines = [_format_point(point, numbers) for point in section.points]
         blocks.append(f"## {section.title}")
-        if section.name == "decision":
+        if section.name in ("decision", "vote"):
             blocks += lines
         else:
             blocks.append("\n".join(f"- {line}" for line in lines))

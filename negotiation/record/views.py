@@ -56,7 +56,7 @@ class Views:
         proceedings, notes = self._proceedings, self._minutes.alternatives
         for note in notes:
             group = [each for each in proceedings.rejected if each.key in note.options]
-            is_unexplained = len(group) == 1 and not group[0].opponents
+            is_unexplained = len(group) == 1 and not (group[0].opponents or group[0].candidate.text)
             obstacle = describe_obstacle(proceedings, group[0]) if is_unexplained else ""
             subject = note.title or "; ".join(name_option(proceedings, each) for each in group)
             yield _join(subject, [self._attribute(note), RecordPoint(text=obstacle)])

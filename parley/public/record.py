@@ -6,7 +6,7 @@ from parley.fallback import Fallback
 from parley.public.base import Public
 from parley.rooms.lifecycle import RoomStatus
 
-SectionName = Literal["decision", "reasons", "alternatives", "dissent", "open_points", "also_said"]
+SectionName = Literal["decision", "reasons", "alternatives", "dissent", "open_points", "also_said", "vote"]
 
 
 class RecordPoint(Public):

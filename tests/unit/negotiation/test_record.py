@@ -50,7 +50,7 @@ async def test_two_against_two_shows_both_sides_with_their_sources() -> None:
     group = await gather(*DIARIES)
     poll = Poll(group, await group.decide(issues=(), question="Shall we do karaoke?"))
     record, state = await read(poll), await poll.read("ana")
-    vote = list_lines(record, "decision")[-1]
+    vote = list_lines(record, "vote")[0]
     assert "2 for “no” (Ana and Ben), 2 for “yes” (Cem and Dan)" in vote and "Nobody voted in person" in vote
     assert list_lines(record, "reasons")[0] == 'Ana said "I hate karaoke because it is loud."'
     assert list_lines(record, "dissent")[0] == 'Cem: Against this result. "I love karaoke because it breaks the ice."'
@@ -70,7 +70,7 @@ async def test_a_set_has_reasons_and_counts_for_each_item() -> None:
     assert "everybody can join" in bowling and "2 for (Ana and Ben), 1 against (Cem)" in bowling
     assert 'Cem: Against bowling. "I hate bowling because it is slow."' in list_lines(record, "dissent")
     assert format_record(record).count("it is loud") == 1
-    assert "No reasons are on record from Dan." in list_lines(record, "open_points")
+    assert "No reasons are on record from Dan." in list_lines(record, "vote")[0]
 
 
 @pytest.mark.parametrize("secret", [False, True])
@@ -104,7 +104,7 @@ async def test_dissent_follows_the_last_vote(ballot: str, dissent: str) -> None:
     record = await read(poll)
     assert list_lines(record, "dissent") == [dissent]
     assert ("First choice of Cem" in list_lines(record, "alternatives")[0]) is (ballot != "yy")
-    assert "cast in person" in list_lines(record, "decision")[-1]
+    assert "cast in person" in list_lines(record, "vote")[0]
 
 
 async def test_only_a_closed_room_has_a_decision() -> None:
@@ -193,7 +193,7 @@ async def test_an_llm_cannot_invent_support_or_hide_dissent() -> None:
     record = await run(await discuss(), model, CloseRequested())
     assert list_lines(record, "reasons") == ["It is best (Ana, Ben)."]
     assert list_lines(record, "dissent") == ["Cem: Against this result. Preferred SQLite."]
-    assert "2 for (Ana and Ben), 1 against (Cem)." in list_lines(record, "decision")[-1]
+    assert "2 for (Ana and Ben), 1 against (Cem)." in list_lines(record, "vote")[0]
 
 
 async def test_withdrawing_an_uncited_remark_leaves_the_others_in_quotes() -> None:
