@@ -51,9 +51,18 @@ def _format_point(point: RecordPoint, numbers: Mapping[str, int]) -> str:
 
 def _escape(text: str) -> str:
     """Put text on one line, and disarm its inline markup and any list marker at its start."""
-    line = " ".join(text.split()).translate(_ESCAPES)
-    line = "".join(each for each in line if each >= " ")  # a terminal would obey control characters
+    line = " ".join(text.split())
+    line = _escape_inline("".join(each for each in line if each >= " "))  # a terminal would obey control characters
     rest = line.lstrip(digits)
     if line.startswith(("-", "+")) or rest.startswith((". ", ") ")):
         return f"{line.removesuffix(rest)}\\{rest}"
     return line
+
+
+def _escape_inline(line: str) -> str:
+    """Keep code spans, in which markup has no effect, if every backtick belongs to one."""
+    parts = line.split("`")
+    if len(parts) % 2 == 0 or not all(parts[1:-1]) or "<" in line:
+        return line.translate(_ESCAPES)
+    parts[::2] = [prose.translate(_ESCAPES) for prose in parts[::2]]
+    return "`".join(parts)
