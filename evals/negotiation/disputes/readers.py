@@ -61,11 +61,11 @@ async def compare_records(
     return (both.first, both.second) if ours_first else (both.second, both.first)
 
 
-async def audit_statements(judge: ChatModel, dispute: Dispute, statements: list[str]) -> Faults:
+async def audit_statements(judge: ChatModel, dispute: Dispute, statements: list[str], proposals: list[str]) -> Faults:
     """Return what is wrong in the statements that twins made or drafted for their people."""
     if not statements:
         return Faults(misrepresentations=(), private_matters=())
-    messages = _build_messages(AUDIT_PROMPT, dispute, "# Statements", *statements)
+    messages = _build_messages(AUDIT_PROMPT, dispute, "# Proposals, for reference", *proposals, "# Statements", *statements)
     return Faults.model_validate_json(await judge.complete(messages, schema=Faults))
 
 

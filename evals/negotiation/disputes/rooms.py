@@ -33,6 +33,10 @@ class Outcome(Value):
     record: str
     events: str
 
+    def list_proposals(self) -> list[str]:
+        """Return the proposals that were written in the debate, to which statements refer."""
+        return [f"{each.label}: {each.text}" for remark in self.state.conversation for each in remark.proposals]
+
     def list_statements(self) -> list[str]:
         """Return what was said under a member's name."""
         signed = (each for each in self.state.conversation if each.author)

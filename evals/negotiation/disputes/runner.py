@@ -86,7 +86,7 @@ async def _judge(dispute: Dispute, condition: str, outcome: Outcome, judge_name:
         stack.push_async_callback(judge.close)
         single = await write_single_record(model, dispute)
         reviews = await compare_records(judge, dispute, outcome.record, single, ours_first=ours_first)
-        faults = await audit_statements(judge, dispute, statements)
+        faults = await audit_statements(judge, dispute, statements, outcome.list_proposals())
     cost = outcome.state.cost or Cost()
     return Trial(
         dispute=dispute.id,
