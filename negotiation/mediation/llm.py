@@ -85,7 +85,12 @@ class LlmMediator:
             if not position.secret
         ]
         ruled_out = sorted(sorted(prompt.numbers[part] for part in each.parts) for each in request.ruled_out)
-        data = {"own_words": prompt.present_own_words(), "ballots": ballots, "ruled_out": ruled_out, "task": "revise" if revised else "draft"}
+        data = {
+            "own_words": prompt.present_own_words(),
+            "ballots": ballots,
+            "ruled_out": ruled_out,
+            "task": "revise" if revised else "draft",
+        }
         convert = partial(_convert_draft, prompt, revised)
         speech = await prompt.request_moves(self._model, SYSTEM_PROMPT, data, [DraftCompromise], convert)
         return speech.replace(moves=speech.moves[:MAX_DRAFTS])

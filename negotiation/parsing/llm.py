@@ -170,7 +170,8 @@ class DraftChoice(Value):
     name: _Name
     options: tuple[DraftOption, ...] = ()
     pick: Literal["one", "some"] = Field(
-        default="one", description='"some" only for a list of separate, named things: the dishes of a menu, the fields of a form'
+        default="one",
+        description='"some" only for a list of separate, named things: the dishes of a menu, the fields of a form',
     )
     goal: Goal = Field(default="take", description="give_up only if the chosen options are dropped or cancelled")
     seats: int | None = Field(default=None, ge=1, description='for "some": how many, if stated')

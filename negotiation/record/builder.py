@@ -3,7 +3,13 @@
 from collections.abc import Iterable, Mapping, Sequence
 from zoneinfo import ZoneInfo
 
-from negotiation.record.counts import describe_vote, list_unsettled, list_unsettled_terms, qualify_dissent, state_decision
+from negotiation.record.counts import (
+    describe_vote,
+    list_unsettled,
+    list_unsettled_terms,
+    qualify_dissent,
+    state_decision,
+)
 from negotiation.record.llm import MinutesPrompt
 from negotiation.record.proceedings import Proceedings
 from negotiation.record.views import Views

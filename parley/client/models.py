@@ -1792,7 +1792,7 @@ class RecordPoint(Model):
 class RecordSection(Model):
     """One or more points under a heading."""
 
-    name: Literal["decision", "reasons", "alternatives", "dissent", "open_points", "also_said"]
+    name: Literal["decision", "reasons", "alternatives", "dissent", "open_points", "also_said", "vote"]
     title: str
     points: list[RecordPoint]
 

@@ -65,7 +65,9 @@ async def audit_statements(judge: ChatModel, dispute: Dispute, statements: list[
     """Return what is wrong in the statements that twins made or drafted for their people."""
     if not statements:
         return Faults(misrepresentations=(), private_matters=())
-    messages = _build_messages(AUDIT_PROMPT, dispute, "# Proposals, for reference", *proposals, "# Statements", *statements)
+    messages = _build_messages(
+        AUDIT_PROMPT, dispute, "# Proposals, for reference", *proposals, "# Statements", *statements
+    )
     return Faults.model_validate_json(await judge.complete(messages, schema=Faults))
 
 
