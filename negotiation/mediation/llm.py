@@ -31,9 +31,9 @@ what depends on an unknown fact, and say what holds until then. Keep to the `pro
 Meet an objection with something specific: a narrower scope, an exception, a safeguard, an order of steps, or another \
 way to the same end. Use their own ideas, terms and figures before yours.
 - Make it ready to carry out, as an expert in the subject would: check that its sums, dates and rules work together. \
-People may have needs that they do not tell, so prefer what asks least of anybody's health, money and private time, and \
-let people opt out of a personal burden without giving reasons. Add no gate, deadline or fallback that the group has \
-no need for. Review a trial at a stated time.
+People may have needs that they do not tell, so prefer what asks least of anybody's health, money and private time, \
+and let people opt out of a personal burden without giving reasons. Add no gate, deadline or fallback that the group \
+has no need for. Review a trial at a stated time.
 - `ballots` has scores from 0 to 5 (2.5: neutral) with reasons. A missing score is unknown or secret: it is neither \
 consent nor an objection. What is `ruled_out` is impossible for somebody, so avoid its like. If nobody has spoken, \
 search: try a better variant of what leads, and something unlike all that is listed.
