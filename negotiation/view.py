@@ -38,7 +38,7 @@ from negotiation.results.summary import (
 from negotiation.results.support import describe_reach
 from negotiation.results.votes import PublicVotes
 from negotiation.state import RoomHistory, RoundRecord
-from negotiation.tally.explanation import explain_published, state_outcome
+from negotiation.tally.explanation import name_doubts, explain_published, state_outcome
 from negotiation.tally.inputs import TallyInput
 from negotiation.visibility import Reader, RoomPermissions, Visibility
 from parley.arguments import WITHDRAWN, Comment, Withdrawal
@@ -293,8 +293,7 @@ class RoundView:
 
     def _name_disputes(self, verdict: Verdict) -> tuple[str, ...]:
         claims = (self._reduce_claim(each) for each in verdict.claims if each.key in verdict.disputed)
-        reports = sorted({each.describe(self._listed.timezone).rstrip(".") for each in claims} - {""})
-        return tuple(f"This report is disputed: “{each}”." for each in reports)
+        return tuple(sorted({each.describe(self._listed.timezone).rstrip(".") for each in claims} - {""}))
 
     def _publish_claim(self, claim: Claim, *, is_signed: bool = True) -> PublicClaim:
         settled = self.record.verdict.claims if self.record.verdict else ()
@@ -330,11 +329,12 @@ class RoundView:
         """Return this round's tally or verdict, with nothing that the visible ballots and the totals do not show."""
         if verdict.outcome in ("failed", "cancelled", "held"):  # its events may be why it failed
             return self._publish_blank_verdict(verdict)
-        inputs, explanation = self._collect_visible_inputs(verdict), verdict.explanation
+        inputs = self._collect_visible_inputs(verdict)
         secret = (each for each in verdict.certificate.vetoes if each.person in self.visibility.hidden)
         ruled_out = find_ruled_out(secret, inputs.proposal, inputs.options)
         result = self._publish_result(verdict, ruled_out)
         summary = self._summarise(inputs, verdict, result)
+        explanation = f"{verdict.explanation} {name_doubts(result)}".strip()
         if self._is_open or self._reader.is_guest or not self.visibility.shows_everything:
             headline = summary.decision if self._is_open else state_outcome(self._config, result)
             opening = f"{headline} {summary.works_for}".strip()
@@ -356,7 +356,7 @@ class RoundView:
         published = self.publish_verdict(verdict)
         if verdict.outcome in ("failed", "held"):
             return published.summary.lines
-        facts = (self.explain_verdict(verdict, published).report, " ".join(published.disputed_facts))
+        facts = (self.explain_verdict(verdict, published).report, name_doubts(published))
         quoting = {published.summary.wording, *facts, *self._cite_views(verdict)}
         return [line for line in published.summary.lines if line not in quoting]
 

@@ -162,7 +162,7 @@ class RoundResult(Value):
         rejected: The number of discarded LLM results, by reason.
         context: The project context that ruled out options, or bears on the winner.
         claims: The facts that twins reported.
-        disputed: The keys of the disputed ones on which something rests.
+        disputed: The keys of the disputed or unconfirmed ones on which something rests.
         commitments: The help on which the winner depends.
         before_debate: If the debate changed the result, the label of the first ballot's winner, or "" if it had none.
     """

@@ -105,7 +105,7 @@ def build_verdict(inputs: TallyInput, submissions: Submissions, report: RoundRep
         subgroups=ending.subgroups,
         context=context,
         claims=terms.claims,
-        disputed=tuple(each.key for each in terms.disputed),
+        disputed=tuple(each.key for each in terms.doubted),
         commitments=terms.commitments,
         before_debate=before_debate,
         fallbacks=report.fallbacks,

@@ -50,6 +50,11 @@ class SettledTerms:
         ]
         return tuple(each for each in disputed if any(compare_claims(each, one) is not None for one in decisive))
 
+    @property
+    def doubted(self) -> tuple[Claim, ...]:
+        """The claims that the verdict names: those in `disputed`, and unconfirmed warnings about the result."""
+        return tuple(each for each in self.claims if each in self.disputed or self._is_warning(each))
+
     def list_pending(self) -> Iterator[PendingCheck]:
         """Yield what keeps the verdict provisional. A dispute in which both sides insist is only an open point."""
         if any(each.status == "pending" for each in self.commitments):

@@ -15,6 +15,7 @@ from negotiation.tally.explanation import (
     TURN_TAKING,
     describe_bargain,
     describe_pending,
+    name_doubts,
 )
 from negotiation.tally.inputs import TallyInput
 from negotiation.understanding import describe_ignored_dates
@@ -84,7 +85,7 @@ def explain_count(
     """Say why the winner won or why there is none, without anybody's personal reasons."""
     config, winner, vetoes = inputs.config, verdict.winner, verdict.certificate.veto_rule
     caveats = (
-        " ".join(verdict.disputed_facts),
+        name_doubts(verdict),
         *describe_pending(config, verdict),
         _cite_context(verdict, "unknown"),
         _cite_context(verdict, "violated"),
@@ -98,7 +99,7 @@ def explain_count(
         vote = _describe_procedure(inputs, verdict) or _describe_vote(inputs, verdict, moves, votes, ruled_out)
         grounds = _explain_winner(inputs, verdict, winner, moves, vote)
     return Explanation(
-        caveats=tuple(filter(None, caveats)),
+        caveats=tuple(filter(None, dict.fromkeys(caveats))),
         notes=tuple(filter(None, notes)),
         grounds=tuple(filter(None, grounds)),
         vote=vote,

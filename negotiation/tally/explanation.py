@@ -16,6 +16,7 @@ from parley.proposals import format_option
 from parley.public.moves import PublicMove
 from parley.public.verdicts import PublicResult, PublicSubgroup, PublicVetoRecord
 from parley.rooms.config import RoomConfig
+from parley.text.quotation import quote_text
 from parley.verdicts import RoundResult, VetoRecord
 
 _DISSENT_BELOW = 2.25  # an open question alone lowers a neutral 2.5 to 2.3, which is no dissent
@@ -42,7 +43,7 @@ PENDING_SENTENCES: dict[PendingReason, str] = {
     "import": "The files of {} had not been read at the time of the count.",
     "unchecked": "Not all of the plan could be checked for {}.",
     "absent": "No twin has checked it for {}.",
-    "claim": "A report about it has not been confirmed.",
+    "claim": "A fact from the debate has yet to be checked.",
     "commitment": "It depends on an offer of help that has not been approved yet.",
 }
 
@@ -114,13 +115,25 @@ def explain_published(inputs: TallyInput, verdict: PublicResult, headline: str, 
 
 def describe_pending(config: RoomConfig, verdict: RoundResult | PublicResult) -> list[str]:
     """Return a sentence for each reason that makes the verdict provisional."""
-    sentences = [
-        sentence.format(config.format_names(people))
-        for reason, sentence in PENDING_SENTENCES.items()
-        if (people := [each.person or "somebody" for each in verdict.pending if each.kind == reason])
-    ]
+    sentences = list[str]()
+    for reason, sentence in PENDING_SENTENCES.items():
+        people = [each.person or "somebody" for each in verdict.pending if each.kind == reason]
+        if people and reason == "claim":
+            sentences.append(name_doubts(verdict) or sentence)
+        elif people:
+            sentences.append(sentence.format(config.format_names(people)))
     sentences += (_CONTEXT_PENDING for each in verdict.pending if each.kind == "context")
     return sentences + [_describe_unused(config) for each in verdict.pending if each.kind == "unused"]
+
+
+def name_doubts(verdict: RoundResult | PublicResult) -> str:
+    """Quote the facts in doubt, or return "". A stored result quotes none, so that they can still be withdrawn."""
+    if not (isinstance(verdict, PublicResult) and verdict.disputed_facts):
+        return ""
+    facts = "; ".join(map(quote_text, verdict.disputed_facts))
+    if any(each.kind == "claim" for each in verdict.pending):
+        return f"It is provisional until this is checked: {facts}."
+    return f"Still in doubt: {facts}."
 
 
 def _describe_unused(config: RoomConfig) -> str:
