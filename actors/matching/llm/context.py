@@ -110,16 +110,20 @@ def present_entry(entry: ProfileEntry, timezone: str, *, with_quote: bool = True
 
 
 def present_option(option: MatchOption, timezone: str) -> dict[str, object]:
-    """Prepare an option for a prompt."""
+    """Prepare an option for a prompt. An amount that may be no price is left to its words, which say what it is."""
     candidate = option.candidate
+    wording = ": ".join(filter(None, (candidate.label, candidate.text)))
     fields: dict[str, object] = {"issue": option.issue}
-    fields["task" if option.kind == "task" else "text"] = candidate.description[:MAX_TEXT_CHARS]
+    fields["task" if option.kind == "task" else "text"] = wording[:MAX_TEXT_CHARS]
+    if candidate.facts:
+        fields["details"] = "; ".join(candidate.facts)[:MAX_TEXT_CHARS]
     if option.goal == "give_up":
         fields["if_it_wins"] = "the group does without the thing named; a high rating means that they want it gone"
     for name, moment in (("start", candidate.start), ("end", candidate.end)):
         if moment is not None:
             fields[name] = _format_time(moment, timezone)
-    return fields | candidate.attributes.model_dump(mode="json", exclude_defaults=True)
+    prices = [each for each in candidate.attributes.prices if not each.disputed]
+    return fields | candidate.attributes.replace(prices=prices).model_dump(mode="json", exclude_defaults=True)
 
 
 def number_items[T](items: Sequence[T]) -> dict[int, T]:

@@ -11,6 +11,7 @@ from actors.matching.job import build_matcher
 from negotiation.comments import find_own_remark, write_withdrawal
 from negotiation.visibility import Reader
 from parley.arguments import Comment
+from parley.attributes import Price
 from parley.ballots import SealedStance
 from parley.errors import LlmError
 from parley.profile.conditions import Conditional, Offer, TextConstraint
@@ -323,3 +324,12 @@ async def test_a_change_of_mind_can_be_withdrawn() -> None:
     (remark,) = (each for each in view_openly(await room.events()).list_remarks() if each.kind == "answer")
     await room.submit(write_withdrawal(find_own_remark(await room.history(), remark.id, "ana")))
     assert remark.headline not in read_everything(view_openly(await room.events()))
+
+
+async def test_a_judgement_gets_no_doubtful_amount_as_a_price_and_no_fact_as_a_label() -> None:
+    model, amount = make_model(), Price(amount=15_000, disputed=True)
+    issues = [ASKED.issues[0].revise(lambda each: each.with_attributes(prices=[amount]))]
+    await rate(make_twin("ana", Knowledge(subject="boiler", text="burns gas"), model=model), issues=issues)
+    options = model.prompts[0]["options"].values()
+    assert {each["text"] for each in options} == {"Heat pump", "Boiler"}
+    assert "burns gas" in str(options) and "prices" not in str(options)
