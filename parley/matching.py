@@ -46,6 +46,7 @@ class News(Value):
         target: The issue's name and the subject's ID, if it is about only one.
         fact: Its typed form, if it has one.
         promised_for: The IDs of the person's own conditions for which it was offered.
+        drafts: The IDs of the later proposals that may count on an offer too.
     """
 
     key: str
@@ -54,10 +55,15 @@ class News(Value):
     target: tuple[str, str] | None = None
     fact: Knowledge | None = None
     promised_for: tuple[str, ...] = ()
+    drafts: tuple[str, ...] = ()
 
     def is_about(self, option: MatchOption) -> bool:
         """Return whether it was said about this very option."""
         return self.target == (option.issue, option.candidate.id)
+
+    def may_affect(self, option: MatchOption) -> bool:
+        """Return whether it may move the rating of an option. Any fact may, but an offer only where it holds."""
+        return self.kind == "fact" or self.is_about(option) or option.candidate.id in self.drafts
 
 
 class ScoredOption(Value):

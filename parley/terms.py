@@ -107,11 +107,15 @@ class Commitment(Term):
         need: The `key` of the need that it meets, if one was put to the room.
         text: What the person would do, such as "give a lift".
         status: `pending` until the person approves, unless they have `delegated` such promises to their twin.
+        drafts: The IDs of the proposals that the mediator has written since. They may count on it too.
+        carried_to: The one of those that has won, in a verdict. The `status` is then about that one.
     """
 
     need: str = ""
     text: str = Field(default="", max_length=500)
     status: CommitmentStatus = "pending"
+    drafts: tuple[str, ...] = ()
+    carried_to: str = ""
 
     def redact(self) -> Self:
         """Return what remains if it may not be named: at most an outline."""

@@ -42,11 +42,13 @@ def _convert_term(term: Claim | Commitment, profile: Profile, proposal: Proposal
     if subject is None:
         return None
     needs = (Need(issue=term.issue, candidate=term.candidate, evidence_id=entry.id) for entry in profile.current)
+    scope = " or a proposal that builds on it" if term.drafts else ""
     return News(
         key=term.key,
         kind="offer",
-        text=f"If “{subject.label}” is chosen, somebody will {term.text}",
+        text=f"If “{subject.label}”{scope} is chosen, somebody will {term.text}",
         target=target,
+        drafts=term.drafts,
         promised_for=tuple(need.evidence_id for need in needs if need.key == term.need),
     )
 

@@ -7,7 +7,7 @@ from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 
-from negotiation.options.amendments import add_candidates
+from negotiation.options.amendments import add_candidates, list_offers
 from negotiation.people.approvals import Approvals
 from negotiation.validation import is_evidence_id, names_participant, sanitize_line
 from parley.arguments import Argument, Side
@@ -177,14 +177,18 @@ class MoveRules:
         return self.proposal.find_target(term) is not None or (isinstance(term, Claim) and not term.candidate)
 
     def _check_commitment(self, commitment: Commitment, earlier: Sequence[Move]) -> Commitment:
+        commitment = commitment.replace(drafts=(), carried_to="")
         need = next((each.need for each in earlier if each.need and each.need.key == commitment.need), None)
         if commitment.need and (need is None or need.target != commitment.target or need.person == commitment.person):
             raise MoveRejected("move_invalid")
         if need and any(each.commitment and each.commitment.need == need.key for each in earlier):
             raise MoveRejected("move_repeated")
-        if (answer := self.approvals.find_answer(commitment, commitment.person)) is False:
+        carried = (each for each in list_offers(earlier) if commitment.candidate in each.drafts)
+        if not need and any(each.replace(candidate=commitment.candidate).key == commitment.key for each in carried):
+            raise MoveRejected("move_repeated")
+        if self.approvals.is_refused(commitment):
             raise MoveRejected("move_without_mandate")
-        if answer:
+        if self.approvals.find_answer(commitment, commitment.person):
             return commitment.replace(status="approved")
         is_delegated = commitment.status == "delegated" and self.may_decide
         return commitment.replace(status="delegated" if is_delegated else "pending")

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from parley.ballots import Move
 from parley.context_checks import keeps_context
+from parley.debate import MEDIATOR
 from parley.disclosure import anonymise_move
 from parley.moves import rules_out
 from parley.options import Candidate, Option
@@ -11,6 +12,7 @@ from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.base import ListIssue
 from parley.questions.yes_no import YesNoIssue
+from parley.terms import Commitment
 
 
 def list_amendable(asked: Proposal) -> list[Issue]:
@@ -51,8 +53,18 @@ def add_terms(proposal: Proposal, changes: Sequence[Move]) -> Proposal:
         issue.with_candidates(x for x in issue.candidates if (issue.name, x.id) not in closed)
         for issue in proposal.issues
     )
-    commitments = tuple(move.commitment for move in changes if move.commitment)
-    return proposal.close(issues).replace(claims=claims, commitments=commitments)
+    return proposal.close(issues).replace(claims=claims, commitments=list_offers(changes))
+
+
+def list_offers(moves: Sequence[Move]) -> list[Commitment]:
+    """Return the commitments, each with the proposals that the mediator wrote for its issue after hearing it."""
+    offers = list[Commitment]()
+    for at, move in enumerate(moves):
+        if offer := move.commitment:
+            later = (choice for each in moves[at:] if each.speaker == MEDIATOR for choice in each.choices)
+            drafts = {each.id for one in later if one.issue == offer.issue for each in one.candidates if each.text}
+            offers.append(offer.replace(drafts=sorted(drafts - {offer.candidate})))
+    return offers
 
 
 def is_available(option: Option, proposal: Proposal) -> bool:

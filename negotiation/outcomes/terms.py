@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from negotiation.options.amendments import is_available
+from negotiation.options.amendments import is_available, list_offers
 from negotiation.people.approvals import Approvals, compare_claims, derive_question_id
 from negotiation.people.submissions import NO, YES
 from negotiation.state import RoundRecord
@@ -37,9 +37,16 @@ class SettledTerms:
     @cached_property
     def commitments(self) -> tuple[Commitment, ...]:
         """The offers for the result that were asked for, or that moved somebody."""
-        offers = [move.commitment for move in self.inputs.moves if move.commitment and self._is_chosen(move.commitment)]
-        asked_for = {each.key for each in offers if each.need}
-        return tuple(each for each in offers if each.need or (each.key not in asked_for and self._list_moved(each)))
+        offers = list_offers(self.inputs.moves)
+        needed = [each for each in offers if each.need and self._is_chosen(each)]
+        taken = {each.key for each in needed}
+        for offer in offers:
+            for candidate in (offer.candidate, *offer.drafts):
+                applied = offer.replace(candidate=candidate)
+                if applied.key not in taken and self._is_chosen(applied) and self._list_moved(offer, candidate):
+                    taken.add(applied.key)
+                    needed.append(self._carry(offer, candidate))
+        return tuple(needed)
 
     @cached_property
     def disputed(self) -> tuple[Claim, ...]:
@@ -73,7 +80,7 @@ class SettledTerms:
             changed_result: The debate changed the round's result.
         """
         for promise in self.commitments:
-            subject = listed.find_target(promise)
+            subject = listed.find_target(promise.replace(candidate=promise.carried_to or promise.candidate))
             if promise.status == "pending":
                 text = f"Will you {promise.text} if the group chooses “{subject.label if subject else promise.issue}”?"
                 yield _ask(promise, promise.person, f"{text} If you agree, the others will see your promise.")
@@ -88,6 +95,13 @@ class SettledTerms:
             for person in listed.participants:
                 if person in people and self.approvals.find_answer(claim, person) is None:
                     yield _ask(claim, person, text)
+
+    def _carry(self, offer: Commitment, candidate: str) -> Commitment:
+        """What a person has approved or delegated for one proposal does not bind them to another."""
+        if candidate == offer.candidate:
+            return offer
+        carried = offer.replace(carried_to=candidate)
+        return carried.replace(status="approved" if self.approvals.find_answer(carried, offer.person) else "pending")
 
     def _is_chosen(self, term: Term) -> bool:
         return any(term.target in option.parts for option in self.chosen)
@@ -104,11 +118,11 @@ class SettledTerms:
         is_split = len({ballot.choice for ballot in self.inputs.ballots}) > 1
         return is_split and position is not None and claim.evidence_id in collect_evidence(list_stances(position))
 
-    def _list_moved(self, term: Term) -> set[str]:
+    def _list_moved(self, term: Term, candidate: str | None = None) -> set[str]:
         moved, key = set[str](), term.key
         for record in self.records:
             for person, position in record.positions.items():
-                if any(key in change.terms for change in position.changes):
+                if any(key in change.terms and candidate in (None, change.candidate) for change in position.changes):
                     moved.add(person)
         return moved
 

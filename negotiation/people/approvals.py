@@ -11,6 +11,8 @@ from parley.terms import Claim, Commitment
 
 def derive_question_id(term: Claim | Commitment, person: str) -> str:
     """Return the ID of the question that asks a person to confirm a claim or to approve a commitment."""
+    if isinstance(term, Commitment) and term.carried_to:  # It extends the offer's own ID, for `is_refused`.
+        return derive_question_id(term.replace(carried_to=""), person) + derive_id("draft", term.carried_to).hex[:8]
     return derive_id("question", person, term.key, term.need if isinstance(term, Commitment) else "").hex[:16]
 
 
@@ -23,6 +25,11 @@ class Approvals:
     def find_answer(self, term: Claim | Commitment, person: str) -> bool | None:
         """Return the person's answer, or None if they have not given one."""
         return self._answers.get((person, derive_question_id(term, person)))
+
+    def is_refused(self, offer: Commitment) -> bool:
+        """Return whether its person has said no, for any proposal. A yes holds only for the one that was named."""
+        asked = derive_question_id(offer, offer.person)
+        return any(id.startswith(asked) and not confirms for (_, id), confirms in self._answers.items())
 
     def settle_claims(self, moves: Sequence[Move]) -> list[Move]:
         """Return the moves with the status that each claim has in the light of other claims and people's answers."""

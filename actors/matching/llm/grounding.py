@@ -72,7 +72,7 @@ class AnswerReader:
         return assessments
 
     def read_changes(self, changes: Iterable[Change], options: Mapping[int, MatchOption]) -> dict[MatchOption, Shift]:
-        """Return the changes that cite both news and the person's own evidence. An offer holds only for its option."""
+        """Return the changes that cite both news and the person's own evidence."""
         shifts = dict[MatchOption, Shift]()
         for change in changes:
             option = options.get(change.option)
@@ -80,7 +80,7 @@ class AnswerReader:
                 self.rejected["invalid_rating"] += 1
                 continue
             cited = [each for number, each in self._news.items() if number in change.news]
-            terms = tuple(each.key for each in cited if each.kind == "fact" or each.is_about(option))
+            terms = tuple(each.key for each in cited if each.may_affect(option))
             own = self._resolve([*change.evidence, *change.meets, *change.breaks])
             reasons = _list_ids(each for each in own if not each.is_summary)
             if not (terms and reasons):

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import replace
 from itertools import count
-from typing import Any
+from typing import Any, override
 
 import pytest
 
@@ -28,6 +28,7 @@ from tests.unit.actors.world import TwinWorld
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.negotiation.test_debate import SECRET, Negotiation, likes, make_twin, read_everything, summarise
 from tests.unit.negotiation.test_llm_debate import Script, call, find
+from tests.unit.negotiation.test_mediator import DRAFT, EITHER, MOTION, REVISION, Dispute, read_result
 
 HEATING = issue("heating", "Heat pump", "Boiler")
 ASKED = make_config(["ana", "ben"], {"issues": [HEATING]}).proposal
@@ -333,3 +334,38 @@ async def test_a_judgement_gets_no_doubtful_amount_as_a_price_and_no_fact_as_a_l
     options = model.prompts[0]["options"].values()
     assert {each["text"] for each in options} == {"Heat pump", "Boiler"}
     assert "burns gas" in str(options) and "prices" not in str(options)
+
+
+class OfferedReviews(Dispute):
+    """Ben's twin offers help for the first candidate and for every draft. It wins Dev over to the revision."""
+
+    def __init__(self, asked: Any) -> None:
+        ratings = {REVISION: (4.7, 4.7, 4.7, 0.3), DRAFT: (4.7, 4.7, 4.7, 1.5), "Optional": (0.3, 0.3, 0.3, 4.7)}
+        super().__init__(asked, ratings | {"": (4.7, 4.7, 4.7, 0.3)}, [[DRAFT], [REVISION]])
+        values = Offer(text="do code reviews", delegated=True), *likes(reviews=1)
+        self.twins["ben"] = make_twin("ben", *values, model=self.model)
+
+    @override
+    def _answer(self, data: Any) -> object:
+        answer: Any = super()._answer(data)
+        if data.get("you") == "Ben":
+            offer = find(data["evidence"], "offer")
+            for number in sorted(set(data["issues"]["1"]["candidates"]) - {"2"}):
+                answer["calls"].append(call("offer_help", evidence=offer, candidate=number))
+        if data.get("person") == "Dev" and "news" in data and REVISION in str(data):
+            revision = find(data["options"] | data["already_rated"], "within a day")
+            answer["changes"] = [{"option": revision, "news": [1], "evidence": [2], "rating": 4.7}]
+        return answer
+
+
+@pytest.mark.parametrize(("asked", "answer", "result"), [(MOTION, "yes", REVISION), (EITHER, "no", DRAFT)])
+async def test_an_offer_carries_to_a_revision_if_its_person_agrees(asked: Any, answer: str, result: str) -> None:
+    room = OfferedReviews(asked)
+    verdict = await room.run()
+    assert (read_result(verdict), verdict.provisional) == (REVISION, True)
+    assert sum(bool(move.commitment) for move in (await room.history()).current.moves) == 1
+    (question,) = (each for each in verdict.questions if each.kind == "commitment")
+    assert "Review risky changes (2)" in question.text
+    verdict = await room.answer("ben", "commitment", answer)
+    assert (read_result(verdict), verdict.provisional) == (result, False)
+    assert [each.status for each in verdict.commitments] == ["approved"] * (answer == "yes")
