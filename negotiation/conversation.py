@@ -1,6 +1,6 @@
 """Turn a room's moves and comments into one conversation for one reader."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from heapq import merge
 
 from negotiation.changes_of_mind import announce_changes
@@ -33,6 +33,7 @@ class Conversation:
 
         comments = map(self.publish_comment, filter(self.shows_comment, self._list_comments()))
         ordered = list(merge(map(self.publish_move, moves), comments, key=locate))
+        ordered = _fold_facts(ordered, {move.id: move for move in moves})
         for reply in announce_changes(visibility, self._history, moves):
             last = max(at for at, each in enumerate(ordered) if each.version == reply.version)
             ordered.insert(last + 1, reply)
@@ -79,8 +80,9 @@ class Conversation:
         quotes = dict.fromkeys(each.text for each in argument.citations)  # several entries can share a sentence
         sources = {*move.evidence, *(each.id for each in argument.citations)}
         proposed = [candidate for choice in move.choices for candidate in choice.candidates]
+        is_only_prose = argument.text and move.kind in ("argue", "ask", "answer") and not (move.candidates or move.claim or move.need)
         return remark.replace(
-            headline=move.text,
+            headline="" if is_only_prose else move.text,
             text=argument.text,
             quotes=() if move.claim or move.commitment else tuple(quotes),  # their headline has the words
             sources=sorted(sources) if remark.is_yours else (),
@@ -94,3 +96,25 @@ class Conversation:
         """Yield all comments but the positions that a later one has replaced."""
         listed = self._withdrawn.union(each.id for each in self._config.proposal.comments)
         return (each for each in self._history.get_submissions().select(Comment) if each.id in listed)
+
+
+def _fold_facts(remarks: Sequence[Remark], moves: Mapping[str, PublicMove]) -> list[Remark]:
+    """Make each signed fact a part of its speaker's first words from the same source. A contested one stands alone."""
+    first_told = dict[tuple[str, str], str]()
+    for remark in remarks:
+        if remark.author and remark.text:
+            for source in _list_cited(moves[remark.id]) if remark.id in moves else [remark.id]:
+                first_told.setdefault((remark.author, source), remark.id)
+    folded = list(remarks)
+    for at, remark in enumerate(remarks):
+        move = moves.get(remark.id)
+        if move is None or move.claim is None or remark.text or remark.is_withdrawn:
+            continue
+        if not remark.replies_to and move.claim.status not in ("disputed", "retracted"):
+            told = (first_told.get((remark.author, source)) for source in _list_cited(move))
+            folded[at] = remark.replace(part_of=next(filter(None, told), None))
+    return folded
+
+
+def _list_cited(move: PublicMove) -> list[str]:
+    return [each.id for each in move.argument.citations] if move.argument else []

@@ -29,6 +29,7 @@ class Remark(Public):
         option: The ID of the option that it is about or puts forward.
         candidates: The IDs of the candidates that it is about or puts forward.
         replies_to: The IDs of the earlier remarks that it answers or builds on.
+        part_of: For a fact, the ID of the argument or comment that already has its source. Show it folded under that.
         version: The number of the ballot that a move follows, from 1. None for a comment.
         is_yours: The reader or their twin said it, so they may withdraw or correct it.
         is_withdrawn: Its author has taken it back, so it has no content.
@@ -47,6 +48,7 @@ class Remark(Public):
     option: str | None = None
     candidates: tuple[str, ...] = ()
     replies_to: tuple[str, ...] = ()
+    part_of: str | None = None
     version: int | None = None
     is_yours: bool = False
     is_withdrawn: bool = False

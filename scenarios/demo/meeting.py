@@ -66,7 +66,7 @@ class Meeting:
             self._client.timeouts.sleep(next(delays))
             state = self._client.get_room(self._room)
             for remark in RecordedRoom.from_response(state).conversation:
-                if remark.id not in self._printed:
+                if remark.id not in self._printed and not remark.part_of:
                     self._printed.add(remark.id)
                     self._narrator.print_remark(remark)
             if state.phase == "done":

@@ -441,9 +441,13 @@ def _describe_conversation(room: "models.RoomState", explain: bool) -> Iterator[
     if room.conversation:
         yield "\nConversation"
     for remark in room.conversation:
+        if remark.part_of and not explain:
+            continue
         yield Remark.model_validate(remark, from_attributes=True).describe()
         if (explain or remark.is_yours) and not remark.is_withdrawn:
             yield f"    ID: {remark.id}"
+    if not explain and any(remark.part_of for remark in room.conversation):
+        yield "To list the facts that twins reported from these remarks, add --explain."
 
 
 def _build_grid(grid: "models.VoteGrid", names: Mapping[str, str]) -> Table:

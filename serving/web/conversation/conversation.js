@@ -17,6 +17,7 @@ const MAX_LENGTH = 4000;
  * @typedef {object} Line A remark, with a tag on it and the dividers after it.
  * @property {Api.Remark} remark
  * @property {TagStyle} [status]
+ * @property {{ remark: Api.Remark, status?: TagStyle }[]} facts The remarks that are `part_of` it.
  * @property {string[]} dividers
  */
 
@@ -39,9 +40,9 @@ export function createConversation(me, channel) {
 
   /** @param {Line[]} lines @param {string[]} people In the order of their colours. @param {boolean} mayWrite */
   const show = (lines, people, mayWrite) => {
-    const remarks = new Map(lines.map(({ remark }) => [remark.id, remark]));
+    const remarks = new Map(lines.flatMap((line) => [line, ...line.facts]).map(({ remark }) => [remark.id, remark]));
     for (const [id, row] of rows) {
-      if (remarks.has(id)) continue;
+      if (remarks.has(id) && !remarks.get(id).part_of) continue;
       row.remove();
       rows.delete(id);
     }
@@ -53,7 +54,7 @@ export function createConversation(me, channel) {
       row.classList.toggle("continued", continuesTurn(lines[position - 1], line));
       if (log.children[position] !== row) log.insertBefore(row, log.children[position] ?? null);
       redraw(row, [line, index, answered, mayWrite], () => [
-        renderRemark(line.remark, { index, answered, status: line.status }, renderControls(line.remark, mayWrite)),
+        renderRemark(line, { index, answered }, (remark) => renderControls(remark, mayWrite)),
         line.dividers.map((text) => h("p.divider", text)),
       ]);
     }

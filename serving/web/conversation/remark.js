@@ -4,14 +4,19 @@ import { h } from "../lib/dom.js";
 import { actions, avatar, button, hue, tag } from "../lib/widgets.js";
 
 /**
- * @param {Api.Remark} remark
- * @param {{ index: number, answered: Api.Remark[], status?: TagStyle }} context `index` picks the colour.
- * @param {Child} controls
+ * @typedef {import("./conversation.js").Line} Line
+ * @typedef {(remark: Api.Remark) => Child} RenderControls
  */
-export function renderRemark(remark, { index, answered, status }, controls) {
+
+/**
+ * @param {Line} line
+ * @param {{ index: number, answered: Api.Remark[] }} context `index` picks the colour.
+ * @param {RenderControls} renderControls
+ */
+export function renderRemark({ remark, status, facts }, { index, answered }, renderControls) {
   const { id, label, voice, author, is_withdrawn } = remark;
   const classes = [`by-${voice}`, hue(index), is_withdrawn ? "withdrawn" : ""];
-  const extras = !is_withdrawn && [status && tag(...status), actions(controls)];
+  const extras = !is_withdrawn && [status && tag(...status), actions(renderControls(remark))];
   return h(
     "article.remark",
     { id: `remark-${id}`, class: classes.join(" "), tabindex: -1, "aria-label": label },
@@ -21,8 +26,23 @@ export function renderRemark(remark, { index, answered, status }, controls) {
       h("header", h("b", label), h("small", describeOrigin(remark)), extras),
       renderReferences(remark, answered),
       renderWords(remark),
+      facts.length > 0 && renderFacts(id, facts, renderControls),
     ),
   );
+}
+
+/** @param {string} id @param {Line["facts"]} facts @param {RenderControls} renderControls */
+function renderFacts(id, facts, renderControls) {
+  const rows = facts.map(({ remark, status }) =>
+    h(
+      "li",
+      { id: `remark-${remark.id}`, tabindex: -1 },
+      h("p", { dir: "auto" }, remark.headline),
+      h("header", status && tag(...status), actions(renderControls(remark))),
+    ),
+  );
+  const title = `${facts.length} ${facts.length === 1 ? "fact" : "facts"} put to the other twins`;
+  return h("details", { id: `facts-${id}` }, h("summary", title), h("ul.rows", rows));
 }
 
 /** @param {Api.Remark} remark */
@@ -77,6 +97,7 @@ function renderReference(remark, earlier) {
  */
 export function revealRemark(id) {
   const element = document.getElementById(`remark-${id}`);
+  element?.closest("details")?.setAttribute("open", "");
   element?.scrollIntoView({ block: "center" });
   element?.focus({ preventScroll: true });
 }

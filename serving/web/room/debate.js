@@ -40,8 +40,9 @@ export function createDebate({ room_id: id, me, secret }) {
   const update = (state) => {
     const mayWrite = state.isParticipant && state.status !== "cancelled";
     element.hidden = !state.conversation.length && (!mayWrite || state.status === "draft");
-    fill(shortcut, `Conversation (${state.conversation.length}) ↓`).hidden = !state.conversation.length;
-    conversation.show(listLines(state), state.participants, mayWrite);
+    const lines = listLines(state);
+    fill(shortcut, `Conversation (${lines.length}) ↓`).hidden = !lines.length;
+    conversation.show(lines, state.participants, mayWrite);
     redraw(note, state.fingerprint, () => mayWrite && explainSilence(state));
   };
   return { element, shortcut, update };
@@ -56,10 +57,16 @@ function listLines({ conversation, debate, versions }) {
   const statuses = new Map(moves.map(({ id, claim, commitment }) => [id, (claim ?? commitment)?.status]));
   /** @type {import("../conversation/conversation.js").Line[]} */
   const lines = [];
-  for (const remark of conversation) lines.push({ remark, status: STATUSES[statuses.get(remark.id)], dividers: [] });
+  const tagged = conversation.map((remark) => ({ remark, status: STATUSES[statuses.get(remark.id)] }));
+  for (const each of tagged) {
+    const facts = tagged.filter(({ remark }) => remark.part_of === each.remark.id);
+    if (!each.remark.part_of) lines.push({ ...each, facts, dividers: [] });
+  }
   for (const { number, previous_leader } of versions) {
     const before = previous_leader ? ` Ahead until then: ${previous_leader}` : "";
-    const last = lines.findLast(({ remark }) => remark.version && remark.version < number);
+    const last = lines.findLast((line) =>
+      [line, ...line.facts].some(({ remark }) => remark.version && remark.version < number),
+    );
     last?.dividers.push(`Ballot ${number}: the twins vote again.${before}`);
   }
   return lines;

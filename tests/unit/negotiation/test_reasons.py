@@ -266,6 +266,8 @@ async def test_a_fact_from_a_comment_is_copied_as_a_whole_sentence() -> None:
     room = await comment_and_run("It is not true that prices rose.", inform("hello", sentence="prices rose"))
     verdict = (await room.history()).current.verdict
     assert [each.excerpt for each in verdict.claims] == ["It is not true that prices rose."]
+    remarks = view_openly(await room.events()).list_remarks()
+    assert [each.part_of for each in remarks if each.kind == "inform"] == [COMMENT_ID]
     assert summarise(verdict)[0] == "Heat pump"
 
 
@@ -369,3 +371,13 @@ async def test_an_offer_carries_to_a_revision_if_its_person_agrees(asked: Any, a
     verdict = await room.answer("ben", "commitment", answer)
     assert (read_result(verdict), verdict.provisional) == (result, False)
     assert [each.status for each in verdict.commitments] == ["approved"] * (answer == "yes")
+
+
+async def test_a_fact_is_part_of_the_argument_that_tells_it_until_it_is_disputed() -> None:
+    calls = [call("inform", evidence=1), call("say", kind="comment", evidence=[1], text="The council pays 70 %.")]
+    room = make_room(make_model(ben=lambda _: calls))
+    await room.run()
+    fact, argument = (each for each in view_openly(await room.events()).list_remarks() if each.author == "ben")
+    assert (fact.part_of, argument.describe()) == (argument.id, "Ben's twin: The council pays 70 %.")
+    await room.answer("ana", "claim", "no")
+    assert [each.part_of for each in view_openly(await room.events()).list_remarks() if each.id == fact.id] == [None]
