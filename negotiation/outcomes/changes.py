@@ -80,14 +80,14 @@ def _has_moved(old: SealedStance, new: SealedStance) -> bool:
 
 
 def affects_terms(history: RoomHistory, record: RoundRecord, profile: Profile) -> bool:
-    """Return whether a person took back a claim or an offer, or has since offered help that a round asked for."""
+    """Return whether a person took back a claim or an offer, or has since offered help while a need is unmet."""
     person, began = profile.person, history.get_config().proposal.asked_at
     terms = [move.term for move in record.moves if move.term and move.speaker == person]
     cited = {term.evidence_id for term in terms if not term.excerpt}  # an excerpt is taken back with its quote
     met = {move.commitment.need for move in record.moves if move.commitment}
-    needed = {x.need.outline for x in record.moves if x.need and x.speaker != person and x.need.key not in met}
+    is_needed = any(move.need and move.speaker != person and move.need.key not in met for move in record.moves)
     offers = (each.value for each in profile.current if each.stated_at > began and each.id not in cited)
-    can_help = any(isinstance(each, Offer) and each.outline in needed for each in offers)
+    can_help = is_needed and any(isinstance(each, Offer) for each in offers)
     return can_help or not cited <= {each.id for each in profile.current}
 
 
