@@ -80,7 +80,11 @@ class Conversation:
         quotes = dict.fromkeys(each.text for each in argument.citations)  # several entries can share a sentence
         sources = {*move.evidence, *(each.id for each in argument.citations)}
         proposed = [candidate for choice in move.choices for candidate in choice.candidates]
-        is_only_prose = argument.text and move.kind in ("argue", "ask", "answer") and not (move.candidates or move.claim or move.need)
+        is_only_prose = (
+            argument.text
+            and move.kind in ("argue", "ask", "answer")
+            and not (move.candidates or move.claim or move.need)
+        )
         return remark.replace(
             headline="" if is_only_prose else move.text,
             text=argument.text,

@@ -38,7 +38,7 @@ from negotiation.results.summary import (
 from negotiation.results.support import describe_reach
 from negotiation.results.votes import PublicVotes
 from negotiation.state import RoomHistory, RoundRecord
-from negotiation.tally.explanation import name_doubts, explain_published, state_outcome
+from negotiation.tally.explanation import explain_published, name_doubts, state_outcome
 from negotiation.tally.inputs import TallyInput
 from negotiation.visibility import Reader, RoomPermissions, Visibility
 from parley.arguments import WITHDRAWN, Comment, Withdrawal

@@ -127,7 +127,7 @@ def describe_pending(config: RoomConfig, verdict: RoundResult | PublicResult) ->
 
 
 def name_doubts(verdict: RoundResult | PublicResult) -> str:
-    """Quote the facts in doubt, or return "". A stored result quotes none, so that they can still be withdrawn."""
+    """Quote the facts in doubt, or return "". Only a published result has them as its reader may see them."""
     if not (isinstance(verdict, PublicResult) and verdict.disputed_facts):
         return ""
     facts = "; ".join(map(quote_text, verdict.disputed_facts))
