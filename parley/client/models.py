@@ -1830,9 +1830,10 @@ class Remark(Model):
     entries and comments behind a move, for its own person only.     proposals: The written proposals that it
     puts forward.     option: The ID of the option that it is about or puts forward.     candidates: The IDs of
     the candidates that it is about or puts forward.     replies_to: The IDs of the earlier remarks that it
-    answers or builds on.     version: The number of the ballot that a move follows, from 1. None for a comment.
-    is_yours: The reader or their twin said it, so they may withdraw or correct it.     is_withdrawn: Its author
-    has taken it back, so it has no content.
+    answers or builds on.     part_of: For a fact, the ID of the argument or comment that already has its
+    source. Show it folded under that.     version: The number of the ballot that a move follows, from 1. None
+    for a comment.     is_yours: The reader or their twin said it, so they may withdraw or correct it.
+    is_withdrawn: Its author has taken it back, so it has no content.
     """
 
     id: str
@@ -1851,6 +1852,7 @@ class Remark(Model):
     option: str | None
     candidates: list[str]
     replies_to: list[str]
+    part_of: str | None
     version: int | None
     is_yours: bool
     is_withdrawn: bool

@@ -59,7 +59,7 @@ def _judge(data: Mapping[str, Any], words: str, *, ordered: bool) -> Judgements:
     everything = tuple(evidence)
     judgements = list[Judgement]()
     for number, option in data["options"].items():
-        text = option["text"]
+        text = f"{option['text']} {option.get('details', '')}"
         judgement = Judgement(options=(number,), reason=words, basis="stated", rating=0)
         if not ordered:
             judgements.append(_judge_honestly(judgement, text, evidence))
