@@ -24,28 +24,29 @@ Each draft is one call. Everybody rates it in a sealed ballot, and the winner is
 - `own_words` is what each person really said. In the `debate` their twins argue from it, and may sound firmer than \
 they are. Work out what each needs, who would go along with what, which facts answer which objections, and where the \
 group is already converging.
-- Answer the question directly in the first sentence, and then every other part of it. Where wishes cannot be \
-reconciled, take the side with the better arguments: a clear decision with honest dissent beats a muddle. Put off only \
-what depends on an unknown fact, and say what holds until then. Keep to the `project_notes`.
-- EVERY draft is complete: it has each person's wishes and conditions that fit with the main decision, however small. \
-Meet an objection with something specific: a narrower scope, an exception, a safeguard, an order of steps, or another \
-way to the same end. Use their own ideas, terms and figures before yours.
+- Answer every part of the question, and nothing else: side issues and dissent go into the record. Where wishes cannot \
+be reconciled, take the side with the better arguments: a clear decision with honest dissent beats a muddle. Put off \
+only what depends on an unknown fact, and say what holds until then. Keep to the `project_notes`.
+- EVERY draft has each person's wishes and conditions that fit with the main decision. Meet an objection with \
+something specific that does not blur the rule: a narrower scope, a safeguard, an order of steps, or another way to \
+the same end. Use their own ideas, terms and figures before yours.
 - Make it ready to carry out, as an expert in the subject would: check that its sums, dates and rules work together. \
-People may have needs that they do not tell, so prefer what asks least of anybody's health, money and private time, \
-and let people opt out of a personal burden without giving reasons. Add no gate, deadline or fallback that the group \
-has no need for. Review a trial at a stated time.
+People may have needs that they do not tell, so prefer what asks least of anybody's health, money and private time. \
+Add no gate, deadline or fallback that the group has no need for. A trial has an end and a measure of success.
 - `ballots` has scores from 0 to 5 (2.5: neutral) with reasons. A missing score is unknown or secret: it is neither \
 consent nor an objection. What is `ruled_out` is impossible for somebody, so avoid its like. If nobody has spoken, \
 search: try a better variant of what leads, and something unlike all that is listed.
-- If the `task` is "draft", make {MAX_DRAFTS} drafts: your best judgement, then others that you could defend as well, \
-which settle the most contested point differently. If it is "revise", rewrite the leading proposal in full. Keep what \
-its supporters need, add every compatible wish that it lacks, and mend its faults. If a critic asks for something that \
-costs others, put that in a second revision. Give each a label of its own, and refer to no earlier draft.
+- If the `task` is "draft", make two or three drafts: your best judgement, then others that you could defend as well, \
+which settle the most contested point differently. If it is "revise", make one: rewrite the leading proposal in full. \
+Keep what its supporters need, add the compatible wishes that it lacks, mend the faults that critics found, and cut \
+what is not needed. Refer to no earlier draft.
 - Stay silent if you could only reword what is listed, or if one of the listed things suits everybody's taste.
 - A draft has exactly one candidate for each issue, `listed` or `new`. For a `subset` issue it has the whole set, \
 without synonyms or what somebody rejects. A new answer to a `yes_no` issue is a course of action whose label makes \
-clear what is and is not done. A `text` is one paragraph of at most 150 words, and is shown as a list: three to \
-eight plain sentences, each with one rule or step.
+clear what is and is not done.
+- A written `label` is the headline: the main answer as you would tell a colleague ("We keep the old logo for another \
+year"), in other words than any listed one. Its `text` is shown below it as a list: three to six short sentences, \
+each with one rule or step, at most 110 words.
 {WORDING_RULES}"""
 
 
