@@ -35,7 +35,9 @@ def state_decision(proceedings: Proceedings) -> Iterator[RecordPoint]:
 
 def describe_vote(proceedings: Proceedings, unsent_drafts: int) -> RecordPoint:
     """Say how the vote went, who cast it, and who has not been heard."""
-    sentences = [*_describe_count(proceedings), *_describe_voters(proceedings)]
+    sentences = [*_describe_voters(proceedings), *_describe_count(proceedings)]
+    if proceedings.verdict.best_guess:
+        sentences.append("People's own answers could change the result.")
     sentences += _describe_unheard(proceedings, unsent_drafts)
     return RecordPoint(text=" ".join(filter(None, sentences)))
 
@@ -44,7 +46,8 @@ def _describe_count(proceedings: Proceedings) -> list[str]:
     verdict, chosen, how = proceedings.verdict, proceedings.chosen, proceedings.explanation.vote
     is_ordinary = not (verdict.accepted or verdict.outcome == "tied" or verdict.certificate.turn_taking)
     if is_ordinary and len(chosen) == 1 and chosen[0].candidate.text:  # `how` ignores what a proposal replaced
-        return [count_sides(proceedings, chosen[0]) or "This proposal won the last ballot."]
+        is_rated_in_person = bool(proceedings.view.visibility.public_voters)  # or else nobody may have read it
+        return [count_sides(proceedings, chosen[0], with_names=is_rated_in_person) or "This text won the last ballot."]
     if not any(each.scores for each in chosen):
         return [verdict.summary.works_for, how]
     if len(chosen) > 1:  # the reasons have a count for each part
@@ -58,7 +61,7 @@ def _describe_count(proceedings: Proceedings) -> list[str]:
     return [count, how]
 
 
-def count_sides(proceedings: Proceedings, sides: Sides) -> str:
+def count_sides(proceedings: Proceedings, sides: Sides, *, with_names: bool = True) -> str:
     """Return the public votes on a candidate, or "": "2 for (Ana and Ben), 1 against (Cleo)."."""
     in_favour, against = "for", "against"
     if sides.is_chosen and sides.issue.declines(sides.candidate):
@@ -66,10 +69,10 @@ def count_sides(proceedings: Proceedings, sides: Sides) -> str:
     neutral = sorted(sides.scores.keys() - {*sides.supporters, *sides.opponents})
     groups = {in_favour: sides.supporters, against: sides.opponents}
     if len(proceedings.chosen) == 1 and sides.is_chosen:
-        groups["too close to call"] = neutral
+        groups["undecided"] = neutral
     counts = []
     for side, people in groups.items():
-        if people and proceedings.config.is_large:
+        if people and (proceedings.config.is_large or not with_names):
             counts.append(f"{len(people)} {side}")
         elif people:
             counts.append(f"{len(people)} {side} ({proceedings.config.format_names(people)})")
@@ -184,7 +187,8 @@ def list_unsettled(proceedings: Proceedings) -> Iterator[RecordPoint]:
         yield RecordPoint(subject="Confirmation", text=_AWAITS_CONFIRMATION)
         verdict = verdict.replace(pending=[each for each in verdict.pending if each.kind != "constraint"])
     doubts = describe_checks(each for each in verdict.context if each.status == "unknown")
-    for text in (*describe_pending(config, verdict), *doubts, verdict.summary.assumption, verdict.summary.next_step):
+    next_step = "" if verdict.best_guess else verdict.summary.next_step  # `describe_vote` has it
+    for text in (*describe_pending(config, verdict), *doubts, verdict.summary.assumption, next_step):
         yield RecordPoint(text=text)
     unfilled = [each.name for each in config.proposal.issues if all(x.key[0] != each.name for x in proceedings.chosen)]
     if unfilled and verdict.winner:
