@@ -25,7 +25,7 @@ from parley.public.record import DecisionRecord, RecordPoint, RecordSection, Rec
 
 type _Points = dict[SectionName, list[RecordPoint]]
 
-_EXCERPT_LENGTH = 70
+_EXCERPT_LENGTH = 900
 _TITLES: dict[SectionName, str] = {
     "decision": "Decision",
     "reasons": "Reasons",
@@ -146,7 +146,7 @@ def _list_sources(sections: Sequence[RecordSection], remarks: Mapping[str, Remar
         RecordSource(
             remark=id,
             label=each.label,
-            excerpt=abridge(each.text or " ".join(each.quotes) or each.headline, _EXCERPT_LENGTH),
+            excerpt=abridge(" ".join(each.quotes) or each.text or each.headline, _EXCERPT_LENGTH),
         )
         for id, each in cited.items()
     )

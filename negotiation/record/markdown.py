@@ -7,12 +7,16 @@ from parley.public.record import DecisionRecord, RecordPoint
 from parley.text.sentences import split_sentences
 
 _ESCAPES = str.maketrans({mark: f"\\{mark}" for mark in "\\`*_[]<>#|~&"})
-_AUTHORSHIP = "An LLM summed up these remarks. The decision and the votes are taken from the ballots."
 
 
-def format_record(record: DecisionRecord) -> str:
-    """Return a record as CommonMark. Nobody's text can add a heading, a list, a link, an image or HTML."""
-    numbers = {source.remark: number for number, source in enumerate(record.sources, 1)}
+def format_record(record: DecisionRecord, *, with_sources: bool = False) -> str:
+    """Return a record as CommonMark. Nobody's text can add a heading, a list, a link, an image or HTML.
+
+    Args:
+        with_sources: Number each point's remarks as the room's page does, and quote them at the end.
+    """
+    sources = dict(enumerate(record.sources, 1)) if with_sources else {}
+    numbers = {source.remark: number for number, source in sources.items()}
     blocks = [f"# {_escape(record.question)}", _escape(record.byline)]
     for section in record.sections:
         lines = [_format_point(point, numbers) for point in section.points]
@@ -21,20 +25,13 @@ def format_record(record: DecisionRecord) -> str:
             blocks += lines
         else:
             blocks.append("\n".join(f"- {line}" for line in lines))
+    if sources:
+        lines = [f"{number}. {_escape(each.label)}: {_escape(each.excerpt)}" for number, each in sources.items()]
+        blocks += ["## Sources", "\n".join(lines)]
     if record.sources:
-        blocks += ["---", _format_sources(record)]
-    if record.is_summarised:
-        blocks.append(_AUTHORSHIP)
+        authorship = "Summed up by an LLM. " if record.is_summarised else ""
+        blocks.append(f"*{authorship}The room's page links each point to its sources.*")
     return "\n\n".join(blocks) + "\n"
-
-
-def _format_sources(record: DecisionRecord) -> str:
-    """The room's page has the same numbers, each with a link to its remark."""
-    numbers: dict[str, list[str]] = {}
-    for number, source in enumerate(record.sources, 1):
-        numbers.setdefault(source.label, []).append(str(number))
-    speakers = "; ".join(f"{_escape(label)} [{', '.join(cited)}]" for label, cited in numbers.items())
-    return f"Sources, linked on the room's page: {speakers}."
 
 
 def _format_point(point: RecordPoint, numbers: Mapping[str, int]) -> str:
@@ -44,7 +41,7 @@ def _format_point(point: RecordPoint, numbers: Mapping[str, int]) -> str:
         line = "\n".join(f"- {_escape(point.text[start:end])}" for start, end in sentences)
     if point.subject:
         line = f"**{_escape(point.subject)}:** {line}"
-    if point.remarks:
+    if point.remarks and numbers:
         line += f" [{', '.join(map(str, sorted(numbers[id] for id in point.remarks)))}]"
     return line
 
