@@ -57,7 +57,7 @@ def _escape(text: str) -> str:
 
 
 def _escape_inline(line: str) -> str:
-    """Keep code spans, in which markup has no effect, if every backtick belongs to one."""
+    """Keep code spans, in which markup has no effect, if every backtick belongs to one and there is no tag."""
     parts = line.split("`")
     if len(parts) % 2 == 0 or not all(parts[1:-1]) or "<" in line:
         return line.translate(_ESCAPES)

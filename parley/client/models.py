@@ -1798,7 +1798,7 @@ class RecordSection(Model):
 
 
 class RecordSource(Model):
-    """A cited remark: its ID in the room's conversation, its speaker and its first words."""
+    """A cited remark: its ID in the room's conversation, its speaker and the words that it quotes or says."""
 
     remark: str
     label: str

@@ -595,9 +595,9 @@ class Operations:
     def get_record(self, id: str, *, wait_s: float = NOT_GIVEN) -> models.DecisionRecord:
         """Get a room's decision with its reasons, rejected alternatives, dissent and open points."""
 
-    @operation("GET", "/rooms/{id}/record.md")
-    def get_record_markdown(self, id: str) -> str:
-        """Get a room's decision record as Markdown."""
+    @operation("GET", "/rooms/{id}/record.md", query=["sources"])
+    def get_record_markdown(self, id: str, *, sources: bool = NOT_GIVEN) -> str:
+        """Get a room's decision record as Markdown, with the remarks behind each point if `sources` is set."""
 
     @operation("PUT", "/rooms/{id}/votes/{uid}")
     def cast_vote(

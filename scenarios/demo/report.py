@@ -98,7 +98,7 @@ def write_report(record: RunRecord, out: Path) -> Path:
     """Write report.html, decision.md and run.json into a folder, and return the report's path."""
     out.mkdir(parents=True, exist_ok=True)
     (out / "run.json").write_text(record.model_dump_json(indent=2), encoding="utf-8")
-    (out / DECISION_FILE).write_text(format_record(record.decision), encoding="utf-8")
+    (out / DECISION_FILE).write_text(format_record(record.decision, with_sources=True), encoding="utf-8")
     page = out / "report.html"
     page.write_text(render_report(record), encoding="utf-8")
     return page

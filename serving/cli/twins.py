@@ -203,14 +203,19 @@ def show_room(
 
 
 @rooms.command("record")
-def show_record(room: RoomId, url: Url = None, as_json: Json = False) -> None:
+def show_record(
+    room: RoomId,
+    sources: Annotated[bool, Option("--sources", help="Cite and quote the remarks behind each point.")] = False,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
     """Print a room's decision record as Markdown: the decision, reasons, alternatives, dissent and open points."""
     with open_client(url) as client:
         client.wait_for_room(room)
         if as_json:
             report(as_json, client.get_record(room))
         else:
-            report(as_json, None, *client.get_record_markdown(room).splitlines())
+            report(as_json, None, *client.get_record_markdown(room, sources=sources).splitlines())
 
 
 @rooms.command("vote")

@@ -37,9 +37,9 @@ async def get_record(replica: Replica, access: Access, id: Uid, wait_s: WaitForL
 
 
 @operation(in_room("id"))
-async def get_record_markdown(replica: Replica, access: Access, id: Uid) -> str:
-    """Get a room's decision record as Markdown."""
-    return format_record(await get_record(replica, access, id))
+async def get_record_markdown(replica: Replica, access: Access, id: Uid, sources: bool = False) -> str:
+    """Get a room's decision record as Markdown, with the remarks behind each point if `sources` is set."""
+    return format_record(await get_record(replica, access, id), with_sources=sources)
 
 
 async def _wait_for_record(room: str, seconds: float, replica: Replica) -> None:

@@ -251,8 +251,8 @@ def test_llm_sums_up_a_room_when_it_closes(client: ApiClient) -> None:
     client.api.post_comment(room, person=people[1], text="Is the fish fresh?")
     client.api.close_room(room)
     client.api.wait_for_room(room)
-    record = client.api.get_record_markdown(room)
-    assert "Freshness matters. [1]" in record and "Ben [1]" in record
+    record = client.api.get_record_markdown(room, sources=True)
+    assert "Freshness matters. [1]" in record and "1. Ben: Is the fish fresh?" in record
 
 
 def test_ungrounded_question_parse_falls_back_to_offline(client: ApiClient) -> None:

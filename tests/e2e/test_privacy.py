@@ -77,7 +77,11 @@ class Club:
         wait_for(lambda: reader.room(room)["phase"] == "done", "the room has counted again")
         state = reader.room(room)
         paths = [f"/rooms/{room}/events", f"/rooms/{room}.ics", f"/proposals/{state['proposal_id']}/status"]
-        paths += [f"/rooms/{room}/record", f"/rooms/{room}/record.md", f"/rooms/{room}/drafts/{self.uid('ana')}"]
+        paths += [
+            f"/rooms/{room}/record",
+            f"/rooms/{room}/record.md?sources=true",
+            f"/rooms/{room}/drafts/{self.uid('ana')}",
+        ]
         paths += [f"/rooms/{room}/questions/{self.uid(name)}" for name in ("ana", "ben")]
         paths += [f"/rooms/{room}/ballots/{self.uid(name)}?reasons=true" for name in ("ana", "ben")]
         responses = [reader.http.get(path) for path in paths]

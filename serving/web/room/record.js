@@ -45,13 +45,18 @@ function renderRecord(id, record) {
         points.map((point) => renderPoint(point, record.sources)),
       ),
     );
+  /** @param {boolean} sources */
+  const save = (sources) => download("/rooms/{id}/record.md", { id, sources }, "decision.md");
   return [
     record.sections.map(renderSection),
     record.is_pending && h("small", { role: "status" }, "An LLM is summing up the conversation…"),
     record.is_summarised &&
       h("small", "An LLM summed up the remarks. The decision and the votes are from the ballots."),
     record.fallback && h("p.fallback", `The record has quotes, because the LLM failed: ${record.fallback.reason}`),
-    actions(button("Download as Markdown", () => download("/rooms/{id}/record.md", { id }, "decision.md"))),
+    actions(
+      button("Download as Markdown", () => save(false)),
+      record.sources.length > 0 && button("Download with sources", () => save(true)),
+    ),
   ];
 }
 

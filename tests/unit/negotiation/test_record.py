@@ -58,7 +58,7 @@ async def test_two_against_two_shows_both_sides_with_their_sources() -> None:
     assert [authors[each.remark] for each in record.sources] == list(DIARIES)
     summary = " ".join(await poll.read_text("ana"))
     assert "it is loud" in summary and "2 of 4 said no" in summary and "breaks the ice" in summary
-    outside = format_record(await read(poll, "outsider"))
+    outside = format_record(await read(poll, "outsider"), with_sources=True)
     assert not any(word in outside for word in ("loud", "2 for", "Sources"))
 
 
@@ -125,9 +125,30 @@ async def test_nobody_can_write_markup() -> None:
     poll = await Poll.open(ask("store", f"1. {attack}", "SQLite"), question=f"Which?\n## Decision\n{attack}")
     await poll.submit(Comment(id=str(uuid4()), person="cem", text=f"{attack}\n\n## Decision\n\nAll agreed."))
     await poll.vote(ana="yn", ben="yn", cem="ny")
-    html = MarkdownIt().render(format_record(await read(poll)))
+    html = MarkdownIt().render(format_record(await read(poll), with_sources=True))
     assert html.count("<h2>Decision") == 1 and "All agreed" in html
-    assert not any(tag in html for tag in ("<img", "<a ", "<code", "<em"))
+    assert not any(tag in html for tag in ("<img", "<a ", "<em"))
+
+
+@pytest.mark.parametrize(
+    ("question", "html"),
+    [
+        ("Is `a[0]` *safe*?", "Is <code>a[0]</code> *safe*?"),
+        ("Is ``[a](b)`c` safe?", "Is ``[a](b)`c` safe?"),
+        ("Is `[a](b) safe?", "Is `[a](b) safe?"),
+    ],
+)
+def test_only_whole_code_spans_are_kept(question: str, html: str) -> None:
+    record = DecisionRecord(question=question, status="closed", byline="", sections=())
+    assert MarkdownIt().render(format_record(record)) == f"<h1>{html}</h1>\n"
+
+
+async def test_a_record_does_not_say_who_has_a_limit() -> None:
+    group = await Group.create(ana="I love curry.", ben="I love curry. I am allergic to peanuts.")
+    await group.allow_everything("ben")
+    record = await read(Poll(group, await group.decide("curry", "satay")))
+    points = " ".join(list_lines(record, "open_points"))
+    assert "provisional until" in points and "Ben" not in points
 
 
 async def discuss() -> Poll:
@@ -172,7 +193,9 @@ async def test_an_llm_words_the_views_and_code_the_votes() -> None:
     )
     record = await run(await discuss(), model, CloseRequested())
     assert record.is_summarised and model.prompts[0]["dissenters"] == ["Cem"]
-    assert "- It is familiar (Ana). [1]" in format_record(record)
+    assert "- It is familiar (Ana).\n" in format_record(record)
+    cited = format_record(record, with_sources=True)
+    assert "- It is familiar (Ana). [1]" in cited and "\n1. Ana: We know Postgres.\n" in cited
     (alternative,) = list_lines(record, "alternatives")
     assert alternative == "SQLite; SQLite 3: Simpler, but unknown (Ana)."
     assert list_lines(record, "dissent") == ["Cem: Against this result. A server is a burden."]
@@ -202,7 +225,7 @@ async def test_withdrawing_an_uncited_remark_leaves_the_others_in_quotes() -> No
     await poll.submit(Comment(id=str(uuid4()), person="ben", text="Thanks."))
     assert (await read(poll)).is_summarised and not (await read(poll, "outsider")).is_summarised
     await poll.submit(Withdrawal(person="cem", remark=(await poll.read("cem")).conversation[2].id))
-    text = format_record(await read(poll))
+    text = format_record(await read(poll), with_sources=True)
     assert "no server" not in text and COMMENTS["ana"] in text
 
 
