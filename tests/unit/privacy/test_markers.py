@@ -1,5 +1,6 @@
 """Marked words in a debate whose scripted LLM repeats all that it reads: who gets them, and how they are taken back."""
 
+import json
 from dataclasses import replace
 from typing import Any, override
 
@@ -26,9 +27,9 @@ from tests.fakes.twin_handle import make_handle
 from tests.unit.privacy.group import Group
 
 ANAS = """\
-I love sushi with zqxaside.
-
 I like zqxcited tea.
+
+I love sushi with zqxaside.
 
 I really like rowing.
 
@@ -284,3 +285,12 @@ async def test_erasure_leaves_no_copy_in_the_rooms_journal(erased: str) -> None:
     assert view.build_state().winner == before.winner
     assert TERMS in view.build_state().verdict.winner.text
     assert "basil" in str(view.list_remarks()) and view.build_record().sections
+
+
+async def test_the_mediator_reads_what_twins_cite_and_the_record_reads_none_of_their_prose() -> None:
+    table = await Table.seat()
+    await table.decide()
+    *_, mediator, record = (json.loads(x[x.index('{"') :]) for x in table.model.prompts if '"own_words"' in x)
+    assert mediator["own_words"] == {"Ana": ["I like zqxcited tea."], "Ben": ["I love pizza with basil."]}
+    remarks = [each for each in record["conversation"] if each["by"] == "Ana's twin"]
+    assert "I like zqxcited tea." in str(remarks) and not any("says" in each for each in remarks)
