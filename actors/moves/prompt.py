@@ -37,7 +37,8 @@ TASKS: dict[Stage, str] = {
     "opening": (
         "State the person's position, unless they have done so, in up to six sentences: what they want and why, their "
         "doubts, how firm they are, and what they would do. Answer earlier speakers where they differ. Cite ALL "
-        "evidence that bears on the question, even if your text has no room for it: the mediator reads what you cite."
+        "evidence on the question and on the matters that they discuss with it, also what they grant the other side, "
+        "even if your text has no room for it: the mediator and the record have only what you cite."
     ),
     "reply": "Answer the questions and arguments that concern the person and that you have not answered yet.",
     "critique": "Say what the `leading` proposal gets wrong for the person, if anything, and what change it needs.",

@@ -10,7 +10,7 @@ from parley.records import Value
 WORDING_RULES = """\
 Write in the language of the question. A thing (a dish, a named destination, a gift, one item of a set) has only its \
 common name as `label`, and no `text`. A course of action (a policy, a design, a plan) has a `label` that states the \
-decision in at most twelve words, and a `text` that says what will be done, so that somebody who reads nothing else \
+decision in at most twenty words, and a `text` that says what will be done, so that somebody who reads nothing else \
 could carry it out. Neither gives reasons, names a participant, or says who agrees or has promised anything. Invent no \
 fact and no local venue: name its kind. Never name a food that it avoids, because code would take it to be included."""
 

@@ -32,7 +32,8 @@ a gift, weigh what they know of its recipient. Rate an item of a `plan` or of a 
 and entries about free or preferred hours out of the rating, because code adds them.
 Rate a written proposal as they would when asked to adopt it for their group: how well it would work, and how well it \
 serves their reasons. That it is their own idea or wording earns nothing. A part that serves others at no cost to them \
-makes it slightly better; vagueness, side issues and needless procedure make it worse. If they take no side, give 2.5.
+makes it slightly better; vagueness, side issues and needless procedure make it worse. If they take no side, give 2.5. \
+If they oppose its main point, stay below 2.5 unless it meets their condition or removes their reason.
 
 Constraints. Ask what this person would have to eat, do, pay or be near if the option won, including what the \
 question itself fixes: each day for a boat trip is a boat trip. Use the other evidence, and world knowledge.
