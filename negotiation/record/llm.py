@@ -45,7 +45,8 @@ A point has a `title` of two to six words (for an alternative, its plain name) a
 sentences (for dissent, up to three), in the question's language. Put code in backticks. `cites` has the remarks from \
 which it arises: at least one, and one of each person whom you list or name.
 Ascribe to a person only what their `own_words` bear out, with their hedges and later second thoughts, on the subject \
-that they spoke about. A `move` and a vote may be their twin's inference. Add your own reasoning, but invent no fact \
+that they spoke about. A `move` and a vote may be their twin's inference. Add your own reasoning to alternatives and \
+open points, but put none under somebody's name. Invent no fact \
 about the team, and assume nothing about those who are silent. Write about the subject, never about twins, drafts or \
 rounds. Leave out nobody's main argument, and say each thing once, in about 350 words. A list may be empty."""
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 from negotiation.record.counts import count_sides, describe_dissent, describe_obstacle, describe_rejection, name_option
 from negotiation.record.proceedings import Proceedings
 from negotiation.results.sides import Reason, Sides
-from negotiation.results.wording import MAX_LISTED, quote_briefly
+from negotiation.results.wording import MAX_LISTED, join_all, quote_briefly
 from parley.drafts import is_idea_line
 from parley.minutes import Minutes, Note
 from parley.public.conversation import Remark
@@ -172,7 +172,7 @@ class Views:
         """Add whose view it is, unless the note names them."""
         text, names = note.text, list(map(self._proceedings.get_name, note.people))
         if names and not any(name in text for name in names):
-            text = f"{text.removesuffix('.')} ({', '.join(names)})."
+            text = f"{text.removesuffix('.')} (raised by {join_all(names)})."
         return RecordPoint(subject=note.title, text=text, remarks=note.remarks)
 
 

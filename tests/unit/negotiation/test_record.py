@@ -193,13 +193,13 @@ async def test_an_llm_words_the_views_and_code_the_votes() -> None:
     )
     record = await run(await discuss(), model, CloseRequested())
     assert record.is_summarised and model.prompts[0]["dissenters"] == ["Cem"]
-    assert "- It is familiar (Ana).\n" in format_record(record)
+    assert "- It is familiar (raised by Ana).\n" in format_record(record)
     cited = format_record(record, with_sources=True)
-    assert "- It is familiar (Ana). [1]" in cited and "\n1. Ana: We know Postgres.\n" in cited
+    assert "- It is familiar (raised by Ana). [1]" in cited and "\n1. Ana: We know Postgres.\n" in cited
     (alternative,) = list_lines(record, "alternatives")
-    assert alternative == "SQLite; SQLite 3: Simpler, but unknown (Ana)."
+    assert alternative == "SQLite; SQLite 3: Simpler, but unknown (raised by Ana)."
     assert list_lines(record, "dissent") == ["Cem: Against this result. A server is a burden."]
-    assert list_lines(record, "open_points")[0] == "Who pays is open (Ben)."
+    assert list_lines(record, "open_points")[0] == "Who pays is open (raised by Ben)."
 
 
 async def test_an_llm_cannot_invent_support_or_hide_dissent() -> None:
@@ -214,7 +214,7 @@ async def test_an_llm_cannot_invent_support_or_hide_dissent() -> None:
     ]
     model = answer(reasons=reasons, dissent=[point("He voted for it.", "Ben", 2)])
     record = await run(await discuss(), model, CloseRequested())
-    assert list_lines(record, "reasons") == ["It is best (Ana, Ben)."]
+    assert list_lines(record, "reasons") == ["It is best (raised by Ana and Ben)."]
     assert list_lines(record, "dissent") == ["Cem: Against this result. Preferred SQLite."]
     assert "2 for (Ana and Ben), 1 against (Cem)." in list_lines(record, "vote")[0]
 
