@@ -185,7 +185,8 @@ def list_unsettled(proceedings: Proceedings) -> Iterator[RecordPoint]:
     verdict, config = proceedings.verdict, proceedings.config
     if any(each.kind == "constraint" for each in verdict.pending):
         yield RecordPoint(subject="Confirmation", text=_AWAITS_CONFIRMATION)
-        verdict = verdict.replace(pending=[each for each in verdict.pending if each.kind != "constraint"])
+    stated = ("constraint", "claim") if any(_list_doubts(proceedings)) else ("constraint",)
+    verdict = verdict.replace(pending=[each for each in verdict.pending if each.kind not in stated])
     doubts = describe_checks(each for each in verdict.context if each.status == "unknown")
     next_step = "" if verdict.best_guess else verdict.summary.next_step  # `describe_vote` has it
     for text in (*describe_pending(config, verdict), *doubts, verdict.summary.assumption, next_step):
@@ -211,15 +212,24 @@ def _describe_unheard(proceedings: Proceedings, unsent_drafts: int) -> Iterator[
 
 
 def list_unsettled_terms(proceedings: Proceedings) -> Iterator[RecordPoint]:
-    """Yield the facts that do not count, and the offers that their people have yet to approve."""
+    """Yield the facts in doubt, and the offers that their people have yet to approve."""
+    yield from _list_doubts(proceedings)
     verdict = proceedings.verdict
     pending = {(each.candidate, each.text) for each in verdict.commitments if each.status == "pending"}
     for move in proceedings.view.list_moves():
         remark, promise = proceedings.remarks.get(move.id), move.commitment
-        if remark and move.claim and move.claim.status in ("disputed", "unconfirmed"):
-            subject = f"{move.claim.status.capitalize()} fact"
-            yield RecordPoint(subject=subject, text=f"{remark.headline} ({remark.label})", remarks=(move.id,))
-        elif remark and promise and (promise.candidate, promise.text) in pending:
+        if remark and promise and (promise.candidate, promise.text) in pending:
             yield RecordPoint(
                 subject="Not yet approved", text=f"{remark.headline} ({remark.label})", remarks=(move.id,)
             )
+
+
+def _list_doubts(proceedings: Proceedings) -> Iterator[RecordPoint]:
+    """A fact that nobody denies is worth a point only if the result awaits a confirmation."""
+    is_awaited = any(each.kind == "claim" for each in proceedings.verdict.pending)
+    statuses = ("disputed", "unconfirmed") if is_awaited else ("disputed",)
+    for move in proceedings.view.list_moves():
+        remark = proceedings.remarks.get(move.id)
+        if remark and move.claim and move.claim.status in statuses:
+            subject = f"{move.claim.status.capitalize()} fact"
+            yield RecordPoint(subject=subject, text=f"{remark.headline} ({remark.label})", remarks=(move.id,))

@@ -30,7 +30,7 @@ def format_record(record: DecisionRecord, *, with_sources: bool = False) -> str:
         blocks += ["## Sources", "\n".join(lines)]
     if record.sources:
         authorship = "Summed up by an LLM. " if record.is_summarised else ""
-        blocks.append(f"*{authorship}The room's page links each point to its sources.*")
+        blocks.append(f"{authorship}The room's page links each point to its sources.")
     return "\n\n".join(blocks) + "\n"
 
 

@@ -127,7 +127,7 @@ async def test_nobody_can_write_markup() -> None:
     await poll.vote(ana="yn", ben="yn", cem="ny")
     html = MarkdownIt().render(format_record(await read(poll), with_sources=True))
     assert html.count("<h2>Decision") == 1 and "All agreed" in html
-    assert not any(tag in html for tag in ("<img", "<a ", "<em"))
+    assert not any(tag in html for tag in ("<img", "<a ", "<code", "<em"))
 
 
 @pytest.mark.parametrize(
