@@ -269,6 +269,7 @@ class Deliberation:
             **dict(view),
             positions={person: self.positions[person] for person in speakers},
             ruled_out=self.standing.list_vetoed(),
+            has_only_searched=self._build_agenda().has_only_searched,
             timeout_s=0.8 * deadline.timeout_s,
         )
         with collect_costs(costs := list[Cost]()):

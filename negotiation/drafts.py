@@ -92,10 +92,11 @@ def build_position(history: RoomHistory, person: str, text: str, draft: Position
         person=person,
         text=text,
         is_position=True,
+        is_unedited=lines == split_lines(draft.text),
         evidence=tuple(sorted(evidence)),
         released=tuple(released.values()),
         proposed=build_topic(history, person).parse_ideas(text),
     )
-    if last and last == position.replace(id=last.id):
+    if last and last == position.replace(id=last.id, is_unedited=last.is_unedited):
         return last
     return position

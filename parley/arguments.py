@@ -65,6 +65,7 @@ class Comment(Value):
     Attributes:
         id: A UUID, which serves as an evidence ID too.
         is_position: It is their twin's draft, as they sent it. It replaces their earlier position.
+        is_unedited: It is that draft word for word, so their twin need not rate anything again. Never published.
         replies_to: The ID of the move or comment that it answers or corrects.
         released: The profile entries that a position states, each with the words that were sent.
         evidence: The IDs of all entries that a position was drafted from. Never published.
@@ -77,6 +78,7 @@ class Comment(Value):
     person: str
     text: str = Field(min_length=1, max_length=MAX_COMMENT_LENGTH)
     is_position: bool = False
+    is_unedited: bool = False
     replies_to: str | None = None
     released: tuple[Source, ...] = ()
     evidence: tuple[str, ...] = ()

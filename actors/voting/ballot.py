@@ -71,7 +71,8 @@ class Voter:
             skipped.update(each.id for each in comment.released)
         material = await self._gather_material(policy, proposal, {})
         sources = [each for each in material.selected if each.id not in skipped]
-        evaluator = replace(self._evaluator.restrict(policy), nameable=policy.list_nameable(), sources=sources)
+        nameable = policy.list_nameable() - skipped
+        evaluator = replace(self._evaluator.restrict(policy), nameable=nameable, sources=sources)
         secret = not _narrow(policy.resolve_permissions(frozenset()), proposal).open_ballot
         proposed = await propose_candidates(evaluator, policy.profile, proposal, secret=secret)
         named = {id for source in proposed.sources for id in source.evidence}

@@ -85,7 +85,7 @@ class ViewKeeper:
 
     @cached_property
     def _circumstances(self) -> str:
-        own = [each.id for each in self._proposal.list_comments(self._profile.person)]
+        own = [each.id for each in self._proposal.list_comments(self._profile.person) if not each.is_unedited]
         known = self._profile.model_dump_json(include={"entries", "busy", "calendars", "decisions", "account"})
         return _digest(known, own, len(self._proposal.participants))
 

@@ -16,11 +16,13 @@ class MediationRequest(DebateView):
 
     Attributes:
         ruled_out: The options of the last ballot that somebody has vetoed.
+        has_only_searched: Its earlier proposals rest on nobody's words, so it drafts anew instead of revising one.
         slate: Only before the first ballot of a room with an LLM: how many candidates to propose, by issue name.
     """
 
     positions: dict[str, SealedPosition]
     ruled_out: tuple[Option, ...] = ()
+    has_only_searched: bool = False
     slate: dict[str, int] = Field(default_factory=dict)
     timeout_s: float | None = None
 

@@ -79,7 +79,7 @@ class LlmMediator:
             request = request.replace(leader=None, ruled_out=())
         prompt = DebatePrompt(request)
         has_drafted = any(move.speaker == MEDIATOR and move.choices for move in request.moves)
-        revised = request.leader.id if request.leader and has_drafted else None
+        revised = request.leader.id if request.leader and has_drafted and not request.has_only_searched else None
         ballots = [
             {"name": request.proposal.get_name(person), "scores": prompt.present_stances(position.index_stances())}
             for person, position in request.positions.items()

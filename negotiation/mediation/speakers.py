@@ -2,6 +2,8 @@
 
     ballot -> positions, replies -> drafts -> ballot -> critiques -> revision -> ballot -> last words
 
+Where people send their positions themselves, those replace the twins' first and last turns.
+
 A speaker is called for *cues*: a position to state, a new ballot, a remark to answer. Each turn is journaled with its
 cues, and no cue calls a speaker twice. So a restart or a recount repeats nothing, and a comment costs only its answers.
 """
@@ -28,7 +30,9 @@ _MAX_DRAFTING_TURNS = 10  # with one more whenever people add something
 _MAX_REPLIES = 2  # second turns in a round, and answers to a comment
 _MAX_CRITICS = 6  # on one version
 
-_DRAFTING = "drafting"  # the cue that marks a turn in which the mediator could write
+# The cues that mark a turn in which the mediator could write.
+_DRAFTING = "drafting"
+_SEARCHING = "searching"  # with no words or scores to go by
 
 
 class Call(NamedTuple):
@@ -66,7 +70,7 @@ class Agenda:
         first, replies, helpers = list[Call](), list[Call](), list[Call]()
         for person in self.twins:
             call = self._call_twin(person)
-            if call is None:
+            if call is None or self._waits_for_drafts(call):
                 continue
             if not self._count_turns(person):
                 first.append(call)
@@ -87,8 +91,16 @@ class Agenda:
         drafted = _count_cue(_DRAFTING, self._turns)
         if self.thread.debated_versions >= _DRAFTING_TURNS or drafted >= _MAX_DRAFTING_TURNS:
             return True
+        if self._is_blind:  # Without a critique, a second try is worth its ballot only if nothing is possible yet.
+            tries = 1 if self.standing.leader else _DRAFTING_TURNS
+            return _count_cue(_SEARCHING, self._turns) + drafted >= tries
         may_revise = self._list_new_input() and not _count_cue(_DRAFTING, self.thread.new_turns)
         return drafted >= _DRAFTING_TURNS and not may_revise
+
+    @property
+    def has_only_searched(self) -> bool:
+        """Whether the mediator wrote all its proposals before it had heard anybody, so that none is worth revising."""
+        return bool(_count_cue(_SEARCHING, self._turns)) and not _count_cue(_DRAFTING, self._turns)
 
     # Twins
 
@@ -109,8 +121,32 @@ class Agenda:
             cues += [self._ballot_cue, self._leader_cue]
         return Call(person, self._choose_stage(person), tuple(cues))
 
+    def _waits_for_drafts(self, call: Call) -> bool:
+        """The mediator takes up a sent position at once, and twins then answer both in one turn.
+
+        If it has only a revision left, the sender's twin goes first, so that one ballot also counts its facts.
+        """
+        is_last_chance = self._list_position(call.speaker) and _count_cue(_DRAFTING, self._turns)
+        if call.stage == "opening" or (is_last_chance and self._mediator_call):
+            return False
+        cues = set(self._mediator_call.cues if self._mediator_call else ())
+        if self.is_amended:
+            cues.update(*(turn.cues for turn in self.thread.current_turns))
+        senders = {each.person for each in self.proposal.comments if each.is_position and _make_cue(each.id) in cues}
+        return any(map(self._has_only_sent_words, senders.intersection(self.twins)))
+
+    def _has_only_sent_words(self, person: str) -> bool:
+        """Whether the twin's LLM argues from a position that all have read, without scores that it could add."""
+        has_sent = any(each.is_position for each in self.proposal.list_comments(person))
+        return bool(self.config.model) and has_sent and self.standing.ballots[person].secret
+
+    def _has_had_its_say(self, person: str) -> bool:
+        """Such a twin argues once in a round. After that it only answers questions, people, needs and facts."""
+        return self._has_only_sent_words(person) and any(turn.speaker == person for turn in self.thread.new_turns)
+
     def _choose_stage(self, person: str) -> Stage:
-        if self._list_position(person) or not self._has_had_turn(person):
+        is_new = self._list_position(person) or not self._has_had_turn(person)
+        if is_new and not self._has_only_sent_words(person):
             return "opening"
         if not self._is_critic(person):
             return "reply"
@@ -124,7 +160,8 @@ class Agenda:
         return self._keep_unheard(person, [_make_cue("position", person, sent, self._count_profile_changes(person))])
 
     def _list_news(self, person: str) -> list[str]:
-        if person not in self.positions or not self.positions[person].has_news or self._is_large_recount:
+        has_news = person in self.positions and self.positions[person].has_news
+        if not has_news or self._is_large_recount or self._has_had_its_say(person):
             return []
         return self._keep_unheard(person, [_make_cue("news", self._contents, self.positions[person].terms_digest)])
 
@@ -156,6 +193,8 @@ class Agenda:
         scored = {each.id for each in self.standing.options}
         ids = list[str]()
         for move in self._current_moves:
+            if move.kind != "ask" and self._has_had_its_say(person):
+                continue
             addressed = move.argument.replies_to if move.argument and move.speaker != MEDIATOR else ()
             asks_all = move.kind == "ask" and not (addressed or move.need)
             answers_person = not own.isdisjoint(addressed)
@@ -179,7 +218,7 @@ class Agenda:
         """Whether the ballot calls this twin. If its own is secret, that must not depend on its scores."""
         standing = self.standing
         cue = self._leader_cue if self.is_closing else self._ballot_cue
-        if not (standing.needs_debate and self._keep_unheard(person, [cue])):
+        if not (standing.needs_debate and self._keep_unheard(person, [cue])) or self._has_had_its_say(person):
             return False
         is_newcomer = not self._has_had_turn(person)
         if self._is_at_rest:
@@ -229,8 +268,14 @@ class Agenda:
         if not cues:
             return None
         if self.may_write:
-            cues.append(_DRAFTING)
+            cues.append(_SEARCHING if self._is_blind else _DRAFTING)
         return Call(MEDIATOR, cues=tuple(cues))
+
+    @cached_property
+    def _is_blind(self) -> bool:
+        """Whether nobody has commented, has anything to argue from, or shows their scores."""
+        is_any_known = any(each.has_argument or not each.secret for each in self.positions.values())
+        return not (is_any_known or self.proposal.comments)
 
     def _list_new_input(self) -> list[str]:
         """Return the comments and positions that it has not read. A written leader can improve even if all like it."""
