@@ -12,22 +12,29 @@ from actors.matching.llm.context import (
     select_project_notes,
 )
 from parley.drafts import build_idea
-from parley.llm.debate import trim_prose
 from parley.options import Candidate
 from parley.ports import ChatModel, Embedder
+from parley.profile.entries import ProfileEntry
+from parley.profile.facts import Knowledge
 from parley.records import Value
 
 PROMPT = f"""\
 A group is deciding a `question`. Draft one member's position from the numbered `evidence` about them. They will read \
-it, and may send it to the group under their name. Write in the first person, in the language of the question, plainly \
-and close to their own words. Keep their figures, examples and conditions. Invent no view, reason, concession or \
-promise. Leave out what does not bear on the question, and health, personal money and opinions of people.
+it, and may send it to the group under their name. The group learns nothing else of their view, so make it complete: \
+keep every figure, example, condition and caveat that bears on the question or on carrying it out, and be as firm or \
+as unsure as they are. Invent no view, reason, concession or promise. Leave out other topics, and health, personal \
+money and opinions of people.
+Write a message to colleagues: in the first person, in the language of the question, in plain, connected sentences \
+close to their own `words`, each point once, at most 350 words in all. The four texts become its paragraphs, without \
+headings, so each must say by itself what kind of statement it is.
 - based_on: the numbers of all evidence that you use.
-- want: what I want, and what I oppose. One or two sentences.
-- why: my reasons. Up to five sentences.
-- could_accept: what else I could accept, and on what condition.
-- attach: the numbers of the `attachable` evidence (facts, conditions, offers) that bears on the question, whichever \
-side it helps. Code adds each as a line, so do not repeat it.
+- want: what I want and what I oppose, and how firmly. If I object but would not block, or have not decided, say so here.
+- why: my reasons, with the facts and examples that I know. Give each fact a sentence that can be quoted alone.
+- doubts: what speaks against my view, what I grant the other side, what I am unsure of, and my open questions.
+- could_accept: what I would settle for, and on what condition. Word it as a concession ("I could also accept ... \
+if ..."), never as a demand. What I ask for in any case belongs in `want`.
+- attach: the numbers of the `attachable` evidence that bears on the question, whichever side it helps. Code adds each \
+as a line, so do not repeat it.
 - ideas: only for the issues in `max_ideas`. Each is one concrete answer that the evidence supports, that keeps the \
 terms of the question and that is not among the `options`. Best first; one is often enough. If several items are to be \
 chosen, each is an idea. Never invent a local venue.
@@ -51,6 +58,7 @@ class DraftedPosition(Value):
     based_on: tuple[int, ...] = ()
     want: str = ""
     why: str = ""
+    doubts: str = ""
     could_accept: str = ""
     attach: tuple[int, ...] = ()
     ideas: tuple[DraftedIdea, ...] = ()
@@ -63,7 +71,7 @@ async def outline_with_llm(model: ChatModel, _: Embedder, /, material: DraftMate
     topic = " ".join([question, *(each.candidate.description for each in request.options)])
     evidence = number_items(select_entries(request, request.profile.current, topic, with_quotes=True))
     entries = {number: each.entry for number, each in evidence.items() if each.entry}
-    terms = {number: entry for number, entry in entries.items() if entry.is_term}
+    terms = {number: entry for number, entry in entries.items() if _needs_own_line(entry)}
     data = {
         "evidence": {number: each.fields for number, each in evidence.items()},
         "attachable": list(terms),
@@ -79,9 +87,16 @@ async def outline_with_llm(model: ChatModel, _: Embedder, /, material: DraftMate
         if idea.issue in ideas and idea.label.strip(" ."):
             ideas[idea.issue].append(build_idea(idea.label, idea.details))
     return Outline(
-        paragraphs=[trim_prose(each) for each in (answer.want, answer.why, answer.could_accept)],
+        paragraphs=[" ".join(each.split()) for each in (answer.want, answer.why, answer.doubts, answer.could_accept)],
         stated=[entry for number, entry in terms.items() if number in answer.attach],
         ideas=ideas,
         cited=tuple(entry.id for number, entry in entries.items() if number in answer.based_on),
         read=list(entries.values()),
     )
+
+
+def _needs_own_line(entry: ProfileEntry) -> bool:
+    """Code applies conditions, offers, prices and closures. A twin can quote any other fact from the prose."""
+    if isinstance(entry.value, Knowledge):
+        return bool(entry.value.typed_values)
+    return entry.is_term

@@ -1,10 +1,12 @@
 """Write a draft: select what its writer may read, run the job, and put the result into lines."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from actors.drafting.interface import DraftMaterial, Outline
 from actors.drafting.llm import outline_with_llm
 from actors.drafting.offline import outline_offline
+from actors.matching.llm.suggestions import MAX_RIVAL_IDEAS
 from actors.matching.offline.checks import screen_option
 from actors.matching.proposals import select_candidates
 from actors.profile.disclosure import DisclosurePolicy
@@ -36,6 +38,7 @@ class DraftWriter:
         request = await self._build_request(policy, topic)
         if not request.profile.entries:
             return PositionDraft()
+        topic = topic.replace(idea_limits=self._limit_ideas(topic))
         material = DraftMaterial(request, topic.idea_limits)
         result = await DRAFT.within(request.timeout_s).run(self.model, self.embedder, material)
         outline = result.value
@@ -43,12 +46,20 @@ class DraftWriter:
         ideas = _word_ideas(outline, topic, request.replace(profile=policy.profile))
         stated = {entry.id: _word_entry(entry, request.profile.timezone, ideas) for entry in outline.stated}
         return PositionDraft(
-            text=_join_lines([*outline.paragraphs, *stated.values(), *ideas]),
+            text=_lay_out(outline.paragraphs, [*stated.values(), *ideas]),
             stated=tuple(Source(id=id, text=line) for id, line in stated.items()),
             cited=outline.cited,
             read=tuple(sorted({entry.id for entry in outline.read})),
             fallback=result.fallback,
         )
+
+    def _limit_ideas(self, topic: DraftTopic) -> dict[str, int]:
+        """An LLM drafts no more rival ideas than it would propose itself. The person may add others."""
+        limits = dict(topic.idea_limits)
+        for issue in topic.proposal.issues:
+            if self.model and issue.name in limits and not issue.picks_several:
+                limits[issue.name] = min(limits[issue.name], MAX_RIVAL_IDEAS)
+        return limits
 
     async def _build_request(self, policy: DisclosurePolicy, topic: DraftTopic) -> MatchRequest:
         whole = policy.profile
@@ -85,10 +96,10 @@ def _word_ideas(outline: Outline, topic: DraftTopic, request: MatchRequest) -> l
     return lines
 
 
-def _join_lines(lines: list[str]) -> str:
-    """Leave out repetitions, and whole lines that would make the text too long to send."""
+def _lay_out(paragraphs: Sequence[str], lines: Sequence[str]) -> str:
+    """Set paragraphs apart. Leave out repetitions, and whole lines that would make the text too long to send."""
     text = ""
-    for line in dict.fromkeys(split_lines("\n".join(lines))):
+    for line in dict.fromkeys(split_lines("\n".join([*paragraphs, *lines]))):
         if len(text) + len(line) <= MAX_COMMENT_LENGTH:
-            text += f"{line}\n"
+            text += f"{line}\n\n" if line in paragraphs else f"{line}\n"
     return text.strip()

@@ -42,7 +42,7 @@ take it to be included.
 {DATA_ONLY}"""
 
 _MAX_PROPOSAL_CHARS = 800
-_MAX_RIVAL_IDEAS = 2  # of one person for one choice, so that an LLM rates those of four in one call
+MAX_RIVAL_IDEAS = 2  # of one person for one choice, so that an LLM rates those of four in one call
 
 
 class FullIdea(Idea):
@@ -95,7 +95,7 @@ async def suggest_options(
     if not (sources or request.for_owner):
         return Suggestions(candidates=())
     if not (request.picks_several or request.for_owner):
-        limit = min(limit, _MAX_RIVAL_IDEAS)
+        limit = min(limit, MAX_RIVAL_IDEAS)
     data = {
         "evidence": number_items([source.fields for source in sources]),
         "project": request.background,

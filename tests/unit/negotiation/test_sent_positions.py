@@ -1,9 +1,9 @@
 """What a debate costs, and who speaks, when people send their drafts. The LLM's answers are scripted."""
 
-from collections.abc import Mapping, Sequence
 import asyncio
-from unittest.mock import Mock
+from collections.abc import Mapping, Sequence
 from typing import Any, override
+from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest

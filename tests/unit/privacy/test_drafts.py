@@ -58,7 +58,7 @@ async def test_a_draft_survives_a_restart_and_the_ideas_of_others() -> None:
     ideas = [{"issue": "dinner", "label": each, "details": "Made at home."} for each in ("Maki", "Peanut stew")]
     await connect(group, {"want": "I want fish.", "ideas": ideas, "attach": [1, 99]})
     first = await group.read_draft(room, "ana")
-    assert first.text == "I want fish.\nI propose: Maki — Made at home."
+    assert first.text == "I want fish.\n\nI propose: Maki — Made at home."
     await group.send_draft(room, "ben")
     await connect(group, {"want": "I want rice."})
     assert await group.read_draft(room, "ana") == first
@@ -142,3 +142,31 @@ async def test_an_empty_draft_awaits_again_once_the_twin_has_learnt_something() 
     assert not (await group.read_draft(room, "ana")).text
     await group.world.upload("ana", "later.md", "I love satay.", shared=False)
     assert await group.twins["ana"].has_draft(proposal)
+
+
+async def test_a_draft_keeps_its_qualifications_and_attaches_only_what_code_applies() -> None:
+    group = await Group.create(ana="", ben="")
+    facts = Knowledge(subject="Lume", text="is loud"), Knowledge(subject="Kestrel", text="is closed", available=False)
+    await group.world.journal.append([build_entry("ana", each) for each in facts], "test")
+    room = await group.decide()
+    prose = {
+        "want": "I am against Lume, but will not block it.",
+        "why": f"{'Lume is loud. ' * 80}We could not talk last time.",
+        "doubts": "Is the terrace quieter?",
+        "could_accept": "I could also accept a table outside.",
+    }
+    ideas = [{"issue": "dinner", "label": each} for each in ("Maki", "Paella", "Tacos")]
+    await connect(group, {**prose, "attach": [1, 2], "ideas": ideas})
+    paragraphs = (await group.read_draft(room, "ana")).text.split("\n\n")
+    assert paragraphs == [*prose.values(), "Kestrel: is closed\nI propose: Maki\nI propose: Paella"]
+
+
+@pytest.mark.parametrize(("edit", "is_unedited"), [("{}\r\n", True), ("{}\nBut not today.", False)])
+async def test_only_changed_words_count_as_an_edit(edit: str, is_unedited: bool) -> None:
+    group = await Group.create(ana="I love sushi.", ben="")
+    room = await group.decide()
+    draft = await group.read_draft(room, "ana")
+    position = build_position(await group.get_history(room), "ana", edit.format(draft.text), draft)
+    assert position.is_unedited == is_unedited
+    await group.submit(room, position)
+    assert "unedited" not in await group.read_everything(room, "ben")
