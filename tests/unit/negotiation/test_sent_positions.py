@@ -4,18 +4,21 @@ import asyncio
 from collections.abc import Mapping, Sequence
 from typing import Any, override
 from unittest.mock import Mock
-from uuid import uuid4
 
 import pytest
 
 from actors.moves.prompt import TASKS
-from parley.arguments import Comment
+from parley.arguments import Comment, Source
 from parley.debate import MEDIATOR
 from parley.disclosure import DisclosureSettings
 from parley.drafts import build_idea
+from parley.identity import derive_id
 from parley.profile.conditions import TextConstraint
+from parley.profile.facts import Knowledge
 from parley.profile.tastes import Opinion
 from parley.rooms.submissions import Reopened
+from scenarios.simulation.profile_twin import ProfileTwin
+from scenarios.worlds.rooms import build_entry
 from tests.unit.negotiation.test_debate import make_twin
 from tests.unit.negotiation.test_llm_debate import call
 from tests.unit.negotiation.test_mediator import DRAFT, OPEN, PEOPLE, REVISION, Dispute, read_result
@@ -34,7 +37,7 @@ class Senders(Dispute):
         drafts: Sequence[Sequence[str]] = ([GUESS], [DRAFT], [REVISION]),
         people: Sequence[str] = PEOPLE,
     ) -> None:
-        super().__init__(OPEN, ratings, drafts, expected=5, seed=1)
+        super().__init__(OPEN, ratings, drafts, expected=5)
         for person in people:
             self.twins[person] = make_twin(person, *VALUES, model=self.model, settings=DisclosureSettings())
 
@@ -42,7 +45,9 @@ class Senders(Dispute):
         for person in people:
             numbers = [10 * PEOPLE.index(person) + each for each in (10, 11)]
             ideas = [build_idea(f"Rule {each}", f"Apply rule {each}.") for each in numbers]
-            position = Comment(id=str(uuid4()), person=person, text="Reviews matter.", is_position=True)
+            position = Comment(
+                id=str(derive_id("position", person)), person=person, text="Reviews matter.", is_position=True
+            )
             await self.submit(position.replace(is_unedited=True, proposed={"reviews": ideas}))
 
     async def hear_everybody(self) -> list[str]:
@@ -120,3 +125,15 @@ async def test_positions_sent_during_the_pause_share_a_round(monkeypatch: pytest
     monkeypatch.setattr("negotiation.room.asyncio", Mock(wraps=asyncio, sleep=send_next))
     await room.run()
     assert (waiting, (await room.history()).current.number) == ([], 2)
+
+
+async def test_released_entry_does_not_make_a_twin_propose_more_than_was_sent() -> None:
+    room, fact = Senders(), build_entry("ana", Knowledge(subject="Reviews", text="take a day"))
+    room.twins["ana"] = ProfileTwin("ana", [fact], room.clock.now(), room.model, settings=DisclosureSettings())
+    await room.run()
+    line = Source(id=str(fact.id), text="Reviews: take a day")
+    await room.submit(
+        Comment(id=str(derive_id("position")), person="ana", text=line.text, is_position=True, released=(line,))
+    )
+    await room.run()
+    assert not room.list_prompts("limit")
