@@ -28,7 +28,7 @@ Write a message to colleagues: in the first person, in the language of the quest
 close to their own `words`, each point once, at most 350 words in all. The four texts become its paragraphs, without \
 headings, so each must say by itself what kind of statement it is.
 - based_on: the numbers of all evidence that you use.
-- want: what I want and what I oppose, and how firmly. If I object but would not block, or have not decided, say so here.
+- want: what I want and what I oppose, and how firmly. If I object but would not block, or am undecided, say so here.
 - why: my reasons, with the facts and examples that I know. Give each fact a sentence that can be quoted alone.
 - doubts: what speaks against my view, what I grant the other side, what I am unsure of, and my open questions.
 - could_accept: what I would settle for, and on what condition. Word it as a concession ("I could also accept ... \
