@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Route, expect
+from playwright.sync_api import expect
 from rich.console import Console
 
 from parley.settings import REPOSITORY
@@ -230,23 +230,19 @@ def test_changes_are_attributed_and_a_commitment_is_approved(
     expect(tab.page.locator(".notices")).to_contain_text("Your twin changed its mind")
     tab.check_layout("moved")
 
-    def fold_fact(route: Route) -> None:
-        """Offline, no twin writes the prose of which a fact could be a part."""
-        state = route.fetch().json()
-        fact = next(each for each in state["conversation"] if "closed for repairs" in each["headline"])
-        argument = fact | {"id": "argument", "kind": "argue", "headline": "", "text": "We cannot go there."}
-        state["conversation"] = [argument, fact | {"part_of": "argument"}]
-        route.fulfill(json=state)
-
-    tab.page.route(f"**/rooms/{room}?*", fold_fact)
+    # Offline, no twin writes the prose of which a fact could be a part.
+    state = client.http.get(f"/rooms/{room}", params={"person": helped}).json()
+    fact = next(each for each in state["conversation"] if "closed for repairs" in each["headline"])
+    argument = fact | {"id": "argument", "kind": "argue", "headline": "", "text": "We cannot go there."}
+    state["conversation"] = [argument, fact | {"part_of": "argument"}]
+    tab.page.route(f"**/rooms/{room}?*", lambda route: route.fulfill(json=state))
     tab.page.reload()
     expect(log.get_by_role("article")).to_contain_text(["We cannot go there."])
     expect(log.get_by_text("closed for repairs")).to_be_hidden()
-    tab.unfold("1 fact put to the other twins")
+    log.get_by_text("1 fact put to the other twins").click()
     tab.press("Reply", log.get_by_role("listitem"))
     expect(tab.page.locator(".replying")).to_contain_text("closed for repairs")
     tab.check_layout("folded-fact")
-    tab.page.unroute_all(behavior="wait")
 
 
 def test_the_context_that_rules_out_an_option_is_cited(server: RunningServer, client: ApiClient, tab: Tab) -> None:
