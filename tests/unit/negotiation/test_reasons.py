@@ -248,7 +248,9 @@ async def test_a_twin_disputes_what_its_own_source_contradicts() -> None:
     assert sorted(await list_asked(room)) == ["ana", "ben"]
     view = view_openly(await room.events())
     (caveat,) = (each for each in view.build_state().verdict.summary.lines if "checked" in each)
-    assert "70 %" in caveat and "ended in May" in caveat and caveat in str(view.build_record())
+    assert "70 %" in caveat and "ended in May" in caveat
+    record = str(view.build_record().sections)
+    assert "Provisional" in record and record.count("Disputed fact") == 2 and "ended in May" in record
     assert "70 %" not in str(view.get_round(view.history.current).list_lasting_lines(verdict))
     taken_back = read_everything(RoomView(await room.events(), Reader("cara", insider=True)))
     assert "yet to be checked" in taken_back and "70 %" not in taken_back
