@@ -100,7 +100,8 @@ def _describe_voters(proceedings: Proceedings) -> Iterator[str]:
         yield "Nobody voted in person: each twin estimated its person's vote."
     secret = len(by_twin & visibility.hidden)
     if secret:
-        yield f"Secret ballots: {secret} of {len(by_hand | by_twin)}."
+        which = "The ballots are" if secret == len(by_hand | by_twin) else f"{secret} of the ballots stayed"
+        yield f"{which} secret, so there may be more dissent than is shown."
 
 
 def describe_obstacle(proceedings: Proceedings, sides: Sides) -> str:
@@ -171,10 +172,12 @@ def qualify_dissent(proceedings: Proceedings, *, is_listed: bool) -> Iterator[Re
     if refusing and len(proceedings.chosen) > 1:
         is_listed = True
         yield RecordPoint(subject=proceedings.config.format_names(refusing), text="Against this result as a whole.")
+    if is_listed:
+        return
     hidden = view.visibility.hidden.difference(proceedings.config.removed)
     if any(hidden - sides.scores.keys() for sides in proceedings.chosen):
         yield RecordPoint(text="Votes that are not shown here may be against this result.")
-    elif not is_listed:
+    else:
         is_unanimous = all(len(each.supporters) == len(each.scores) for each in proceedings.chosen)
         against = "against" if is_unanimous else "clearly against"
         yield RecordPoint(text=f"No vote was {against} this result.")

@@ -54,13 +54,14 @@ class Views:
     def list_alternatives(self) -> Iterator[RecordPoint]:
         """Yield each rejected candidate with what spoke against it. Near-identical ones share a point."""
         proceedings, notes = self._proceedings, self._minutes.alternatives
+        is_written = any(each.candidate.text for each in proceedings.chosen)
         for note in notes:
             group = [each for each in proceedings.rejected if each.key in note.options]
-            is_unexplained = len(group) == 1 and not (group[0].opponents or group[0].candidate.text)
+            is_unexplained = len(group) == 1 and not (group[0].opponents or is_written)
             obstacle = describe_obstacle(proceedings, group[0]) if is_unexplained else ""
             subject = note.title or "; ".join(name_option(proceedings, each) for each in group)
             yield _join(subject, [self._attribute(note), RecordPoint(text=obstacle)])
-        if not (notes and any(each.candidate.text for each in proceedings.chosen)):  # or it has absorbed the others
+        if not (notes and is_written):  # or it has absorbed the others
             covered = {key for note in notes for key in note.options}
             yield from self._quote_alternatives([each for each in proceedings.rejected if each.key not in covered])
 
