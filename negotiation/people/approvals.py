@@ -11,9 +11,14 @@ from parley.terms import Claim, Commitment
 
 def derive_question_id(term: Claim | Commitment, person: str) -> str:
     """Return the ID of the question that asks a person to confirm a claim or to approve a commitment."""
-    if isinstance(term, Commitment) and term.carried_to:  # It extends the offer's own ID, for `is_refused`.
-        return derive_question_id(term.replace(carried_to=""), person) + derive_id("draft", term.carried_to).hex[:8]
+    if isinstance(term, Commitment) and term.carried_to:  # `is_refused` looks for both halves.
+        return derive_question_id(term.replace(carried_to=""), person) + _mark_proposal(term, term.carried_to)
     return derive_id("question", person, term.key, term.need if isinstance(term, Commitment) else "").hex[:16]
+
+
+def _mark_proposal(offer: Commitment, candidate: str) -> str:
+    """The mark is the same whether the offer was carried to the candidate or made for it, and for whichever need."""
+    return offer.replace(candidate=candidate).key[:8]
 
 
 class Approvals:
@@ -28,8 +33,9 @@ class Approvals:
 
     def is_refused(self, offer: Commitment) -> bool:
         """Return whether its person has said no, for any proposal. A yes holds only for the one that was named."""
-        asked = derive_question_id(offer, offer.person)
-        return any(id.startswith(asked) and not confirms for (_, id), confirms in self._answers.items())
+        asked, mark = derive_question_id(offer, offer.person), _mark_proposal(offer, offer.candidate)
+        refused = (id for (_, id), confirms in self._answers.items() if not confirms)
+        return any(id.startswith(asked) or id.endswith(mark) for id in refused)
 
     def settle_claims(self, moves: Sequence[Move]) -> list[Move]:
         """Return the moves with the status that each claim has in the light of other claims and people's answers."""
