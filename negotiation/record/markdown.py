@@ -57,9 +57,12 @@ def _escape(text: str) -> str:
 
 
 def _escape_inline(line: str) -> str:
-    """Keep code spans, in which markup has no effect, if every backtick belongs to one and there is no tag."""
+    """Keep code spans, in which markup has no effect, if every backtick belongs to one.
+
+    On GitHub a bare URL swallows the backtick after it, so no span is trusted to disarm a tag or a link.
+    """
     parts = line.split("`")
-    if len(parts) % 2 == 0 or not all(parts[1:-1]) or "<" in line:
+    if len(parts) % 2 == 0 or not all(parts[1:-1]) or "<" in line or "](" in line:
         return line.translate(_ESCAPES)
     parts[::2] = [prose.translate(_ESCAPES) for prose in parts[::2]]
     return "`".join(parts)
