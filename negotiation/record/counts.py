@@ -10,6 +10,7 @@ from parley.context import describe_checks
 from parley.public.record import RecordPoint
 from parley.questions.yes_no import Motion
 
+_MORE_DISSENT = "so there may be more dissent than is shown"
 _AWAITS_CONFIRMATION = "The result is provisional until those who were asked confirm that it is possible for them."
 
 
@@ -69,7 +70,7 @@ def count_sides(proceedings: Proceedings, sides: Sides, *, with_names: bool = Tr
     neutral = sorted(sides.scores.keys() - {*sides.supporters, *sides.opponents})
     groups = {in_favour: sides.supporters, against: sides.opponents}
     if len(proceedings.chosen) == 1 and sides.is_chosen:
-        groups["undecided"] = neutral
+        groups["with no clear vote"] = neutral
     counts = []
     for side, people in groups.items():
         if people and (proceedings.config.is_large or not with_names):
@@ -84,7 +85,10 @@ def _describe_voters(proceedings: Proceedings) -> Iterator[str]:
     if not visibility.record.sealed_ballots:
         return
     if not visibility.shows_votes:
-        yield "The poll was secret." if config.is_secret else "Only participants see the votes and the debate."
+        if config.is_secret:
+            yield f"The poll was secret, {_MORE_DISSENT}."
+        else:
+            yield "Only participants see the votes and the debate."
         yield "Twins voted for whoever did not vote in person."
         return
     by_hand = set(visibility.public_voters)
@@ -98,10 +102,13 @@ def _describe_voters(proceedings: Proceedings) -> Iterator[str]:
         yield "The votes were cast in person."
     else:
         yield "Nobody voted in person: each twin estimated its person's vote."
-    secret = len(by_twin & visibility.hidden)
+    unshown = set(by_twin)
+    if proceedings.chosen:  # a vote by hand can leave the winner to the twin
+        unshown |= by_hand.difference(*(each.scores for each in proceedings.chosen))
+    secret = len(unshown & visibility.hidden)
     if secret:
         which = "The ballots are" if secret == len(by_hand | by_twin) else f"{secret} of the ballots stayed"
-        yield f"{which} secret, so there may be more dissent than is shown."
+        yield f"{which} secret, {_MORE_DISSENT}."
 
 
 def describe_obstacle(proceedings: Proceedings, sides: Sides) -> str:
@@ -219,12 +226,15 @@ def list_unsettled_terms(proceedings: Proceedings) -> Iterator[RecordPoint]:
     yield from _list_doubts(proceedings)
     verdict = proceedings.verdict
     pending = {(each.candidate, each.text) for each in verdict.commitments if each.status == "pending"}
+    chosen = {each.key for each in proceedings.chosen}
+    written = {each.issue.name for each in proceedings.chosen if each.candidate.text}
     for move in proceedings.view.list_moves():
         remark, promise = proceedings.remarks.get(move.id), move.commitment
         if remark and promise and (promise.candidate, promise.text) in pending:
-            yield RecordPoint(
-                subject="Not yet approved", text=f"{remark.headline} ({remark.label})", remarks=(move.id,)
-            )
+            text = f"{remark.headline} ({remark.label})"
+            if promise.issue in written and (promise.issue, promise.candidate) not in chosen:
+                text += " The chosen proposal counts on this offer too."
+            yield RecordPoint(subject="Not yet approved", text=text, remarks=(move.id,))
 
 
 def _list_doubts(proceedings: Proceedings) -> Iterator[RecordPoint]:

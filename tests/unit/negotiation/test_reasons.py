@@ -9,10 +9,13 @@ import pytest
 
 from actors.matching.job import build_matcher
 from negotiation.comments import find_own_remark, write_withdrawal
+from negotiation.mediation.rules import MoveRules
+from negotiation.people.approvals import Approvals
 from negotiation.visibility import Reader
 from parley.arguments import Comment
 from parley.attributes import Price
-from parley.ballots import SealedStance
+from parley.ballots import Move, SealedStance
+from parley.debate import MoveRejected
 from parley.errors import LlmError
 from parley.profile.conditions import Conditional, Offer, TextConstraint
 from parley.profile.facts import Knowledge
@@ -370,9 +373,23 @@ async def test_an_offer_carries_to_a_revision_if_its_person_agrees(asked: Any, a
     assert sum(bool(move.commitment) for move in (await room.history()).current.moves) == 1
     (question,) = (each for each in verdict.questions if each.kind == "commitment")
     assert "Review risky changes (2)" in question.text
+    assert "The chosen proposal counts on this offer too." in str(view_openly(await room.events()).build_record())
     verdict = await room.answer("ben", "commitment", answer)
     assert (read_result(verdict), verdict.provisional) == (result, False)
     assert [each.status for each in verdict.commitments] == ["approved"] * (answer == "yes")
+
+
+async def test_a_twin_cannot_promise_afresh_what_its_person_refused_for_a_revision() -> None:
+    room = OfferedReviews(EITHER)
+    (carried,) = (await room.run()).commitments
+    await room.answer("ben", "commitment", "no")
+    history = await room.history()
+    approvals, ballot = Approvals(history.get_submissions().values()), history.current.sealed_ballots["ben"]
+    rules = MoveRules(history.build_proposal(history.current), (), (), ballot, may_decide=True, approvals=approvals)
+    need = Need(person="dev", issue=carried.issue, candidate=carried.carried_to, evidence_id=COMMENT_ID)
+    promise = carried.replace(candidate=need.candidate, need=need.key, status="delegated")
+    with pytest.raises(MoveRejected, match="move_without_mandate"):
+        rules.check(Move(speaker="ben", kind="offer", commitment=promise), [Move(speaker="dev", kind="ask", need=need)])
 
 
 async def test_a_fact_is_part_of_the_argument_that_tells_it_until_it_is_disputed() -> None:

@@ -108,6 +108,18 @@ async def test_dissent_follows_the_last_vote(ballot: str, dissent: str) -> None:
     assert "cast in person" in list_lines(record, "vote")[0]
 
 
+async def test_a_vote_that_leaves_the_winner_to_the_twin_counts_as_secret() -> None:
+    poll = await Poll.open(ask("dinner", "sushi", "pizza"), ana="I love sushi.")
+    await poll.vote(ana="-n", ben="yn", cem="ny")
+    assert "1 of the ballots stayed secret" in list_lines(await read(poll), "vote")[0]
+
+
+async def test_a_twin_that_knows_nothing_does_not_make_its_person_undecided() -> None:
+    group = await gather("ana", "ben", "dan")
+    record = await read(Poll(group, await group.decide("bowling", "pizza")))
+    assert "1 with no clear vote (Dan)" in list_lines(record, "vote")[0]
+
+
 async def test_only_a_closed_room_has_a_decision() -> None:
     poll = await Poll.open(ask("store", "Postgres", "SQLite"), secret=True)
     await poll.vote(ana="yn", ben="yn")
@@ -137,6 +149,7 @@ async def test_nobody_can_write_markup() -> None:
         ("Is `a[0]` *safe*?", "Is <code>a[0]</code> *safe*?"),
         ("Is ``[a](b)`c` safe?", "Is ``[a](b)`c` safe?"),
         ("Is `[a](b) safe?", "Is `[a](b) safe?"),
+        ("Is www.a.org/` ![a](b)` safe?", "Is www.a.org/` ![a](b)` safe?"),
     ],
 )
 def test_only_whole_code_spans_are_kept(question: str, html: str) -> None:
@@ -201,6 +214,15 @@ async def test_an_llm_words_the_views_and_code_the_votes() -> None:
     assert alternative == "SQLite; SQLite 3: Simpler, but unknown (raised by Ana)."
     assert list_lines(record, "dissent") == ["Cem: Against this result. A server is a burden."]
     assert list_lines(record, "open_points")[0] == "Who pays is open (raised by Ben)."
+
+
+async def test_named_dissent_in_a_secret_poll_does_not_pass_for_all_of_it() -> None:
+    poll = await Poll.open(ask("store", "Postgres", "SQLite"), expected=4, mode="poll", secret=True)
+    await poll.submit(Comment(id=str(uuid4()), person="cem", text=COMMENTS["cem"]))
+    await poll.vote(ana="yn", ben="yn", cem="ny")
+    record = await run(poll, answer(dissent=[point("Wants no server.", "Cem", 1)]), CloseRequested())
+    assert "Wants no server." in list_lines(record, "dissent")[0]
+    assert "there may be more dissent" in list_lines(record, "vote")[0]
 
 
 async def test_an_llm_cannot_invent_support_or_hide_dissent() -> None:
