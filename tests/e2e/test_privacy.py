@@ -306,7 +306,7 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
 
 @pytest.mark.parametrize("erased", ["file", "note"])
 def test_withdrawal_reaches_every_route_and_erasure_every_store(repeating: RunningServer, erased: str) -> None:
-    with create_club(repeating, "I love tea.") as club:
+    with create_club(repeating, "Dear diary.") as club:  # The model cites only the oldest source.
         ana, ben, http, marker = club.uid("ana"), club.uid("ben"), club.ana.http, f"zqxgone{erased}"
         sentence, context = f"I love sushi with {marker}.", f"/projects/{club.project}/context"
         if erased == "note":
