@@ -56,7 +56,8 @@ def _mark_part(issue: Issue, part: QuestionPart, rating: CardAnswer | float) -> 
     if rating != "cannot":
         score = ANSWER_SCORES[rating] if isinstance(rating, str) else rating
         return [each.replace(evidence=part.evidence) for each in mark_row(issue, part.candidate, score)]
-    if issue.goal == "give_up":  # a veto would keep the very thing that they cannot have
+    rated = (each for each in issue.candidates if each.id == part.candidate)
+    if any(map(issue.gives_up, rated)):  # a veto would keep the very thing that they cannot have
         raise RequestError("Dropping something is possible for everybody.", 422, "Answer yes to drop it, or no.")
     veto = Mark(issue=issue.name, candidate=part.candidate, says="impossible")
     return [veto, *_mark_part(issue, part, "no")]

@@ -122,7 +122,9 @@ def list_match_options(issue: Issue) -> list[MatchOption]:
     """Return an issue's subjects as the matcher gets them. A plan's title says nothing about any one item."""
     name = "plan" if isinstance(issue, PlanIssue) else issue.name
     return [
-        MatchOption(issue=name, kind=issue.subject_kind, candidate=each, goal=issue.goal)
+        MatchOption(
+            issue=name, kind=issue.subject_kind, candidate=each, goal="give_up" if issue.gives_up(each) else "take"
+        )
         for each in issue.list_subjects()
     ]
 

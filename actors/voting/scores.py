@@ -81,18 +81,19 @@ class Scorer:
         """Score an issue from the assessment of each of its subjects. Raises RetrievalError."""
         if isinstance(issue, PlanIssue):
             return await run_scoring(self._score_plan, issue, assessments)
-        if issue.goal == "give_up":
-            return self._score_drops(issue, assessments)
-        found = [assessments[issue.find_subject(candidate)] for candidate in issue.candidates]
-        stated = list(map(partial(self._estimate, issue), issue.candidates, found))
-        predicted = list(map(partial(self._predict, issue), issue.candidates, stated))
+        stances = self._score_drops(issue, assessments)
+        taken = [each for each in issue.candidates if not issue.gives_up(each)]
+        if not taken:
+            return IssueScores(stances)
+        found = [assessments[issue.find_subject(candidate)] for candidate in taken]
+        stated = list(map(partial(self._estimate, issue), taken, found))
+        predicted = list(map(partial(self._predict, issue), taken, stated))
         if self.predictor and self.for_owner:
-            labels = [candidate.label for candidate in issue.candidates]
+            labels = [candidate.label for candidate in taken]
             predicted = await self.predictor.break_ties(predicted, labels, self.profile)
-        inconvenient = find_inconvenient(issue.candidates, self.profile, self.proposal)
+        inconvenient = find_inconvenient(taken, self.profile, self.proposal)
 
-        stances = dict[str, Stance]()
-        for candidate, assessment, own, adjusted in zip(issue.candidates, found, stated, predicted, strict=True):
+        for candidate, assessment, own, adjusted in zip(taken, found, stated, predicted, strict=True):
             if not candidate.is_choice:  # only the person abstains
                 stances[candidate.id] = _build_stance(candidate.id, NOTHING_KNOWN, Obstacles())
                 continue
@@ -138,17 +139,17 @@ class Scorer:
         estimate = apply_same_decisions(estimate, self.profile, question, candidate.label)
         return combine_with_votes(estimate, self.predictions.get(Proposition(question, candidate.label)))
 
-    def _score_drops(self, issue: Issue, assessments: Mapping[Candidate, Assessment]) -> IssueScores:
+    def _score_drops(self, issue: Issue, assessments: Mapping[Candidate, Assessment]) -> dict[str, Stance]:
         """Giving something up commits nobody, so nothing is vetoed, refused or left to check."""
         stances = dict[str, Stance]()
-        for candidate in issue.candidates:
+        for candidate in filter(issue.gives_up, issue.candidates):
             subject, estimate = issue.find_subject(candidate), NOTHING_KNOWN
             if candidate.is_choice:
                 estimate = self._estimate_drop(subject.original, assessments[subject])
             if issue.declines(candidate):
                 estimate = estimate.mirror()
             stances[candidate.id] = _build_stance(candidate.id, self._predict(issue, candidate, estimate), Obstacles())
-        return IssueScores(stances)
+        return stances
 
     def _estimate_drop(self, listed: Candidate, assessment: Assessment) -> Estimate:
         """What speaks against having it speaks for dropping it. An appointment does not: it may be this very thing."""

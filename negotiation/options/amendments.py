@@ -27,7 +27,7 @@ def list_amendable(asked: Proposal) -> list[Issue]:
             sets_budget = any(each.ceiling is not None for each in issue.candidates)
             if issue.is_open(asked.rules) or (issue.is_swappable and not is_closed and not sets_budget):
                 amendable.append(issue)
-        elif isinstance(issue, YesNoIssue) and issue.goal == "take" and not (is_closed or issue.subject.is_dated):
+        elif isinstance(issue, YesNoIssue) and not (is_closed or issue.subject.original.is_dated):
             amendable.append(issue)
     return amendable
 

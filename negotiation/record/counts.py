@@ -199,7 +199,8 @@ def list_unsettled(proceedings: Proceedings) -> Iterator[RecordPoint]:
     verdict = verdict.replace(pending=[each for each in verdict.pending if each.kind not in stated])
     doubts = describe_checks(each for each in verdict.context if each.status == "unknown")
     next_step = "" if verdict.best_guess else verdict.summary.next_step  # `describe_vote` has it
-    for text in (*describe_pending(config, verdict), *doubts, verdict.summary.assumption, next_step):
+    assumption = "" if verdict.winner and verdict.winner.text else verdict.summary.assumption
+    for text in (*describe_pending(config, verdict), *doubts, assumption, next_step):
         yield RecordPoint(text=text)
     unfilled = [each.name for each in config.proposal.issues if all(x.key[0] != each.name for x in proceedings.chosen)]
     if unfilled and verdict.winner:

@@ -82,6 +82,10 @@ class BaseIssue(Value):
             )
         return listed.revise(self._give_up)
 
+    def gives_up(self, candidate: Candidate) -> bool:
+        """Return whether a candidate or subject is about dropping something, which breaks nobody's constraint."""
+        return self.goal == "give_up"
+
     def _give_up(self, candidate: Candidate) -> Candidate:
         return candidate.give_up(f"dropping {quote_text(candidate.label[:_MAX_QUOTED_CHARS])}")
 
@@ -220,8 +224,7 @@ class BaseIssue(Value):
 
     def extend(self, proposed: Iterable[Candidate]) -> Self:
         """Add candidates after the listed ones, which none of them can replace, up to `MAX_CANDIDATES`."""
-        if self.goal == "give_up":  # an idea from before the reversal was meant to be taken
-            return self
+        proposed = [each for each in proposed if not self.gives_up(each)]  # an idea was meant to be taken
         taken = set[str]()
         for listed in self.candidates:
             taken |= {listed.id.casefold(), listed.label.casefold()}

@@ -76,6 +76,10 @@ class YesNoIssue(Motion):
         return True
 
     @override
+    def gives_up(self, candidate: Candidate) -> bool:
+        return super().gives_up(candidate) and not candidate.text
+
+    @override
     def _give_up(self, candidate: Candidate) -> Candidate:
         """The words must hold both for "Shall we cancel the karaoke?" and for "Shall we have satay?"."""
         if self.declines(candidate):

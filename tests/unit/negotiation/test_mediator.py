@@ -149,8 +149,14 @@ async def test_revision_with_the_same_title_wins_although_somebody_stays_against
     ],
     ids=["meets the minority", "loses the majority", "helps nobody", "breaks a constraint"],
 )
-async def test_compromise_beats_a_majority_that_likes_it_too(ratings: Sequence[float | None], result: str) -> None:
-    assert read_result(await Dispute(MOTION, {DRAFT: ratings, **SPLIT}, [[DRAFT]]).run()) == result
+@pytest.mark.parametrize(("goal", "yes"), [("take", "yes"), ("give_up", "doing without it")])
+async def test_compromise_beats_a_majority_that_likes_it_too(
+    ratings: Sequence[float | None], result: str, goal: str, yes: str
+) -> None:
+    room = Dispute(MOTION, {DRAFT: ratings, **SPLIT}, [[DRAFT]], goal=goal)
+    assert read_result(await room.run()) == result.replace("yes", yes)
+    rated = [option for each in room.list_prompts("options") for option in each["options"].values()]
+    assert {"if_it_wins" in each for each in rated if DRAFT in each["text"]} == {False}
 
 
 async def test_votes_by_hand_rate_a_motion_and_its_compromise_apart() -> None:
