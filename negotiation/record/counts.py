@@ -216,7 +216,7 @@ def _describe_unheard(proceedings: Proceedings, unsent_drafts: int) -> Iterator[
         heard.update(each.person for each in sides.reasons)
     silent = set(config.proposal.participants) - heard
     if heard and silent:
-        yield f"No reasons are on record from {config.format_names(silent)}."
+        yield f"Any reasons of {config.format_names(silent)} were not shared with the room."
     if unsent_drafts:
         people = "1 person has" if unsent_drafts == 1 else f"{unsent_drafts} people have"
         yield f"{people} not sent the position that their twin drafted."
