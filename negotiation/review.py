@@ -2,57 +2,15 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from typing import Literal
-
-from pydantic import Field
 
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.view import RoundView
 from parley.ballots import Objection, ObjectionKind, SealedBallot, SealedStance
 from parley.context import describe_checks
 from parley.options import NO_OPINION
-from parley.public.base import Public
+from parley.public.plans import PlanReview, PlanStatus, PublicObjection, ResponseKind, TwinResponse
 from parley.public.verdicts import PublicVerdict
 from parley.questions.plan import Plan
-
-ResponseKind = Literal["accept", "accept_if", "reject", "no_opinion", "unknown", "secret"]
-PlanStatus = Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"]
-
-
-class PublicObjection(Public):
-    """What speaks against one item. `reason` and `change` are empty unless the person lets their twin name them."""
-
-    item: str = Field(description="The item's ID.")
-    label: str
-    kind: ObjectionKind
-    reason: str = ""
-    change: str = Field(default="", description="The smallest change that removes this objection.")
-
-
-class TwinResponse(Public):
-    """One twin's response.
-
-    `accept_if`: it has nothing against the plan once each objection's `change` is made. `no_opinion`: the plan breaks
-    no constraint, and the twin is neither for it nor against it.
-    """
-
-    person: str
-    response: ResponseKind
-    objections: tuple[PublicObjection, ...] = ()
-    asked: bool = Field(default=False, description="The person has a question to answer.")
-
-
-class PlanReview(Plan):
-    """A plan, and the responses to it."""
-
-    room_id: str
-    title: str
-    status: PlanStatus = "in_review"
-    responses: tuple[TwinResponse, ...] = ()
-    blocked: tuple[PublicObjection, ...] = Field(
-        default=(), description="The items that stop the plan for people with secret ballots."
-    )
-    explanation: str = Field(default="", description="The room's verdict, which cites the project's context.")
 
 
 def build_review(history: RoomHistory, record: RoundRecord, published: RoundView) -> PlanReview | None:

@@ -41,6 +41,9 @@ class Candidate(Value):
         ceiling: The limit on the total price, if this candidate is itself a budget to choose.
         fallback: It is a second choice, all else being equal.
         given_up: The option as it was listed, if this candidate stands for dropping it.
+        owner: The ID of the person who does the work, if it is an item of a plan.
+        hours: How long that work takes in all.
+        weekly_hours: How long it takes each week, if the plan gives a rate.
     """
 
     id: str = Field(min_length=1, max_length=128)
@@ -54,6 +57,9 @@ class Candidate(Value):
     fallback: bool = False
     attributes: OptionAttributes = OptionAttributes()
     given_up: "Candidate | None" = Field(default=None, exclude_if=lambda option: option is None)
+    owner: str | None = Field(default=None, exclude_if=lambda owner: owner is None)
+    hours: float | None = Field(default=None, exclude_if=lambda hours: hours is None)
+    weekly_hours: float | None = Field(default=None, exclude_if=lambda hours: hours is None)
 
     @property
     def original(self) -> "Candidate":

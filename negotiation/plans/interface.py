@@ -6,6 +6,15 @@ from parley.attributes import Price
 from parley.options import Candidate
 from parley.questions.request import OptionRequest
 from parley.records import Value
+from parley.schedule import Interval
+
+
+class ItemRequest(OptionRequest):
+    """One item of a plan."""
+
+    owner: str | None = Field(default=None, max_length=200, description="The ID or name of who does the work.")
+    hours: float | None = Field(default=None, gt=0, le=10_000, description="How long the work takes in all.")
+    weekly_hours: float | None = Field(default=None, gt=0, le=168, description="Instead of `hours`: a rate.")
 
 
 class PlanRequest(Value):
@@ -13,9 +22,10 @@ class PlanRequest(Value):
 
     title: str
     text: str = ""
-    items: tuple[OptionRequest, ...] = ()
+    items: tuple[ItemRequest, ...] = ()
     start: AwareDatetime | None = None
     end: AwareDatetime | None = None
+    period: Interval | None = None
     price: Price | None = None
 
 

@@ -15,7 +15,6 @@ from pydantic import BaseModel, Field, ValidationError
 
 from memory.journal.project_context import ProjectNote
 from memory.journal.registry import Project
-from negotiation.review import PlanReview
 from negotiation.understanding import Understanding
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId
@@ -23,6 +22,7 @@ from parley.outcomes import Turnout
 from parley.public.ballots import OptionTotal
 from parley.public.conversation import Remark
 from parley.public.grid import VoteGrid
+from parley.public.plans import PlanReview
 from parley.public.record import DecisionRecord
 from parley.public.verdicts import PublicVerdict
 from parley.rooms.lifecycle import RoomStatus

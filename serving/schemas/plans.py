@@ -6,11 +6,11 @@ from pydantic import ConfigDict, Field, model_validator
 
 from actors.voting.brief import MemberBrief
 from memory.journal.project_context import ProjectNote
+from negotiation.plans.interface import ItemRequest
 from parley.attributes import Price
 from parley.identity import MAX_MEMBERS, PersonId, ProjectId, RoomId, Title
 from parley.questions.plan import MAX_PLAN_ITEMS
-from parley.questions.request import OptionRequest
-from parley.schedule import Timestamp
+from parley.schedule import Interval, Timestamp
 from serving.schemas.base import FreeText, Schema
 
 
@@ -39,11 +39,14 @@ class PlanIn(Schema):
     project: ProjectId
     title: Title = Field(min_length=3, max_length=190, description="Only a name: twins do not check it.")
     text: FreeText = Field("", max_length=20_000, description="Without an LLM, only lists are read.")
-    items: list[OptionRequest] = Field(
-        [], max_length=MAX_PLAN_ITEMS, description="Journeys, stays, meals or activities that are not in `text`."
+    items: list[ItemRequest] = Field(
+        [], max_length=MAX_PLAN_ITEMS, description="Features, tasks, journeys or meals that are not in `text`."
     )
     start: Timestamp | None = None
     end: Timestamp | None = None
+    period: Interval | None = Field(
+        None, description="When its work is done. Unlike from `start` to `end`, nobody has to be free throughout."
+    )
     price: Price | None = Field(None, description="The total. By default, the items' prices are added up.")
     participants: list[PersonId] = Field(
         [], max_length=MAX_MEMBERS, description="Defaults to those of the revised plan, or else to all members."

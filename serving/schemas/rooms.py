@@ -8,7 +8,6 @@ from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 from negotiation.cards import CardAnswer
 from negotiation.groups.opinion_map import OpinionMap
 from negotiation.people.ballot_form import BallotAnswer
-from negotiation.review import PlanReview
 from negotiation.understanding import Understanding
 from parley.attributes import RoomRules
 from parley.cost import Cost
@@ -20,6 +19,7 @@ from parley.public.ballots import OptionTotal, PublicAbsence, PublicBallot
 from parley.public.conversation import Remark
 from parley.public.grid import VoteGrid
 from parley.public.moves import PublicMove, PublicVersion
+from parley.public.plans import PlanReview
 from parley.public.rooms import PublicConfig
 from parley.public.verdicts import PublicVerdict
 from parley.questions import Issue

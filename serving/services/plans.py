@@ -8,8 +8,8 @@ from actors.voting.brief import MemberBrief
 from memory.journal.registry import Person
 from negotiation.config import RoomRequest
 from negotiation.plans.interface import PlanRequest
-from negotiation.review import PlanReview
 from parley.errors import RequestError, RetrievalError
+from parley.public.plans import PlanReview
 from parley.rooms.config import RoomConfig
 from serving.auth.access import Access
 from serving.auth.rules import if_present, in_project, in_room, shares_project

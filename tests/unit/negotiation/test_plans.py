@@ -15,7 +15,6 @@ from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, 
 from negotiation.journal import RoomJournal
 from negotiation.plans.interface import PlanRequest
 from negotiation.plans.reading import parse_plan
-from negotiation.review import PlanReview
 from negotiation.room import Room
 from negotiation.state import RoomHistory
 from parley.identity import room_address
@@ -23,6 +22,7 @@ from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Statement
 from parley.profile.facts import Knowledge
 from parley.profile.values import ProfileValue
+from parley.public.plans import PlanReview
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.judgements import make_judgement
 from tests.profiles import make_entry
