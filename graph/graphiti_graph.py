@@ -136,7 +136,15 @@ class GraphitiGraph:
         return [fact for fact, _ in sorted(facts, key=lambda pair: (pair[0].valid_at, pair[1]))]
 
     async def search(
-        self, group: str, query: str, *, anchor: Entity | None, at: datetime, grace_days: int = 90, limit: int = 5
+        self,
+        group: str,
+        query: str,
+        *,
+        anchor: Entity | None,
+        at: datetime,
+        grace_days: int = 90,
+        limit: int = 5,
+        relations: Sequence[str] = (),
     ) -> list[Fact]:
         """Search facts by meaning and keywords, best first, with a `score` from 0 to 2.
 
@@ -145,12 +153,16 @@ class GraphitiGraph:
 
         Args:
             group: The graph partition of a person or project, such as "person-ana".
+            relations: Those to search. By default, statements, votes and authored documents.
         """
         if not query.strip():
             return []
         period = (at.astimezone(UTC) - timedelta(days=grace_days), at.astimezone(UTC))
         return await self._read(
-            group, lambda graphiti: search_facts(graphiti, group, query, source=anchor, period=period, limit=limit)
+            group,
+            lambda graphiti: search_facts(
+                graphiti, group, query, source=anchor, period=period, limit=limit, relations=relations
+            ),
         )
 
     async def search_entities(self, group: str, text: str, *, by_name: bool = False, limit: int = 10) -> list[Entity]:

@@ -19,6 +19,11 @@ class Label(StrEnum):
     POLICY_TOPIC = "PolicyTopic"
     DOCUMENT = "Document"
     NAMED_ENTITY = "NamedEntity"
+    PROJECT = "Project"
+    DECISION = "Decision"
+    ITEM = "Item"
+    REASON = "Reason"
+    LOG_PAGE = "LogPage"
 
 
 class Relation(StrEnum):
@@ -42,6 +47,10 @@ class Relation(StrEnum):
     SKILLED_IN = "SKILLED_IN"
     AVAILABLE = "AVAILABLE"
     KNOWS = "KNOWS"
+    DECIDED = "DECIDED"
+    INCLUDES = "INCLUDES"
+    BECAUSE = "BECAUSE"
+    SUPERSEDES = "SUPERSEDES"
 
 
 LABELS = frozenset(Label)
@@ -49,6 +58,7 @@ RELATIONS = frozenset(Relation)
 
 _ANY_TOPIC = frozenset({Label.POLICY_TOPIC, Label.USER, Label.PROPOSAL, Label.DOCUMENT, Label.NAMED_ENTITY})
 _TWIN = frozenset({Label.DIGITAL_TWIN})
+_DECISION = frozenset({Label.DECISION})
 
 ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] = {
     Relation.HAS_TWIN: (frozenset({Label.USER}), _TWIN),
@@ -69,11 +79,18 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
     Relation.SKILLED_IN: (_TWIN, frozenset({Label.POLICY_TOPIC})),
     Relation.AVAILABLE: (_TWIN, frozenset({Label.POLICY_TOPIC})),
     Relation.KNOWS: (_TWIN, frozenset({Label.USER, Label.POLICY_TOPIC})),
+    Relation.DECIDED: (frozenset({Label.PROJECT}), _DECISION),
+    Relation.INCLUDES: (_DECISION, frozenset({Label.ITEM})),
+    Relation.BECAUSE: (_DECISION, frozenset({Label.REASON})),
+    Relation.SUPERSEDES: (_DECISION, frozenset({Label.DECISION, Label.ITEM})),
 }
 """The source labels and target labels that each relation allows."""
 
 DEBATE_RELATIONS = frozenset({Relation.HAS_VERSION, Relation.MADE, Relation.DEBATES, Relation.LED_TO, Relation.REVISES})
 """Never searched, because only a room can tell who may see its debate."""
+
+LOG_RELATIONS = frozenset({Relation.DECIDED, Relation.INCLUDES, Relation.BECAUSE, Relation.SUPERSEDES})
+"""Searched only by the decision log, which knows what has been superseded."""
 
 PREFERENCE_RELATIONS = (Relation.LIKES, Relation.DISLIKES, Relation.DEALBREAKER, Relation.INTERESTED_IN)
 """Alternative attitudes to one thing. The latest supersedes the others in its slot."""
@@ -98,9 +115,17 @@ ENTITY_DESCRIPTIONS = {
 def describe_entity(entity: Entity) -> str:
     """Return the text that is embedded for a node: its name, and for a named entity its type.
 
-    Twins and votes are never searched by meaning, so their text is empty.
+    Twins, votes and the decision log's nodes are never searched by meaning, so their text is empty.
     """
-    if entity.label in (Label.DIGITAL_TWIN, Label.VOTE):
+    if entity.label in (
+        Label.DIGITAL_TWIN,
+        Label.VOTE,
+        Label.PROJECT,
+        Label.DECISION,
+        Label.ITEM,
+        Label.REASON,
+        Label.LOG_PAGE,
+    ):
         return ""
     description = ENTITY_DESCRIPTIONS.get(str(entity.attributes.get("type")))
     return f"{entity.name} ({description})" if description else entity.name
@@ -111,7 +136,7 @@ def describe_fact(fact: Fact) -> str:
 
     A search selects the voter, so the name is left out and equal votes share a vector.
     """
-    if fact.relation == Relation.ON:
+    if fact.relation in (Relation.ON, Relation.BECAUSE, Relation.SUPERSEDES):
         return ""
     return fact.text.removeprefix(f"{fact.source.name} ") if fact.relation == Relation.VOTED else fact.text
 

@@ -75,7 +75,7 @@ MATCH (s:Entity {group_id: $group})-[e]->() WHERE s.uuid IN $sources AND e.uuid 
 DELETE e
 """
 
-DELETE_ORPHANS = "MATCH (n:Entity {group_id: $group}) WHERE NOT n:Proposal AND NOT (n)--() DELETE n"
+DELETE_ORPHANS = "MATCH (n:Entity {group_id: $group}) WHERE NOT n:Proposal AND NOT n:LogPage AND NOT (n)--() DELETE n"
 """A topic or name without facts would still reveal what was deleted."""
 
 COUNT_FACTS = "MATCH (:Entity {group_id: $group})-[e:RELATES_TO]->() RETURN count(e) AS facts"

@@ -1,6 +1,7 @@
 """Search one group through `Graphiti.search_`, and convert the results to facts and entities."""
 
 import re
+from collections.abc import Sequence
 from datetime import datetime
 
 from graphiti_core import Graphiti
@@ -15,18 +16,25 @@ from graphiti_core.search.search_config import (
 from graphiti_core.search.search_filters import ComparisonOperator, DateFilter, SearchFilters
 
 from graph import rows
-from graph.ontology import DEBATE_RELATIONS, RELATIONS, Label, Relation
+from graph.ontology import DEBATE_RELATIONS, LOG_RELATIONS, RELATIONS, Label, Relation
 from parley.records import Entity, Fact
 from parley.text.stop_words import STOP_WORDS
 
 _SEARCHED_RELATIONS = sorted(
-    RELATIONS - DEBATE_RELATIONS - {Relation.HAS_TWIN, Relation.ON, Relation.MENTIONS, Relation.CHATTED}
+    RELATIONS - DEBATE_RELATIONS - LOG_RELATIONS - {Relation.HAS_TWIN, Relation.ON, Relation.MENTIONS, Relation.CHATTED}
 )
 _MAX_KEYWORDS = 60  # each is one lookup in the full-text index
 
 
 async def search_facts(
-    graphiti: Graphiti, group: str, query: str, *, source: Entity | None, period: tuple[datetime, datetime], limit: int
+    graphiti: Graphiti,
+    group: str,
+    query: str,
+    *,
+    source: Entity | None,
+    period: tuple[datetime, datetime],
+    limit: int,
+    relations: Sequence[str] = (),
 ) -> list[Fact]:
     """Search facts by cosine and keywords, best first, with the reciprocal rank fusion score.
 
@@ -37,9 +45,10 @@ async def search_facts(
         source: The source that facts must have, or None for any.
         period: Start and end in UTC. Facts must be valid at some time in between.
         limit: The maximum number of facts.
+        relations: Those to search. By default, statements, votes and authored documents.
     """
     filters = SearchFilters(
-        edge_types=[str(relation) for relation in _SEARCHED_RELATIONS],
+        edge_types=[str(relation) for relation in relations or _SEARCHED_RELATIONS],
         edge_source_node_uuids=[rows.derive_entity_id(group, source)] if source else None,
         valid_at=[[DateFilter(date=period[1], comparison_operator=ComparisonOperator.less_than_equal)]],
         invalid_at=[

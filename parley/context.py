@@ -8,6 +8,7 @@ from typing import Annotated, Literal, Self
 from pydantic import Field, model_validator
 
 from parley.attributes import ConstraintStatus, OptionAttributes, Phrase, Price
+from parley.decisions import LogEntry
 from parley.fallback import Fallback
 from parley.records import Value
 
@@ -90,6 +91,18 @@ class ContextSource(ContextCitation):
     """A piece of context. `value` is None for free text."""
 
     value: ContextValue | None = None
+
+
+class DecisionSource(ContextSource):
+    """A standing decision, or its `item` with this position. Rooms store only its citation.
+
+    Attributes:
+        is_protected: Some of the members who made it have no vote in the room that reads it.
+    """
+
+    entry: LogEntry
+    item: int | None = None
+    is_protected: bool = False
 
 
 class RuleJudgement(Value):

@@ -7,6 +7,16 @@ from pydantic import AwareDatetime, Field
 from parley.identity import RoomId
 from parley.records import Value
 
+_MAX_QUOTED_CHARS = 300
+
+
+class OverturnedItem(Value):
+    """An item that the decision with the ID `by` has replaced."""
+
+    item: str
+    by: str
+    at: AwareDatetime
+
 
 class Decision(Value):
     """One entry of the log, as every member may read it."""
@@ -19,15 +29,61 @@ class Decision(Value):
     binding: bool = Field(default=True, description="False for a random tie-break, a guess or a provisional result.")
     valid_at: AwareDatetime
     invalid_at: AwareDatetime | None = Field(default=None, description="When it stopped holding, if it has.")
+    gaps: tuple[tuple[AwareDatetime, AwareDatetime], ...] = Field(
+        default=(), description="From when until when it was superseded by a room that later took that back."
+    )
     supersedes: tuple[str, ...] = ()
     superseded_by: str | None = None
+    overturned: tuple[OverturnedItem, ...] = Field(default=(), description="What is no longer among its `items`.")
 
     def holds_at(self, at: datetime) -> bool:
-        """Return whether it had been made, and not yet superseded or reopened, at that time."""
+        """Return whether it had been made at that time, and was not superseded or cancelled."""
+        if any(start <= at < end for start, end in self.gaps):
+            return False
         return self.valid_at <= at and (self.invalid_at is None or at < self.invalid_at)
 
 
 class ExplainedDecision(Decision):
     """A decision for one reader."""
 
+    wording: str = Field(default="", description="The full text of the proposal that won, if it has one.")
     reasons: tuple[str, ...] = Field(default=(), description="Those that its room shows to this reader today.")
+
+
+class Supersession(Value):
+    """What a result replaces from the time `at`: a decision, or only its `item` with this position from 0."""
+
+    decision: str
+    item: int | None = None
+    at: AwareDatetime
+
+
+class LogEntry(Value):
+    """A decision as its own room or context entry knows it, before later ones are applied.
+
+    Attributes:
+        decision: It ends when its room closes again, or its entry is replaced.
+        first_version: For a plan, the room of its first version.
+        options: The labels of the options that its question listed.
+        voters: The IDs of the people whose scores counted.
+        is_by_few: Fewer than half of them had an opinion.
+        reasons: The IDs of the remarks that its record gives as reasons. People can withdraw their words.
+    """
+
+    decision: Decision
+    replaces: tuple[Supersession, ...] = ()
+    first_version: RoomId | None = None
+    options: tuple[str, ...] = ()
+    voters: tuple[str, ...] = ()
+    is_by_few: bool = False
+    reasons: tuple[str, ...] = ()
+
+    def describe(self, item: int | None = None) -> str:
+        """Return the decision in one line, or only its item with this position."""
+        decision = self.decision
+        question = decision.question[:_MAX_QUOTED_CHARS]
+        if item is None:
+            return f"{question} Decided: {decision.result}"
+        if self.first_version:
+            return f"Accepted as part of {question}: {decision.items[item]}"
+        return f"{question} Decided, among other things: {decision.items[item]}"

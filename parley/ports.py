@@ -244,7 +244,15 @@ class FactGraph(Protocol):
         ...
 
     async def search(
-        self, group: str, query: str, *, anchor: Entity | None, at: datetime, grace_days: int = 90, limit: int = 5
+        self,
+        group: str,
+        query: str,
+        *,
+        anchor: Entity | None,
+        at: datetime,
+        grace_days: int = 90,
+        limit: int = 5,
+        relations: Sequence[str] = (),
     ) -> list[Fact]:
         """Search statements, votes and authored documents by meaning and keywords, best first.
 
@@ -255,6 +263,7 @@ class FactGraph(Protocol):
             at: The time at which facts must be valid.
             grace_days: Also return facts that ended within this many days before `at`.
             limit: The maximum number of facts.
+            relations: Search the facts with these relations instead.
         """
         ...
 

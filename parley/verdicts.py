@@ -199,6 +199,11 @@ class RoundResult(Value):
         return self.winner is not None or bool(self.subgroups)
 
     @property
+    def is_firm(self) -> bool:
+        """Whether it has a winner that is not drawn at random, guessed or provisional. Only such a result binds."""
+        return self.winner is not None and not (self.outcome == "tied" or self.is_best_guess or self.provisional)
+
+    @property
     def interim_questions(self) -> tuple[Question, ...]:
         """The questions to ask if the room stays open."""
         if self.blind_questions is None:

@@ -9,6 +9,7 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from actors.directory import Directory, get_twin_hosts
+from actors.stores_host import Stores
 from actors.tracing import start_tracing
 from actors.twin_actor import OpenFactory
 from graph import embedded_falkordb
@@ -34,6 +35,7 @@ from parley.log import configure
 from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings
 from parley.text.caches import start_cache_sweeper
+from serving.decision_log import GraphDecisionLog
 from serving.llm_connection import ActiveLlm
 from serving.runtime.embedded_servers import graph_folder, postgres_source
 
@@ -65,6 +67,12 @@ class Adapters:
     def llm(self) -> ActiveLlm:
         """The LLM in use, which can change while the server runs."""
         return ActiveLlm(self.settings, self.postgres)
+
+    @cached_property
+    def decisions(self) -> GraphDecisionLog:
+        """The decision log, which is read through the stores host."""
+        stores = Stores(self.settings, build_stores)
+        return GraphDecisionLog(self.journal, stores.graph, stores.embedder)
 
     @property
     def abilities(self) -> ModelAbilities:

@@ -220,6 +220,11 @@ class PostgresJournal:
         tags = [kind.get_kind() for kind in kinds]
         return select(await self._query_events("events_of_kinds", stream=stream, kinds=tags), *kinds)
 
+    async def list_deciding_streams(self, project: str) -> dict[str, int]:
+        """Return the streams that a project's decision log derives from, with the last version that matters to it."""
+        rows = await self._postgres.fetch_all("deciding_streams", project=project)
+        return {row[0]: row[1] for row in rows}
+
     async def read_items(self, stream: str, items: Sequence[str]) -> list[Episode]:
         """Return all events that belong to these items, oldest first.
 

@@ -250,6 +250,10 @@ class BaseIssue(Value):
         """Name a choice within the label of an option."""
         return choice.label
 
+    def list_decided(self, choice: Choice, zone: ZoneInfo) -> list[str]:
+        """Word a winning choice for the decision log: one line for each part that can be overturned alone."""
+        return [f"{self.name}: {choice.label}"]
+
     def ask_opinion(self, question: str | None) -> str:
         """Ask a person whose twin has no opinion. `question` is the room's, if it has no other issue."""
         if question is None:

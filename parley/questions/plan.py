@@ -5,7 +5,7 @@ from typing import Literal, Self, override
 from zoneinfo import ZoneInfo
 
 from parley.identity import RoomId
-from parley.options import Candidate
+from parley.options import Candidate, Choice
 from parley.questions.wording import describe_candidates
 from parley.questions.yes_no import Motion
 from parley.records import Value
@@ -87,6 +87,10 @@ class PlanIssue(Motion):
     def revise(self, change: Callable[[Candidate], Candidate]) -> Self:
         items = tuple(map(change, self.plan.items))
         return super().revise(change).replace(plan=self.plan.replace(items=items))
+
+    @override
+    def list_decided(self, choice: Choice, zone: ZoneInfo) -> list[str]:
+        return [": ".join(filter(None, (describe_candidates([each], zone), each.text))) for each in self.plan.items]
 
     @override
     def describe(self, zone: ZoneInfo) -> str:

@@ -70,5 +70,9 @@ class SubsetIssue(ListIssue):
         return [self.choose(*favourites[:size]) for size in _PROPOSED_SIZES]
 
     @override
+    def list_decided(self, choice: Choice, zone: ZoneInfo) -> list[str]:
+        return [each.label for each in choice.candidates]
+
+    @override
     def describe(self, zone: ZoneInfo) -> str:
         return f"{self.seats or 'some'} of {describe_candidates(self.candidates, zone)}"

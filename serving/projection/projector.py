@@ -6,11 +6,13 @@ A person's events go to their twin. The projector itself writes the facts of pro
 import asyncio
 import logging
 import time
+from collections import defaultdict
 from collections.abc import AsyncGenerator, Callable, Collection, Iterable, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from itertools import batched
 
+from graph.decisions import DecisionGraph
 from graph.projection import build_project_facts, build_proposal_nodes
 from memory.journal.documents import DocumentStore
 from memory.journal.events import PostgresJournal
@@ -21,6 +23,7 @@ from negotiation.people.participation import list_all_participants
 from negotiation.state import RoomHistory
 from parley.errors import SyncError, TwinError
 from parley.events.chat import ChatTurn
+from parley.events.project import NoteAdded
 from parley.events.room import BallotCast, RoomOpened, Submitted, VerdictReached
 from parley.events.twin import ExtractionFinished
 from parley.identity import parse_owner, project_address, project_group, twin_address
@@ -28,6 +31,7 @@ from parley.journal import Episode, select
 from parley.ports import FactGraph, Observer
 from parley.rooms.submissions import Joined, Left, Removed
 from parley.text.quotation import sanitise_name
+from serving.decision_log import project_decisions
 from serving.projection.recounts import RecountScheduler, read_rooms, read_stream
 
 log = logging.getLogger(__name__)
@@ -59,6 +63,7 @@ class Projector:
         self._deps = dependencies
         self._running: dict[str, asyncio.Task[int]] = {}
         self._paused: Collection[str] | None = ()
+        self._log_locks = defaultdict[str, asyncio.Lock](asyncio.Lock)
 
     async def step(self, timeout_s: float | None = None) -> bool:
         """Project one batch per stream. Return whether anything was projected or is still running.
@@ -124,12 +129,26 @@ class Projector:
     async def rebuild_project(self, project: str) -> None:
         """Rebuild a project's part of the graph from the journal, such as after an erasure."""
         journal = self._deps.journal
-        await self._deps.graph.clear(project_group(project))
+        async with self._log_locks[project]:
+            await self._deps.graph.clear(project_group(project))
+        await self._write_decisions(project)
         await self._write_shared_facts(project, await read_stream(journal, project_address(project)))
         openings = await journal.list_room_configs()
         rooms = [each.stream for each in openings if each.event.config.proposal.project == project]
         async for episodes in read_rooms(journal, rooms):
             await self._write_shared_facts(project, episodes, [*list_all_participants(episodes)])
+
+    async def complete_logs(self) -> None:
+        """Write the decisions that the graph lacks, as one from before the decision log does."""
+        for project in await self._deps.registry.list_projects():
+            try:
+                await self._write_decisions(project.id)
+            except TwinError as error:  # Readers use the journal until the project's next decision.
+                log.warning("a decision log could not be completed", exc_info=error)
+
+    async def _write_decisions(self, project: str) -> None:
+        async with self._log_locks[project]:
+            await project_decisions(self._deps.journal, DecisionGraph(self._deps.graph, project))
 
     async def _project(self, batch: OutboxBatch) -> int:
         try:
@@ -140,6 +159,8 @@ class Projector:
                     await self._deps.recounts.handle_events(batch.episodes)
             elif kind == "project":
                 await self._write_shared_facts(parse_owner(batch.stream), list(batch.episodes))
+                if select(batch.episodes, NoteAdded):
+                    await self._write_decisions(parse_owner(batch.stream))
             elif not all(map(_can_wait, batch.episodes)):
                 await self._project_room(batch.stream, batch.episodes)
         except Exception as error:  # one stream that cannot be projected must not stop the others
@@ -160,6 +181,8 @@ class Projector:
             raise SyncError(f"{stream} has no config event")
         proposal = opening.event.config.proposal
         await self._write_shared_facts(proposal.project, episodes, [*list_all_participants(episodes)], new[0].version)
+        if any(each.event.closed_by for each in select(new, VerdictReached)):
+            await self._write_decisions(proposal.project)
         if self._deps.recounts is not None and select(new, VerdictReached, Submitted):
             await self._deps.recounts.conflicts.follow_room(RoomHistory(episodes), new)
 

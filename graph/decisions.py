@@ -1,0 +1,121 @@
+"""Store a project's decisions, their items and reasons, and what they supersede as temporal facts."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from itertools import batched
+
+from graph.ontology import Label, Relation
+from graph.projection import EPOCH
+from graph.rows import derive_fact_id
+from graph.succession import END_OF_TIME, Succession
+from parley.decisions import Decision, LogEntry
+from parley.identity import project_group
+from parley.ports import FactGraph
+from parley.records import Entity, Fact, Value
+
+_BATCH_FACTS = 200
+_READ_PAGES = "MATCH (p:LogPage {group_id: $group}) RETURN collect([p.key, p.content]) AS pages"
+
+
+class LogPage(Value):
+    """The entries that one journal stream gives the log, up to the stream's `version`."""
+
+    version: int
+    entries: tuple[LogEntry, ...]
+
+
+def join_pages(pages: Iterable[LogPage]) -> Succession:
+    """Return the decisions of all these pages."""
+    return Succession(entry for page in pages for entry in page.entries)
+
+
+@dataclass(frozen=True)
+class DecisionGraph:
+    """One project's decisions in the graph. All methods raise `RetrievalError`."""
+
+    graph: FactGraph
+    project: str
+
+    async def read_pages(self) -> dict[str, LogPage]:
+        """Return the stored pages by the address of their stream."""
+        pages = {}
+        for row in await self.graph.cypher(project_group(self.project), _READ_PAGES):
+            pages |= {stream: LogPage.model_validate_json(content) for stream, content in sorted(row["pages"])}
+        return pages
+
+    async def write_pages(self, stored: Mapping[str, LogPage], pages: Mapping[str, LogPage]) -> None:
+        """Write what differs between the `stored` pages and the new ones. Pages go last, so a retry misses no fact."""
+        group = project_group(self.project)
+        old, new = self._build_facts(stored), self._build_facts(pages)
+        outdated = {fact.evidence_id for id, fact in old.items() if id not in new}
+        await self.graph.retract(group, sorted(outdated))
+        changed = [fact for id, fact in new.items() if fact != old.get(id) or fact.evidence_id in outdated]
+        for facts in batched(changed, _BATCH_FACTS):
+            await self.graph.put_facts(facts)
+        nodes = [
+            Entity(label=Label.LOG_PAGE, key=stream, name=stream, attributes={"content": page.model_dump_json()})
+            for stream, page in pages.items()
+            if page != stored.get(stream)
+        ]
+        await self.graph.put_entities(group, nodes)
+
+    async def search(self, query: str, limit: int) -> list[Fact]:
+        """Search the decisions and items of all times, best first. A fact's `evidence_id` is its decision's ID."""
+        return await self.graph.search(
+            project_group(self.project),
+            query,
+            anchor=None,
+            at=END_OF_TIME,
+            grace_days=(END_OF_TIME - EPOCH).days,
+            limit=limit,
+            relations=(Relation.DECIDED, Relation.INCLUDES),
+        )
+
+    def _build_facts(self, pages: Mapping[str, LogPage]) -> dict[str, Fact]:
+        succession, facts = join_pages(pages.values()), list[Fact]()
+        for decision in succession.list_decisions(None):
+            start = decision.valid_at
+            for gap_start, gap_end in decision.gaps:
+                if start < gap_start:
+                    facts += self._build_period(succession.entries[decision.id], decision, start, gap_start)
+                start = max(start, gap_end)
+            facts += self._build_period(succession.entries[decision.id], decision, start, decision.invalid_at)
+            for each in succession.replacements[decision.id]:
+                later = succession.entries[each.by].decision
+                link = self._link(later, Relation.SUPERSEDES, _build_node(decision, each.item), "supersedes")
+                facts.append(link.replace(valid_at=each.start))
+        return {derive_fact_id(fact): fact for fact in facts}
+
+    def _build_period(self, entry: LogEntry, decision: Decision, start: datetime, end: datetime | None) -> list[Fact]:
+        held = decision.replace(valid_at=start, invalid_at=end)
+        project = Entity(label=Label.PROJECT, key=self.project, name=self.project)
+        facts = [self._link(held, Relation.DECIDED, _build_node(held), entry.describe()).replace(source=project)]
+        ends = {each.item: max(start, min(each.at, end or END_OF_TIME)) for each in decision.overturned}
+        for position, item in enumerate(entry.decision.items):
+            included = self._link(held, Relation.INCLUDES, _build_node(held, position), item)
+            facts.append(included.replace(invalid_at=ends.get(item, end)))
+        for remark in entry.reasons:
+            reason = Entity(label=Label.REASON, key=remark, name="a remark")
+            facts.append(self._link(held, Relation.BECAUSE, reason, "because of a remark"))
+        return facts
+
+    def _link(self, decision: Decision, relation: Relation, target: Entity, text: str) -> Fact:
+        return Fact(
+            group=project_group(self.project),
+            source=_build_node(decision),
+            relation=relation,
+            target=target,
+            text=text,
+            slot="",
+            valid_at=decision.valid_at,
+            invalid_at=decision.invalid_at,
+            evidence_id=decision.id,
+        )
+
+
+def _build_node(decision: Decision, item: int | None = None) -> Entity:
+    if item is not None:
+        return Entity(label=Label.ITEM, key=f"{decision.id}:{item}", name=f"item {item + 1}")
+    attributes = {"room": decision.room_id or "", "binding": decision.binding}
+    return Entity(label=Label.DECISION, key=decision.id, name=decision.question, attributes=attributes)

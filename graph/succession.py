@@ -1,0 +1,99 @@
+"""Work out when each decision of a project held, from what the later ones replace."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from datetime import UTC, datetime
+from typing import NamedTuple
+
+from parley.decisions import Decision, LogEntry, OverturnedItem, Supersession
+
+END_OF_TIME = datetime(9999, 1, 1, tzinfo=UTC)
+
+
+class Replacement(NamedTuple):
+    """The decision `by` replaces another, or one `item` of it, until its own room closes again."""
+
+    start: datetime
+    end: datetime
+    by: str
+    item: int | None
+
+
+class Succession:
+    """A project's decisions.
+
+    Attributes:
+        entries: By decision ID, oldest first.
+        replacements: By the ID of the decision that is replaced.
+    """
+
+    def __init__(self, entries: Iterable[LogEntry]) -> None:
+        self.entries: dict[str, LogEntry] = {}
+        self.replacements = defaultdict[str, list[Replacement]](list)
+        self._replaced = defaultdict[str, list[str]](list)
+        for entry in sorted(entries, key=lambda each: each.decision.valid_at):
+            decision = entry.decision
+            end = decision.invalid_at or END_OF_TIME
+            for each in dict.fromkeys([*entry.replaces, *self._list_implied(entry)]):
+                self.replacements[each.decision].append(Replacement(each.at, end, decision.id, each.item))
+                if each.item is None:
+                    self._replaced[decision.id].append(each.decision)
+            self.entries[decision.id] = entry
+
+    def list_decisions(self, at: datetime | None) -> list[Decision]:
+        """List the decisions that held at a time, oldest first. With None, list all."""
+        decisions = [self.resolve(id, at or END_OF_TIME) for id in self.entries]
+        return [each for each in decisions if at is None or each.holds_at(at)]
+
+    def resolve(self, id: str, at: datetime) -> Decision:
+        """Return a decision with its period of validity, and with the items that it had at a time."""
+        decision = self.entries[id].decision
+        end, successor, gaps = decision.invalid_at or END_OF_TIME, decision.superseded_by, []
+        whole = [each for each in self.replacements[id] if each.item is None]
+        for each in sorted(whole, reverse=True):
+            if each.start <= end <= each.end:
+                end, successor = each.start, each.by
+            elif each.start < each.end < end:
+                gaps.append((each.start, each.end))
+        decision = decision.replace(
+            invalid_at=None if end == END_OF_TIME else end,
+            superseded_by=successor,
+            gaps=sorted(gaps),
+            supersedes=[each for each in dict.fromkeys(self._replaced[id]) if each in self.entries],
+        )
+        return self._remove_overturned(decision, at)
+
+    def list_relatives(self, id: str) -> list[str]:
+        """Return a decision's ID, and those of all that it replaces or is replaced by as a whole, nearest first."""
+        found = [id]
+        for current in found:
+            successors = [each.by for each in self.replacements[current] if each.item is None]
+            found += [each for each in (*successors, *self._replaced[current]) if each not in found]
+        return found
+
+    def _list_implied(self, entry: LogEntry) -> list[Supersession]:
+        """A firm result replaces the earlier versions of its plan, and the draws and guesses on its question."""
+        implied = []
+        for id, earlier in self.entries.items():
+            is_version = entry.first_version is not None and earlier.first_version == entry.first_version
+            is_settled = not earlier.decision.binding and earlier.decision.question == entry.decision.question
+            if entry.decision.binding and (is_version or is_settled):
+                implied.append(Supersession(decision=id, at=entry.decision.valid_at))
+        return implied
+
+    def _remove_overturned(self, decision: Decision, at: datetime) -> Decision:
+        overturned = {}
+        for each in self.replacements[decision.id]:
+            if each.item is not None and each.start <= at and (at < each.end or each.end == END_OF_TIME):
+                overturned.setdefault(
+                    each.item, OverturnedItem(item=decision.items[each.item], by=each.by, at=each.start)
+                )
+        if not overturned:
+            return decision
+        items = [item for position, item in enumerate(decision.items) if position not in overturned]
+        if not items:
+            last = max(overturned.values(), key=lambda each: each.at)
+            return decision.replace(invalid_at=min(last.at, decision.invalid_at or END_OF_TIME), superseded_by=last.by)
+        if not self.entries[decision.id].first_version:
+            decision = decision.replace(result="; ".join(items))
+        return decision.replace(items=items, overturned=tuple(overturned.values()))

@@ -1,0 +1,125 @@
+"""Derive the entries of the decision log from a room's events, or from a project's typed context."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from negotiation.record.proceedings import Proceedings
+from negotiation.record.views import Views
+from negotiation.review import build_review
+from negotiation.state import RoomHistory, RoundRecord
+from negotiation.tally.explanation import format_result
+from negotiation.view import RoundView
+from negotiation.visibility import Reader
+from negotiation.withdrawal.permissions import assume_permissions
+from parley.context import ProjectDecision
+from parley.decisions import Decision, LogEntry, Supersession
+from parley.events.project import NoteAdded
+from parley.journal import Episode
+from parley.proposals import Proposal
+from parley.verdicts import Verdict
+
+UNNAMED_RESULT = "a proposal that is named in the room"
+"""Stands for a result whose title can still be withdrawn. Only that of a room's latest winner cannot."""
+
+
+def list_room_entries(episodes: Sequence[Episode], first_version: str | None) -> list[LogEntry]:
+    """Return an entry for each closing of a room that decided something. It holds until the next closing.
+
+    Args:
+        episodes: The room's whole stream.
+        first_version: If the room reviews a plan, the room of that plan's first version.
+    """
+    history, entries = RoomHistory(episodes), list[LogEntry]()
+    for record in history.closings:
+        closing = record.verdict_episode
+        assert closing is not None
+        replaced = []
+        if entries and entries[-1].decision.invalid_at is None:
+            entries[-1] = _end(entries[-1], closing)
+            replaced = [Supersession(decision=entries[-1].decision.id, at=_get_time(closing))]
+        then = RoomHistory(each for each in episodes if each.version <= closing.version)
+        view = RoundView(then, then.current, assume_permissions(then), Reader(insider=True))
+        review = build_review(then, then.current, view)
+        if closing.event.verdict.has_result and (review is None or review.status == "accepted"):
+            entry = _build_entry(history, record)
+            replaces = (*replaced, *entry.replaces)
+            entries.append(entry.replace(replaces=replaces, first_version=first_version, reasons=_list_reasons(view)))
+    return entries
+
+
+def list_context_entries(notes: Sequence[Episode[NoteAdded]]) -> list[LogEntry]:
+    """Return an entry for each typed `decision` among a project's notes. It holds until any note replaces it."""
+    entries: dict[str, LogEntry] = {}
+    for note in notes:
+        id, value, at = str(note.id), note.event.value, _get_time(note)
+        replaces = [Supersession(decision=each, at=at) for each in note.event.replaces if each in entries]
+        for each in replaces:
+            entries[each.decision] = _end(entries[each.decision], note)
+        if isinstance(value, ProjectDecision):
+            decision = Decision(id=id, question=value.topic, result=value.choice, valid_at=at)
+            entries[id] = LogEntry(decision=decision, replaces=tuple(replaces))
+    return list(entries.values())
+
+
+def _get_time(episode: Episode) -> datetime:
+    """A room's events run ahead of a stopped clock, by which its decision would never have been made."""
+    return min(episode.occurred_at, episode.recorded_at)
+
+
+def _end(entry: LogEntry, successor: Episode) -> LogEntry:
+    return entry.replace(decision=entry.decision.replace(invalid_at=_get_time(successor)))
+
+
+def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
+    closing, config = record.verdict_episode, history.get_config(record)
+    assert closing is not None
+    verdict, proposal = closing.event.verdict, config.proposal
+    decision = Decision(
+        id=str(closing.id),
+        room_id=proposal.room,
+        question=proposal.question,
+        result=format_result(config, verdict),
+        items=_list_items(proposal, verdict),
+        binding=verdict.is_firm,
+        valid_at=_get_time(closing),
+    )
+    if proposal.plan:
+        decision = decision.replace(question=proposal.issues[0].name, result="the plan is accepted")
+    elif _may_be_withdrawn(history, record, verdict):
+        decision = decision.replace(result=UNNAMED_RESULT, items=[UNNAMED_RESULT for _ in decision.items])
+    return LogEntry(
+        decision=decision,
+        options=tuple(each.label for issue in proposal.lists for each in issue.candidates),
+        voters=config.electors,
+        is_by_few=verdict.outcome == "decided_by_few",
+    )
+
+
+def _list_items(proposal: Proposal, verdict: Verdict) -> tuple[str, ...]:
+    """Return the parts of a result, each of which can be overturned alone."""
+    if verdict.winner is None:
+        return ()
+    choices, items = {choice.issue: choice for choice in verdict.winner.choices}, list[str]()
+    for issue in proposal.issues:
+        if issue.name in choices:
+            items += issue.list_decided(choices[issue.name], ZoneInfo(proposal.timezone))
+    return tuple(items) if len(items) > 1 or proposal.plan else ()
+
+
+def _may_be_withdrawn(history: RoomHistory, record: RoundRecord, verdict: Verdict) -> bool:
+    latest, asked = history.closings[-1].verdict, history.get_config(record).proposal
+    kept = latest.winner.parts if latest and latest.winner else ()
+    for option, _ in history.list_results(record, verdict):
+        for issue, each in asked.list_parts(option):
+            is_idea = (issue.takes_ideas or each.text) and not asked.find_candidate(issue.name, each.id)
+            if is_idea and (issue.name, each.id) not in kept:
+                return True
+    return False
+
+
+def _list_reasons(view: RoundView) -> list[str]:
+    if view.visibility.config.is_secret or not view.list_remarks():
+        return []
+    points = Views(Proceedings(view), None).list_reasons()
+    return sorted({remark for point in points for remark in point.remarks})

@@ -1,0 +1,128 @@
+"""The decision log: read from the graph, and completed with what the projector has yet to write there."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from math import sumprod
+
+from graph.decisions import DecisionGraph, LogPage, join_pages
+from graph.succession import Succession
+from memory.journal.events import PostgresJournal
+from negotiation.journal import find_opening
+from negotiation.record.log import list_context_entries, list_room_entries
+from parley.decisions import Decision, LogEntry
+from parley.events.project import NoteAdded
+from parley.events.room import RoomOpened
+from parley.identity import project_address, room_address
+from parley.ports import Embedder, FactGraph
+from parley.proposals import Proposal
+from serving.projection.recounts import read_listed_room
+
+_FACTS_PER_RESULT = 6  # Several facts can stand for one decision: its items, and those that it superseded.
+
+
+@dataclass(frozen=True)
+class ProjectLog:
+    """One project's log at one moment. The graph cannot search the `unprojected` entries yet."""
+
+    succession: Succession
+    unprojected: list[LogEntry]
+    graph: DecisionGraph
+    embedder: Embedder
+
+    async def search(self, query: str, at: datetime | None, limit: int) -> list[Decision]:
+        """Search the decisions that held at a time, or all, best first. Raises RetrievalError."""
+        held = {each.id: each for each in self.succession.list_decisions(at)}
+        if not held or not query.strip():
+            return []
+        found: dict[str, Decision] = {}
+        for match in await self._list_matches(query, limit * _FACTS_PER_RESULT):
+            amendments = [each.by for each in self.succession.replacements[match] if each.item is not None]
+            for id in (match, *amendments):
+                found |= {each: held[each] for each in self.succession.list_relatives(id) if each in held}
+        return list(found.values())[:limit]
+
+    async def _list_matches(self, query: str, limit: int) -> list[str]:
+        """Return decision IDs, best first. With unprojected entries, only similarity can rank them all."""
+        matches = [(fact.evidence_id, fact.text) for fact in await self.graph.search(query, limit)]
+        for entry in self.unprojected:
+            matches += [(entry.decision.id, text) for text in (entry.describe(), *entry.decision.items)]
+        if self.unprojected:
+            asked, *vectors = await self.embedder.embed([query, *(text for _, text in matches)])
+            similarity = {match: sumprod(asked, vector) for match, vector in zip(matches, vectors, strict=True)}
+            matches.sort(key=lambda match: -similarity[match])
+        return list(dict.fromkeys(id for id, _ in matches))
+
+
+@dataclass(frozen=True)
+class GraphDecisionLog:
+    """Implements `DecisionLog`. All methods raise `RetrievalError` if the graph fails, `SyncError` if Postgres does."""
+
+    journal: PostgresJournal
+    graph: FactGraph
+    embedder: Embedder
+
+    async def list_decisions(self, project: str, at: datetime | None) -> list[Decision]:
+        """List the decisions that held at a time, oldest first. With None, list all that were ever made."""
+        return (await self.load(project)).succession.list_decisions(at)
+
+    async def search_decisions(
+        self, project: str, query: str, at: datetime | None, *, limit: int = 8
+    ) -> list[Decision]:
+        """Search the decisions that held at a time, or all, best first. A match stands for its whole succession."""
+        return await (await self.load(project)).search(query, at, limit)
+
+    async def load(self, project: str, without_room: str = "") -> ProjectLog:
+        """Load a project's log for several reads, as it would be without the room with this ID."""
+        graph, versions = DecisionGraph(self.graph, project), await self.journal.list_deciding_streams(project)
+        versions.pop(room_address(without_room), None)
+        stored = await graph.read_pages() if versions else {}
+        pages = await _update_pages(self.journal, project, versions, stored)
+        unprojected = list[LogEntry]()
+        for stream, page in pages.items():
+            if page is not stored.get(stream):
+                unprojected += page.entries
+        return ProjectLog(join_pages(pages.values()), unprojected, graph, self.embedder)
+
+
+async def project_decisions(journal: PostgresJournal, graph: DecisionGraph) -> None:
+    """Bring a project's decisions in the graph up to date. Only one call per project may run at a time."""
+    versions = await journal.list_deciding_streams(graph.project)
+    stored = await graph.read_pages() if versions else {}
+    pages = await _update_pages(journal, graph.project, versions, stored)
+    if pages != stored:
+        await graph.write_pages(stored, pages)
+
+
+async def find_first_version(journal: PostgresJournal, proposal: Proposal) -> str | None:
+    """Return the room of a plan's first version, or None if the proposal is no plan."""
+    if proposal.plan is None:
+        return None
+    while proposal.plan and proposal.plan.revises:
+        opening = await find_opening(journal, room_address(proposal.plan.revises))
+        if opening is None:  # It was deleted.
+            return proposal.plan.revises
+        proposal = opening.event.config.proposal
+    return proposal.room
+
+
+async def _update_pages(
+    journal: PostgresJournal, project: str, versions: Mapping[str, int], stored: Mapping[str, LogPage]
+) -> dict[str, LogPage]:
+    pages = {}
+    for stream, version in versions.items():
+        page = stored.get(stream)
+        if page is None or page.version != version:
+            page = LogPage(version=version, entries=tuple(await _read_entries(journal, project, stream)))
+        pages[stream] = page
+    return pages
+
+
+async def _read_entries(journal: PostgresJournal, project: str, stream: str) -> list[LogEntry]:
+    if stream == project_address(project):
+        return list_context_entries(await journal.read_kinds(stream, [NoteAdded]))
+    episodes = await read_listed_room(journal, stream)
+    if not episodes:
+        return []
+    proposal = episodes[0].narrow(RoomOpened).event.config.proposal
+    return list_room_entries(episodes, await find_first_version(journal, proposal))

@@ -1,0 +1,58 @@
+"""Operations for a project's decision log."""
+
+from collections.abc import Iterable
+from typing import Annotated
+
+from pydantic import Field
+
+from negotiation.state import RoomHistory
+from parley.decisions import Decision, ExplainedDecision
+from parley.identity import room_address
+from parley.schedule import Timestamp
+from serving.auth.access import Access
+from serving.auth.rules import in_project
+from serving.projection.recounts import read_listed_room
+from serving.replica import Replica
+from serving.schemas.base import FreeText, Limit, Offset, Uid
+from serving.services.operation import operation
+from serving.views.decisions import explain_decision
+from serving.views.room_view import RoomView, identify_reader
+
+_MAX_MATCHES = 200
+
+
+@operation(in_project("id"))
+async def list_decisions(
+    replica: Replica,
+    access: Access,
+    id: Uid,
+    q: Annotated[FreeText, Field(max_length=2000, description="Rank by relevance to this text.")] = "",
+    as_of: Annotated[Timestamp | None, Field(description="List what held at this time.")] = None,
+    superseded: Annotated[bool, Field(description="Include the decisions that had stopped holding.")] = False,
+    limit: Limit = 20,
+    offset: Offset = 0,
+) -> list[ExplainedDecision]:
+    """List a project's standing decisions with the reasons that you may see, newest or most relevant first."""
+    await replica.adapters.registry.get_project(id)
+    log, time = replica.adapters.decisions, as_of or replica.adapters.clock.now()
+    at = None if superseded else time
+    if q.strip():
+        decisions = await log.search_decisions(id, q, at, limit=_MAX_MATCHES)
+    else:
+        decisions = reversed(await log.list_decisions(id, at))
+    made = [each for each in decisions if each.valid_at <= time]
+    return await explain_decisions(made[offset : offset + limit], replica, access)
+
+
+async def explain_decisions(decisions: Iterable[Decision], replica: Replica, access: Access) -> list[ExplainedDecision]:
+    """Add the reasons that the caller may see, which reads each room. One that was deleted meanwhile is left out."""
+    explained = []
+    for decision in decisions:
+        if decision.room_id is None:
+            explained.append(ExplainedDecision(**dict(decision)))
+            continue
+        episodes = await read_listed_room(replica.adapters.journal, room_address(decision.room_id))
+        if episodes:
+            reader = await identify_reader(RoomHistory(episodes).get_config(), access)
+            explained.append(explain_decision(decision, await RoomView.load(episodes, reader, replica.twin)))
+    return explained
