@@ -55,6 +55,25 @@ class Interval(Value):
         return self
 
 
+class Period(Value):
+    """The days from `start` to `end`, both included. At most a year."""
+
+    start: date
+    end: date
+
+    @model_validator(mode="after")
+    def _check_days(self) -> Self:
+        if not timedelta() <= self.end - self.start <= SERIES_HORIZON:
+            raise ValueError("`end` must be on or after `start`, and at most a year later")
+        if self.start.year not in SUPPORTED_YEARS:
+            raise ValueError("`start` must be between 1900 and 2199")
+        return self
+
+    def list_days(self, extra_days: int = 0) -> list[date]:
+        """Return its days in order, and then `extra_days` more."""
+        return [self.start + offset * _DAY for offset in range((self.end - self.start).days + 1 + extra_days)]
+
+
 class Recurrence(Value):
     """Repeating days, and the same local hours on each of them.
 

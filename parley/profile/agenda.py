@@ -73,6 +73,12 @@ def check_interval(profile: Profile, interval: Interval) -> TimeStatus:
     return TimeStatus("free" if evidence else "unknown", evidence, hours)
 
 
+def keep_routines(profile: Profile) -> Profile:
+    """Return the profile with only its weekly availability, without appointments and absences."""
+    entries = [each for each in profile.current if isinstance(each.value, Availability) and _is_weekly(each.value)]
+    return profile.replace(entries=entries, busy=())
+
+
 def has_stated_hours(profile: Profile, interval: Interval) -> bool:
     """Return whether the person has said when they sleep, or that these very hours suit them."""
     if any(isinstance(each.value, Availability) and each.value.routine == "sleep" for each in profile.current):
