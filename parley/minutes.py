@@ -10,6 +10,7 @@ class Note(Value):
         people: The IDs of those who hold it. Each is the author of one of `remarks`.
         remarks: The IDs of the moves and comments that it sums up.
         options: The issue's name and the candidate's ID of each option that it is about.
+        is_suggestion: The LLM says that it is its own idea, to which the remarks only led.
     """
 
     title: str = ""
@@ -17,6 +18,7 @@ class Note(Value):
     people: tuple[str, ...]
     remarks: tuple[str, ...]
     options: tuple[tuple[str, str], ...] = ()
+    is_suggestion: bool = False
 
 
 class Minutes(Value):

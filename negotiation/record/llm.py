@@ -30,8 +30,8 @@ agreed, voted or promised anything.
 ("We lost two clients in May"), not as minutes of who said what, and put those whose argument it is in `people`. Use \
 their facts and figures, work out what follows, such as a sum, and make an abstract point concrete with a tiny \
 example. If nothing was chosen: what stood in the way.
-- `alternatives`: every really different course that the question, the project or a member raised, or that a reader \
-would ask about, listed or not, each with the decisive reason against it in one sentence. List its variants in the \
+- `alternatives`: every really different course that the question, the project or a member raised, listed or not, \
+each with the decisive reason that was given against it, in one sentence. List its variants in the \
 same point's `options`. Leave out variants of the chosen option, and leave `people` empty.
 - `dissent`: one point for each of the `dissenters`, and for everybody else who wanted something different, has a \
 reservation or takes no side: their view and best argument, how firmly they hold it (insists, will not block), who \
@@ -45,8 +45,8 @@ A point has a `title` of two to six words (for an alternative, its plain name) a
 sentences (for dissent, up to three), in the question's language. Put code in backticks. `cites` has the remarks from \
 which it arises: at least one, and one of each person whom you list or name.
 Ascribe to a person only what their `own_words` bear out, with their hedges and later second thoughts, on the subject \
-that they spoke about. A `move` and a vote may be their twin's inference. Add your own reasoning to alternatives and \
-open points, but put none under somebody's name. Invent no fact \
+that they spoke about. A `move` and a vote may be their twin's inference. Only an open point may have an idea of \
+your own: set its `is_suggestion`, and put it under nobody's name. Invent no alternative, reason or fact \
 about the team, and assume nothing about those who are silent. Write about the subject, never about twins, drafts or \
 rounds. Leave out nobody's main argument, and say each thing once, in about 350 words. A list may be empty."""
 
@@ -65,6 +65,7 @@ class Point(Value):
     people: tuple[str, ...] = ()
     title: str = ""
     text: str
+    is_suggestion: bool = False
 
 
 class RecordPoints(Value):
@@ -172,6 +173,7 @@ class MinutesPrompt:
             people=tuple(filter(None, people)),
             remarks=tuple(each.id for each in cited),
             options=tuple(self._options[number].key for number in point.options if number in self._options),
+            is_suggestion=point.is_suggestion,
         )
 
     def _mentions_others(self, text: str, cited: Iterable[Remark]) -> bool:

@@ -57,13 +57,20 @@ class Views:
         is_written = any(each.candidate.text for each in proceedings.chosen)
         for note in notes:
             group = [each for each in proceedings.rejected if each.key in note.options]
-            is_unexplained = len(group) == 1 and not (group[0].opponents or is_written)
-            obstacle = describe_obstacle(proceedings, group[0]) if is_unexplained else ""
+            obstacle = self._find_obstacle(group, is_written=is_written)
             subject = note.title or "; ".join(name_option(proceedings, each) for each in group)
             yield _join(subject, [self._attribute(note), RecordPoint(text=obstacle)])
         if not (notes and is_written):  # or it has absorbed the others
             covered = {key for note in notes for key in note.options}
             yield from self._quote_alternatives([each for each in proceedings.rejected if each.key not in covered])
+
+    def _find_obstacle(self, group: Sequence[Sides], *, is_written: bool) -> str:
+        """Return what the LLM could not know. An idea that a written proposal has replaced was not ruled out."""
+        if len(group) != 1 or group[0].opponents:
+            return ""
+        if is_written and group[0].key not in self._proceedings.explanation.ruled_out.parts:
+            return ""
+        return describe_obstacle(self._proceedings, group[0])
 
     def _quote_alternatives(self, rejected: Iterable[Sides]) -> Iterator[RecordPoint]:
         others = []
@@ -172,7 +179,9 @@ class Views:
     def _attribute(self, note: Note) -> RecordPoint:
         """Add whose view it is, unless the note names them."""
         text, names = note.text, list(map(self._proceedings.get_name, note.people))
-        if names and not any(name in text for name in names):
+        if note.is_suggestion:
+            text = f"{text.removesuffix('.')} (Parley's suggestion)."
+        elif names and not any(name in text for name in names):
             text = f"{text.removesuffix('.')} (raised by {join_all(names)})."
         return RecordPoint(subject=note.title, text=text, remarks=note.remarks)
 

@@ -216,6 +216,12 @@ async def test_an_llm_words_the_views_and_code_the_votes() -> None:
     assert list_lines(record, "open_points")[0] == "Who pays is open (raised by Ben)."
 
 
+async def test_an_idea_of_the_llm_is_marked_and_credited_to_nobody() -> None:
+    idea = {"text": "Test a restore.", "people": ["Ben"], "cites": [2], "is_suggestion": True}
+    record = await run(await discuss(), answer(open_points=[idea]), CloseRequested())
+    assert list_lines(record, "open_points")[0] == "Test a restore (Parley's suggestion)."
+
+
 async def test_named_dissent_in_a_secret_poll_does_not_pass_for_all_of_it() -> None:
     poll = await Poll.open(ask("store", "Postgres", "SQLite"), expected=4, mode="poll", secret=True)
     await poll.submit(Comment(id=str(uuid4()), person="cem", text=COMMENTS["cem"]))
