@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from negotiation.record.proceedings import Dissent, Proceedings
 from negotiation.results.sides import Sides
+from negotiation.results.summary import TWINS_GUESSED
 from negotiation.results.wording import capitalise, join_all, join_some
 from negotiation.tally.explanation import describe_pending
 from parley.context import describe_checks
@@ -47,7 +48,8 @@ def _describe_count(proceedings: Proceedings) -> list[str]:
     verdict, chosen, how = proceedings.verdict, proceedings.chosen, proceedings.explanation.vote
     is_ordinary = not (verdict.accepted or verdict.outcome == "tied" or verdict.certificate.turn_taking)
     if is_ordinary and len(chosen) == 1 and chosen[0].candidate.text:  # `how` ignores what a proposal replaced
-        is_rated_in_person = bool(proceedings.view.visibility.public_voters)  # or else nobody may have read it
+        by_hand = set(proceedings.view.visibility.public_voters)
+        is_rated_in_person = by_hand.issuperset(chosen[0].scores)  # or else some may not have read it
         return [count_sides(proceedings, chosen[0], with_names=is_rated_in_person) or "This text won the last ballot."]
     if not any(each.scores for each in chosen):
         return [verdict.summary.works_for, how]
@@ -198,7 +200,7 @@ def list_unsettled(proceedings: Proceedings) -> Iterator[RecordPoint]:
     stated = ("constraint", "claim") if any(_list_doubts(proceedings)) else ("constraint",)
     verdict = verdict.replace(pending=[each for each in verdict.pending if each.kind not in stated])
     doubts = describe_checks(each for each in verdict.context if each.status == "unknown")
-    next_step = "" if verdict.best_guess else verdict.summary.next_step  # `describe_vote` has it
+    next_step = verdict.summary.next_step.removeprefix(TWINS_GUESSED)  # `describe_vote` has that
     assumption = "" if verdict.winner and verdict.winner.text else verdict.summary.assumption
     for text in (*describe_pending(config, verdict), *doubts, assumption, next_step):
         yield RecordPoint(text=text)
@@ -216,7 +218,7 @@ def _describe_unheard(proceedings: Proceedings, unsent_drafts: int) -> Iterator[
         heard.update(each.person for each in sides.reasons)
     silent = set(config.proposal.participants) - heard
     if heard and silent:
-        yield f"Any reasons of {config.format_names(silent)} were not shared with the room."
+        yield f"The room has no reasons from {config.format_names(silent)}."
     if unsent_drafts:
         people = "1 person has" if unsent_drafts == 1 else f"{unsent_drafts} people have"
         yield f"{people} not sent the position that their twin drafted."

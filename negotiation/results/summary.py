@@ -37,6 +37,7 @@ from parley.text.quotation import quote_text
 COUNTS_REMOVED = "This result counted somebody who has since been removed. The organiser can reopen it to count again."
 _MAX_CAVEATS = _MAX_REASONS = 2
 _INELIGIBLE: dict[IneligibleReason, str] = {"past": "Already past: {}.", "refused": "Most who answered refuse {}."}
+TWINS_GUESSED = "Twins had to guess, and people's own answers could change the result."
 _NEXT_STEPS: dict[Outcome, str] = {
     "no_candidates": "The organiser can add options to the question.",
     "all_vetoed": "The organiser can offer other options.",
@@ -158,7 +159,7 @@ def suggest_next_step(config: RoomConfig, verdict: PublicResult, *, is_open: boo
         which = "it" if len(verdict.best_attended) == 1 else "one of these"
         return f"The organiser can accept {which}, or offer other times. Nobody who cannot come will be booked."
     if verdict.best_guess and not is_open:
-        return "Twins had to guess, and people's own answers could change the result."
+        return TWINS_GUESSED
     if verdict.remedy:
         return verdict.remedy.text
     if verdict.outcome in ("no_opinion", "no_quorum") and not is_open:

@@ -71,7 +71,7 @@ async def test_a_set_has_reasons_and_counts_for_each_item() -> None:
     assert 'Cem: Against bowling. "I hate bowling because it is slow."' in list_lines(record, "dissent")
     assert format_record(record).count("it is loud") == 1
     assert "1 of the ballots stayed secret, so there may be more dissent" in list_lines(record, "vote")[0]
-    assert "Any reasons of Dan were not shared with the room." in list_lines(record, "vote")[0]
+    assert "The room has no reasons from Dan." in list_lines(record, "vote")[0]
 
 
 @pytest.mark.parametrize("secret", [False, True])
