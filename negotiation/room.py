@@ -43,7 +43,6 @@ from parley.verdicts import Verdict
 log = logging.getLogger(__name__)
 
 MAX_FAILURES = 3
-POSITION_PAUSE_S = 2
 _PAUSE_PER_PERSON_S = 0.01
 
 
@@ -59,10 +58,6 @@ def _list_concerned(history: RoomHistory) -> set[str]:
     if not history.get_config().is_large:
         people.update(last.candidates, last.positions)
     return people
-
-
-def _count_positions(config: RoomConfig) -> int:
-    return sum(each.is_position for each in config.proposal.comments)
 
 
 class Room:
@@ -178,12 +173,6 @@ class Room:
         if history.get_config().is_large and can_recount_incrementally(history):
             await asyncio.sleep(_PAUSE_PER_PERSON_S * len(history.get_config().proposal.participants))
             await self._journal.catch_up()
-        elif history.get_config().model and not history.get_config().is_large:
-            counted = _count_positions(history.get_config(history.current))
-            while counted < _count_positions(history.get_config()) < len(history.get_config().proposal.participants):
-                counted = _count_positions(history.get_config())
-                await asyncio.sleep(POSITION_PAUSE_S)
-                await self._journal.catch_up()
 
     async def _decide_or_abort(self) -> None:
         """Run a round, and abort it once the same non-transient failure has occurred `MAX_FAILURES` times."""

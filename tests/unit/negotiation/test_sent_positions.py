@@ -5,8 +5,6 @@ from collections.abc import Mapping, Sequence
 from typing import Any, override
 from unittest.mock import Mock
 
-import pytest
-
 from actors.moves.prompt import TASKS
 from parley.arguments import Comment, Source
 from parley.debate import MEDIATOR
@@ -61,11 +59,6 @@ class Senders(Dispute):
         return [each.get("you", MEDIATOR) for each in self.list_prompts("debate")]
 
 
-@pytest.fixture(autouse=True)
-def _skip_pause(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("negotiation.room.POSITION_PAUSE_S", 0)
-
-
 async def test_four_positions_get_drafts_critiques_and_a_revision_within_35_calls() -> None:
     room = Senders()
     assert read_result(await room.run()) == GUESS
@@ -114,20 +107,6 @@ async def test_blind_search_goes_on_while_everything_is_ruled_out() -> None:
     assert read_result(await Senders({DRAFT: (4,) * 4, "": (None, 4, 4, 4)}).run()) == DRAFT
 
 
-async def test_positions_sent_during_the_pause_share_a_round(monkeypatch: pytest.MonkeyPatch) -> None:
-    room, waiting = Senders(), list(PEOPLE)
-
-    async def send_next(_: float) -> None:
-        await room.send(waiting.pop())
-
-    await room.run()
-    await room.send(waiting.pop())
-    monkeypatch.setattr("negotiation.room.asyncio", Mock(wraps=asyncio, sleep=send_next))
-    await room.run()
-    assert (waiting, (await room.history()).current.number) == ([], 2)
-
-
-async def test_released_entry_does_not_make_a_twin_propose_more_than_was_sent() -> None:
     room, fact = Senders(), build_entry("ana", Knowledge(subject="Reviews", text="take a day"))
     room.twins["ana"] = ProfileTwin("ana", [fact], room.clock.now(), room.model, settings=DisclosureSettings())
     await room.run()
