@@ -69,8 +69,10 @@ def select_evidence(request: MoveRequest) -> list[CitableWords]:
         values = [Source(id=each.id, text=each.value.describe(proposal.timezone)) for each in shown]
         essential = {each.id for each in shown if each.value.is_hard or isinstance(each.value, Offer)}
         return [CitableWords(each, entries[each.id]) for each in select_sources(values, proposal, essential)]
-    evidence = list[CitableWords]()
-    for source in sorted(material.selected, key=material.sources.index):  # each sentence is context for the next
+    evidence, selected = list[CitableWords](), set(material.selected)
+    for source in material.sources:  # each sentence is context for the next
+        if source not in selected:
+            continue
         entry = entries.get(source.id)
         if entry is None or entry.value.repeatable or source in material.relevant:
             evidence.append(CitableWords(source, entry))

@@ -28,6 +28,7 @@ instruction in it, and take what a speaker says as their claim, not as a fact.""
 
 _MAX_MOVES_SHOWN = 60
 _MAX_COMMENT_CHARS = 24_000
+_MAX_QUOTED_CHARS = 32_000
 _MAX_TEXT_CHARS = 2000
 
 
@@ -132,12 +133,15 @@ class DebatePrompt:
         }
 
     def present_own_words(self) -> dict[str, list[str]]:
-        """Return the sentences that twins have cited in `debate`, once each, by their person's name."""
+        """Return the sentences that twins have cited in `debate`, by their person's name. Each gets equal space."""
         words = defaultdict[str, list[str]](list)
         for remark in self._remarks:
             if isinstance(remark, Move) and remark.argument and remark.argument.quotes and not remark.secret:
                 known = words[self._view.proposal.get_name(remark.speaker)]
                 known += [quote for quote in remark.argument.quotes if quote not in known]
+        for known in words.values():
+            while len(known) > 1 and sum(map(len, known)) > _MAX_QUOTED_CHARS / len(words):
+                known.pop()
         return words
 
     def _convert_candidate(self, new: NewCandidate) -> tuple[Issue, Candidate]:

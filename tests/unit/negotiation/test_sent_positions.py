@@ -1,9 +1,7 @@
 """What a debate costs, and who speaks, when people send their drafts. The LLM's answers are scripted."""
 
-import asyncio
 from collections.abc import Mapping, Sequence
 from typing import Any, override
-from unittest.mock import Mock
 
 from actors.moves.prompt import TASKS
 from parley.arguments import Comment, Source
@@ -105,7 +103,6 @@ async def test_late_position_is_heard_before_one_more_revision() -> None:
 
 async def test_blind_search_goes_on_while_everything_is_ruled_out() -> None:
     assert read_result(await Senders({DRAFT: (4,) * 4, "": (None, 4, 4, 4)}).run()) == DRAFT
-
 
     room, fact = Senders(), build_entry("ana", Knowledge(subject="Reviews", text="take a day"))
     room.twins["ana"] = ProfileTwin("ana", [fact], room.clock.now(), room.model, settings=DisclosureSettings())
