@@ -50,7 +50,7 @@ class Succession:
         decision = self.entries[id].decision
         end, successor, gaps = decision.invalid_at or END_OF_TIME, decision.superseded_by, []
         whole = [each for each in self.replacements[id] if each.item is None]
-        for each in sorted(whole, reverse=True):
+        for each in reversed(whole):
             if each.start <= end <= each.end:
                 end, successor = each.start, each.by
             elif each.start < each.end < end:
@@ -59,7 +59,7 @@ class Succession:
             invalid_at=None if end == END_OF_TIME else end,
             superseded_by=successor,
             gaps=sorted(gaps),
-            supersedes=[each for each in dict.fromkeys(self._replaced[id]) if each in self.entries],
+            supersedes=self._list_predecessors(id),
         )
         return self._remove_overturned(decision, at)
 
@@ -71,13 +71,20 @@ class Succession:
             found += [each for each in (*successors, *self._replaced[current]) if each not in found]
         return found
 
+    def _list_predecessors(self, id: str) -> list[str]:
+        """Leave out what another predecessor had already replaced."""
+        replaced = [each for each in self._replaced[id] if each in self.entries]
+        indirect = set[str]().union(*(self._replaced[each] for each in replaced))
+        return [each for each in replaced if each not in indirect]
+
     def _list_implied(self, entry: LogEntry) -> list[Supersession]:
         """A firm result replaces the earlier versions of its plan, and the draws and guesses on its question."""
         implied = []
         for id, earlier in self.entries.items():
             is_version = entry.first_version is not None and earlier.first_version == entry.first_version
+            is_copy = entry.first_version is not None and earlier.decision.items == entry.decision.items
             is_settled = not earlier.decision.binding and earlier.decision.question == entry.decision.question
-            if entry.decision.binding and (is_version or is_settled):
+            if entry.decision.binding and (is_version or is_copy or is_settled):
                 implied.append(Supersession(decision=id, at=entry.decision.valid_at))
         return implied
 

@@ -225,11 +225,10 @@ SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, pay
 WHERE stream = 'project/' || %(project)s AND kind = 'note_added'
 ORDER BY version;
 
--- name: list_decisions
-SELECT v.id::text, v.verdict, e.payload -> 'config' -> 'proposal' ->> 'question',
+-- name: list_verdicts
+SELECT v.id::text, v.verdict,
        ARRAY(SELECT DISTINCT b.payload -> 'ballot' ->> 'person' FROM event b
-             WHERE b.stream = e.stream AND b.kind = 'ballot' AND b.payload -> 'ballot' -> 'secret' = 'true'),
-       jsonb_path_query_array(e.payload, '$.config.proposal.issues[0].plan.items[*].label')
+             WHERE b.stream = e.stream AND b.kind = 'ballot' AND b.payload -> 'ballot' -> 'secret' = 'true')
 FROM event e,
      LATERAL (SELECT id, payload -> 'verdict' AS verdict FROM event
               WHERE stream = e.stream AND kind = 'verdict' AND payload ->> 'closed_by' IS NOT NULL

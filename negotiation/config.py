@@ -17,6 +17,7 @@ from negotiation.parsing.interface import ParsedQuestion, ParseRequest, Question
 from negotiation.parsing.offline.parser import parse_question
 from negotiation.voting.registry import get_rule
 from parley.attributes import RoomRules
+from parley.context import ProjectContext
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derive_id
 from parley.options import Goal
@@ -46,6 +47,7 @@ class RoomRequest(RoomTerms):
     participants: tuple[str, ...]
     issues: tuple[IssueRequest, ...] = ()
     goal: Goal | None = None
+    supersedes: tuple[str, ...] = ()
     rule: Rule | None = None  # default: least cost for a schedule, else STAR
     hours: Mapping[str, float] = Field(default_factory=dict)
     rules: RoomRules | None = None  # each rule that is set replaces the one in the question
@@ -136,6 +138,7 @@ def _make_proposal(
         timezone=parsed.timezone,
         context=environment.context,
         description=environment.description,
+        project_context=ProjectContext(supersedes=request.supersedes),
         names=dict(parse_request.participants),
         hours={**(parsed.hours if has_tasks else {}), **request.hours},
         optional=request.optional,

@@ -222,7 +222,8 @@ class Room:
         ).run()
         if history.has_uncounted_input and not can_recount_incrementally(history):  # steady votes must not starve it
             raise RoundSuperseded
-        await self._commit_verdict(verdict)
+        async with self._context.check_decisions(verdict):
+            await self._commit_verdict(verdict)
 
     async def _open(self) -> None:
         await self._journal.write_config(self._config)

@@ -1,16 +1,25 @@
 """Journal what a room takes from its project, so that a resumed room reads nothing twice."""
 
-from collections.abc import Mapping, Sequence
+import asyncio
+from collections.abc import AsyncGenerator, Mapping, Sequence
+from contextlib import asynccontextmanager
 from dataclasses import dataclass, replace
 from typing import Protocol
+from weakref import WeakValueDictionary
 
-from negotiation.context.reader import VERDICT_SEPARATOR, ContextReader, compute_digest
-from negotiation.journal import RoomJournal
+from negotiation.context.reader import ContextReader, compute_digest, list_decision_ids
+from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.tally.inputs import TallyInput
-from parley.context import ContextSource, ProjectContext
+from parley.context import UNCHECKED_DECISIONS, ContextSource, DecisionSource, Precedent, ProjectContext
 from parley.context_checks import list_violations
-from parley.events.room import ConcessionsCounted, ContextRead
+from parley.events.room import ConcessionsCounted, ContextRead, Submitted
 from parley.proposals import Proposal
+from parley.rooms.config import RoomConfig
+from parley.rooms.submissions import ContextChanged
+from parley.text.words import fold_text
+from parley.verdicts import Verdict
+
+_closing_locks = WeakValueDictionary[str, asyncio.Lock]()
 
 
 class ProjectRecords(Protocol):
@@ -21,8 +30,12 @@ class ProjectRecords(Protocol):
         """Reads the sources."""
         ...
 
-    async def load_sources(self, project: str, question: str, room: str = "") -> Sequence[ContextSource]:
-        """Return the current context for a question, with the verdicts of rooms that opened before `room`."""
+    async def load_room_sources(self, config: RoomConfig) -> Sequence[ContextSource]:
+        """Return the current context for a room, with the standing decisions that bear on it."""
+        ...
+
+    async def load_decisions(self, config: RoomConfig) -> Sequence[ContextSource]:
+        """Return only those decisions, or `UNCHECKED_DECISIONS`."""
         ...
 
     async def count_concessions(self, proposal: Proposal) -> Mapping[str, int]:
@@ -43,23 +56,52 @@ class RoundContext:
         record = history.current
         if self.project is None or record.candidates or record.positions or record.pool or record.versions:
             return
-        proposal = history.get_config(history.current).proposal
-        sources = await self.project.load_sources(proposal.project, proposal.question, proposal.room)
-        if proposal.plan:  # the answer to an earlier version does not bind a revision
-            sources = [each for each in sources if each.quote.rpartition(VERDICT_SEPARATOR)[2] not in ("yes", "no")]
-        known, names = proposal.project_context, {issue.name for issue in proposal.issues}
-        is_stale = known.digest != compute_digest(proposal, sources) or (known.fallback and history.current.number > 1)
-        if (is_stale or any(set(rule.issues) - names for rule in known.rules)) and record.context is None:
-            await self._write(await self.project.reader.read(proposal, sources))
+        config = history.get_config(record)
+        proposal, sources = config.proposal, await self.project.load_room_sources(config)
+        is_retry = proposal.project_context.fallback and record.number > 1
+        if (is_retry or _is_stale(proposal, sources)) and record.context is None:
+            context = await self.project.reader.read(proposal, sources)
+            kept = [
+                each for each in proposal.project_context.precedents if each.is_confirmed or context.lacks_decisions
+            ]
+            await self._write(_update_precedents(context, kept, sources))
         if not (history.completed_rounds or history.concessions) and (
             counts := await self.project.count_concessions(proposal)
         ):
             await journal.write(ConcessionsCounted(rooms=dict(counts)))
 
+    @asynccontextmanager
+    async def check_decisions(self, verdict: Verdict) -> AsyncGenerator[None]:
+        """Take in what other rooms have decided during the round, before the block commits its verdict.
+
+        A project's rooms in this process take turns, so that the second of two contradicting ones sees the first.
+
+        Raises:
+            RoundSuperseded: A plan has to be reviewed against a new decision.
+        """
+        async with _closing_locks.setdefault(self.journal.history.get_config().proposal.project, asyncio.Lock()):
+            if self.project is not None:
+                await self._catch_up(self.project, verdict)
+            yield
+
+    async def _catch_up(self, project: ProjectRecords, verdict: Verdict) -> None:
+        history = self.journal.history
+        config = history.get_config(history.current)
+        context, sources = config.proposal.project_context, await project.load_decisions(config)
+        new = [each for each in sources if each.source not in context.checked]
+        if config.proposal.plan:
+            if new and verdict.is_firm:
+                await self.journal.write(Submitted(submission=ContextChanged()))
+                raise RoundSuperseded
+            return
+        found = await project.reader.read(history.merge_candidates(history.current), new)
+        await self._write(_update_precedents(context, found.precedents, sources))
+
     async def judge_new_options(self) -> None:
         """Have the LLM judge the candidates that were proposed since the context was read, if any rule needs it."""
         history = self.journal.history
-        if self.project is not None and history.get_context(history.current).rules:
+        context = history.get_context(history.current)
+        if self.project is not None and (context.rules or context.precedents):
             await self._write(await self.project.reader.judge_new_options(history.merge_candidates(history.current)))
 
     def complete(self, inputs: TallyInput) -> TallyInput:
@@ -71,3 +113,31 @@ class RoundContext:
     async def _write(self, context: ProjectContext) -> None:
         if context != self.journal.history.get_context():
             await self.journal.write(ContextRead(context=context))
+
+
+def _is_stale(proposal: Proposal, sources: Sequence[ContextSource]) -> bool:
+    """Whether the notes or the issues have changed, a decision is new, or one that was applied no longer stands."""
+    known, names = proposal.project_context, {issue.name for issue in proposal.issues}
+    if known.digest != compute_digest(proposal, sources) or any(set(rule.issues) - names for rule in known.rules):
+        return True
+    if known.lacks_decisions or not set(list_decision_ids(sources)).issubset(known.checked):
+        return True
+    for cited in (*known.rules, *known.unread):
+        standing = " ".join(each.quote for each in sources if each.source == cited.source)
+        if cited.origin == "verdict" and fold_text(cited.quote) not in fold_text(standing):
+            return True
+    return False
+
+
+def _update_precedents(
+    context: ProjectContext, added: Sequence[Precedent], sources: Sequence[ContextSource]
+) -> ProjectContext:
+    """Add precedents, drop those that no longer stand, and note which of them the present voters may overturn."""
+    known = {(each.decision, each.item): each for each in (*added, *context.precedents)}
+    checked = dict.fromkeys((*context.checked, *list_decision_ids(sources)))
+    if UNCHECKED_DECISIONS in sources:
+        return context.replace(precedents=tuple(known.values()), checked=tuple(checked))
+    checked.pop(UNCHECKED_DECISIONS.source, None)
+    standing = {(each.source, each.item): each for each in sources if isinstance(each, DecisionSource)}
+    kept = [each.replace(is_protected=standing[key].is_protected) for key, each in known.items() if key in standing]
+    return context.replace(precedents=kept, checked=tuple(checked))

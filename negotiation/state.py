@@ -50,6 +50,7 @@ from parley.events.room import (
     RoundStarted,
     SlateDrafted,
     Submitted,
+    SupersessionConfirmed,
     TurnTaken,
     TwinAbsent,
     VerdictReached,
@@ -113,6 +114,7 @@ class RoundRecord:
     is_afresh: bool = False
     earlier: list["RoundRecord"] = field(default_factory=list)
     context: ProjectContext | None = None
+    confirmations: tuple[SupersessionConfirmed, ...] = ()
 
     candidates: dict[str, SealedCandidates] = field(default_factory=dict)
     slate: SlateDrafted | None = None
@@ -377,10 +379,13 @@ class RoomHistory:
 
     def get_context(self, record: RoundRecord | None = None) -> ProjectContext:
         """Return the project context as it was last read up to a round, or in any round if None."""
-        for each in reversed(self.rounds[: (record or self.current).number]):
-            if each.context is not None:
-                return each.context
-        return self._get_opening().proposal.project_context
+        context, confirmations = self._get_opening().proposal.project_context, list[SupersessionConfirmed]()
+        for each in self.rounds[: (record or self.current).number]:
+            context = each.context or context
+            confirmations += each.confirmations
+        for answer in confirmations:
+            context = context.confirm(answer.decision, answer.item, replaces=answer.replaces)
+        return context
 
     def build_proposal(self, record: RoundRecord) -> Proposal:
         """Build what a round votes on: the latest version, without what the context or a claim rules out."""
@@ -551,6 +556,8 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             record.questions |= {each.id: each for each in verdict.questions}
         case RecordWritten():
             record.written, record.written_at = event, episode.version
+        case SupersessionConfirmed():
+            record.confirmations += (event,)
         case ActionRecorded():
             pass
         case Submitted(submission=submission):

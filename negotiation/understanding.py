@@ -6,11 +6,13 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
+from negotiation.context.supersession import list_warnings
 from negotiation.goals import describe_assumption
 from negotiation.parsing.offline.times import only_mentions_past
 from parley.attributes import RoomRules
 from parley.context import ContextCheck, describe_checks
 from parley.context_checks import check_choices, fill_shortlists, list_violations
+from parley.decisions import DecisionWarning
 from parley.fallback import Fallback
 from parley.options import Candidate
 from parley.profile.description import describe_zone
@@ -37,6 +39,7 @@ class Understanding(Value):
         "confirms or corrects the understanding.",
     )
     context: tuple[ContextCheck, ...] = Field(default=(), description="The project context that bears on the question.")
+    decisions: tuple[DecisionWarning, ...] = Field(default=(), description="Standing ones that it may overturn.")
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict, description="LLM results that code refused, by reason")
 
@@ -51,6 +54,8 @@ def describe_understanding(config: RoomConfig) -> Understanding:
     binding = (ContextCheck.cite(rule, "met") for rule in proposal.project_context.rules if rule.issues)
     context = (*list_violations(proposal), *check_choices(proposal, ()))
     checks = list(describe_checks([*context, *binding]))
+    decisions = list_warnings(proposal.project_context)
+    checks += [each.text for each in decisions]
 
     lines = [f"{issue.name}: {issue.describe(ZoneInfo(proposal.timezone))}" for issue in proposal.issues]
     lines += terms
@@ -69,6 +74,7 @@ def describe_understanding(config: RoomConfig) -> Understanding:
         notes=(*terms, *warnings, *checks),
         rules=proposal.rules,
         context=context,
+        decisions=tuple(decisions),
         **report,
     )
 

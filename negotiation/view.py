@@ -10,6 +10,7 @@ from statistics import fmean
 
 import parley.events.room as events
 from negotiation.context.guests import hide_citations
+from negotiation.context.supersession import describe_effects
 from negotiation.conversation import Conversation
 from negotiation.goals import describe_assumption
 from negotiation.groups.opinion_map import OpinionMap, build_opinion_map
@@ -457,6 +458,7 @@ class RoundView:
     def _publish_result(self, verdict: Verdict, ruled_out: RuledOut) -> PublicResult:
         visibility, hidden, is_insider = self.visibility, self.visibility.hidden, self._reader.insider
         subgroups = sorted(verdict.subgroups, key=lambda each: each.label)  # their own order follows the names
+        context = self._reader.restrict_config(self._config).proposal.project_context
         return PublicResult(
             outcome=verdict.outcome,
             winner=verdict.winner,
@@ -479,6 +481,7 @@ class RoundView:
             secret_ballots=len(hidden.intersection(self.record.sealed_ballots).difference(self._config.removed)),
             ruled_out=tuple(ruled_out.list_labels()),
             context=hide_citations(verdict.context) if self._reader.is_guest else verdict.context,
+            earlier_decisions=tuple(describe_effects(context, verdict)) if self.record.closed_by else (),
             claims=tuple(map(self._publish_claim, verdict.claims)) if is_insider else (),
             disputed_facts=self._name_disputes(verdict) if is_insider else (),
             commitments=tuple(map(self._publish_commitment, verdict.commitments)) if is_insider else (),
@@ -502,7 +505,7 @@ def is_observable(episode: Episode, history: RoomHistory) -> bool:
     match episode.event:
         case events.RoomOpened() | events.Submitted() | events.RoundStarted() | events.ActionRecorded():
             return True
-        case events.RecordWritten():  # a stream has ended by then
+        case events.RecordWritten() | events.SupersessionConfirmed():  # a stream has ended by then
             return False
         case events.VerdictReached(closed_by=str()):
             return True

@@ -10,6 +10,7 @@ from pydantic import Field, model_validator
 from parley.attributes import ConstraintStatus, OptionAttributes, Phrase, Price
 from parley.decisions import LogEntry
 from parley.fallback import Fallback
+from parley.identity import derive_id
 from parley.records import Value
 
 
@@ -92,6 +93,18 @@ class ContextSource(ContextCitation):
 
     value: ContextValue | None = None
 
+    def to_citation(self) -> ContextCitation:
+        """Return only its words, and where they are from."""
+        return ContextCitation(source=self.source, quote=self.quote, origin=self.origin, source_file=self.source_file)
+
+
+UNCHECKED_DECISIONS = ContextSource(
+    source=str(derive_id("unchecked decisions")),
+    origin="verdict",
+    quote="Earlier decisions were not checked, because the decision log was unavailable.",
+)
+"""Stands in for a project's decisions while the graph is down."""
+
 
 class DecisionSource(ContextSource):
     """A standing decision, or its `item` with this position. Rooms store only its citation.
@@ -123,11 +136,42 @@ class ContextRule(ContextSource):
     judgements: tuple[RuleJudgement, ...] = ()
 
 
+class Precedent(ContextRule):
+    """A standing decision, or its `item` with this position, that a question may overturn. It rules nothing out.
+
+    Without `judgements`, any result replaces it.
+
+    Attributes:
+        decision: Its ID. Unlike `source`, this stays when the quote is erased.
+        predecessors: The decisions that it replaced, which stay replaced if its room is deleted.
+        is_revisited: Whether the question asks it again. None if they only seem related.
+        is_confirmed: The organiser has said whether it does.
+        is_protected: Some of the members who made it have no vote here.
+        is_by_few: Fewer than half of its voters had an opinion.
+    """
+
+    decision: str
+    item: int | None = None
+    predecessors: tuple[str, ...] = ()
+    is_revisited: bool | None = True
+    is_confirmed: bool = False
+    is_protected: bool = False
+    is_by_few: bool = False
+
+    def covers(self, source: ContextSource) -> bool:
+        """Return whether a source is this decision, or a part of it."""
+        return (
+            isinstance(source, DecisionSource) and source.source == self.decision and self.item in (None, source.item)
+        )
+
+
 class ProjectContext(Value):
     """A project's context as it was read for one question.
 
     Attributes:
         unread: Free text that no LLM has read.
+        supersedes: The IDs of the decisions that the opener named as being replaced.
+        checked: The IDs of the decisions that it was checked against.
         judged: The options that the LLM has seen, as hashes of their labels. None if no LLM was used.
         group_size: How many people share a group's budget.
         digest: A hash of the context and the issues. They are read again when it changes.
@@ -136,11 +180,27 @@ class ProjectContext(Value):
 
     rules: tuple[ContextRule, ...] = ()
     unread: tuple[ContextCitation, ...] = ()
+    precedents: tuple[Precedent, ...] = ()
+    supersedes: tuple[str, ...] = ()
+    checked: tuple[str, ...] = ()
     judged: tuple[str, ...] | None = None
     group_size: int = 1
     digest: str = ""
     fallback: Fallback | None = None
     rejected: dict[str, int] = Field(default_factory=dict)
+
+    @property
+    def lacks_decisions(self) -> bool:
+        """Whether the decision log was unavailable."""
+        return UNCHECKED_DECISIONS.source in self.checked
+
+    def confirm(self, decision: str, item: int | None, *, replaces: bool) -> Self:
+        """Return the context with the organiser's answer to whether the question replaces a precedent."""
+        precedents = list(self.precedents)
+        for position, each in enumerate(precedents):
+            if (each.decision, each.item) == (decision, item):
+                precedents[position] = each.replace(is_revisited=replaces, is_confirmed=True)
+        return self.replace(precedents=precedents)
 
 
 ContextStatus = Literal["violated", "unknown", "met", "not_applied"]

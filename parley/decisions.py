@@ -1,6 +1,7 @@
 """A project's decision log: what was decided, why, and for how long it held."""
 
 from datetime import datetime
+from textwrap import shorten
 
 from pydantic import AwareDatetime, Field
 
@@ -8,6 +9,7 @@ from parley.identity import RoomId
 from parley.records import Value
 
 _MAX_QUOTED_CHARS = 300
+_MAX_REPEATED_CHARS = 80  # of a question, before each of its items
 
 
 class OverturnedItem(Value):
@@ -50,6 +52,15 @@ class ExplainedDecision(Decision):
     reasons: tuple[str, ...] = Field(default=(), description="Those that its room shows to this reader today.")
 
 
+class DecisionWarning(Value):
+    """What voters are told about a standing decision that their question bears on."""
+
+    decision: str = Field(description="Its ID. Empty for guests.")
+    item: int | None = Field(default=None, description="The position of the item concerned, from 0. Null for all.")
+    text: str
+    replaces: bool | None = Field(description="Whether the result can take its place. Null until the organiser says.")
+
+
 class Supersession(Value):
     """What a result replaces from the time `at`: a decision, or only its `item` with this position from 0."""
 
@@ -67,6 +78,7 @@ class LogEntry(Value):
         options: The labels of the options that its question listed.
         voters: The IDs of the people whose scores counted.
         is_by_few: Fewer than half of them had an opinion.
+        over_at: When the time that it chose ends, if it chose one.
         reasons: The IDs of the remarks that its record gives as reasons. People can withdraw their words.
     """
 
@@ -76,6 +88,7 @@ class LogEntry(Value):
     options: tuple[str, ...] = ()
     voters: tuple[str, ...] = ()
     is_by_few: bool = False
+    over_at: AwareDatetime | None = None
     reasons: tuple[str, ...] = ()
 
     def describe(self, item: int | None = None) -> str:
@@ -84,6 +97,7 @@ class LogEntry(Value):
         question = decision.question[:_MAX_QUOTED_CHARS]
         if item is None:
             return f"{question} Decided: {decision.result}"
+        question = shorten(question, _MAX_REPEATED_CHARS, placeholder="…")
         if self.first_version:
-            return f"Accepted as part of {question}: {decision.items[item]}"
+            return f"Accepted as part of the plan {question}: {decision.items[item]}"
         return f"{question} Decided, among other things: {decision.items[item]}"

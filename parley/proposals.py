@@ -107,6 +107,10 @@ class Proposal(Value):
         listed = (each for one in self.issues if one.name == issue for each in one.candidates)
         return next((each for each in listed if each.id == candidate), None)
 
+    def list_labels(self) -> list[str]:
+        """Return the labels of the candidates that make sense alone, unlike "yes" or a person's name."""
+        return [each.label for issue in self.lists for each in issue.candidates]
+
     def list_parts(self, option: Option) -> list[tuple[Issue, Candidate]]:
         """Return the candidates of an option, each with its issue."""
         chosen = {choice.issue: choice.candidates for choice in option.choices}

@@ -1,17 +1,24 @@
 """Gathers a project's context from its entries, shared documents and earlier rooms."""
 
 import asyncio
+import logging
 from collections.abc import Sequence
 
 from actors.chat.project_context import search_shared_documents
-from memory.journal.project_context import ContextStore, ProjectNote, StoredVerdict
-from negotiation.context.reader import VERDICT_SEPARATOR, ContextReader
+from memory.journal.project_context import ContextStore, ProjectNote
+from negotiation.context.reader import ContextReader
 from negotiation.tally.turn_taking import count_concessions
-from parley.context import ContextSource
+from parley.context import UNCHECKED_DECISIONS, ContextSource
+from parley.errors import RetrievalError
 from parley.identity import project_address
 from parley.proposals import Proposal
+from parley.rooms.config import RoomConfig
 from serving.composition import Adapters
+from serving.decision_log import find_first_version
+from serving.decision_sources import DecisionQuery, list_search_texts, select_sources
 from serving.projection.recounts import read_stream
+
+log = logging.getLogger(__name__)
 
 _MAX_EARLIER_ROOMS = 20
 _MAX_PASSAGES = 8
@@ -22,6 +29,7 @@ class ProjectContextService:
 
     def __init__(self, adapters: Adapters) -> None:
         self._journal, self.store = adapters.journal, ContextStore(adapters.postgres)
+        self._registry, self._decisions = adapters.registry, adapters.decisions
         # A person's response cache would keep the text of erased entries.
         self.reader = ContextReader(adapters.model, adapters.settings.room.answer_s)
 
@@ -29,33 +37,55 @@ class ProjectContextService:
         """List a project's current entries, oldest first."""
         return await self.store.list_entries(project)
 
-    async def load_sources(self, project: str, question: str, room: str = "") -> Sequence[ContextSource]:
-        """Return document passages (only with an LLM), the firm verdicts before `room`, and then the entries."""
+    async def load_sources(
+        self, project: str, question: str, query: DecisionQuery | None = None
+    ) -> list[ContextSource]:
+        """Return document passages (only with an LLM), standing decisions, and then the entries.
+
+        Args:
+            query: Selects the decisions. By default, they are those that best match the question.
+        """
         passages = await self._search_documents(project, question) if self.reader.model else []
-        verdicts = await self.store.list_decisions(project, room, _MAX_EARLIER_ROOMS)
         entries = [each for each in await self.list_entries(project) if not each.is_description]
         return [
             *passages,
-            *(_cite_verdict(each) for each in verdicts if not (each.verdict.provisional or each.verdict.is_best_guess)),
+            *await self._search_decisions(project, query or DecisionQuery([question])),
             *(ContextSource(source=each.id, quote=each.text, value=each.value) for each in entries),
         ]
 
+    async def load_room_sources(self, config: RoomConfig) -> Sequence[ContextSource]:
+        """Return the current context for a room, with the standing decisions that bear on it."""
+        return await self.load_sources(
+            config.proposal.project, config.proposal.question, await self._build_query(config)
+        )
+
+    async def load_decisions(self, config: RoomConfig) -> Sequence[ContextSource]:
+        """Return only those decisions, or `UNCHECKED_DECISIONS`."""
+        return await self._search_decisions(config.proposal.project, await self._build_query(config))
+
     async def count_concessions(self, proposal: Proposal) -> dict[str, int]:
         """Return in how many of the latest rooms each participant gave way. Empty if there are none."""
-        stored = await self.store.list_decisions(proposal.project, proposal.room, _MAX_EARLIER_ROOMS)
-        earlier = [(each.verdict, each.secret) for each in stored]
+        earlier = await self.store.list_verdicts(proposal.project, proposal.room, _MAX_EARLIER_ROOMS)
         return count_concessions(proposal.participants, earlier) if earlier else {}
+
+    async def _build_query(self, config: RoomConfig) -> DecisionQuery:
+        proposal, known = config.proposal, config.proposal.project_context
+        members = (await self._registry.get_project(proposal.project)).members
+        return DecisionQuery(
+            texts=list_search_texts(proposal),
+            cited={*known.supersedes, *(x.source for x in known.rules), *(x.decision for x in known.precedents)},
+            absent=set(members).difference(config.deciders),
+            room=proposal.room,
+            first_version=await find_first_version(self._journal, proposal),
+        )
+
+    async def _search_decisions(self, project: str, query: DecisionQuery) -> Sequence[ContextSource]:
+        try:
+            return await select_sources(await self._decisions.load(project, query.room), query)
+        except RetrievalError as error:
+            log.warning("the decision log is unavailable", exc_info=error)
+            return [UNCHECKED_DECISIONS]
 
     async def _search_documents(self, project: str, question: str) -> list[ContextSource]:
         events = await read_stream(self._journal, project_address(project))
         return await asyncio.to_thread(search_shared_documents, events, question, _MAX_PASSAGES)
-
-
-def _cite_verdict(stored: StoredVerdict) -> ContextSource:
-    """Cite only the question, a plan's items and the result, which every member may read."""
-    winner = stored.verdict.winner
-    assert winner is not None
-    result = "; ".join(f"{each.issue}: {each.label}" for each in winner.choices) if winner.choices[1:] else winner.label
-    items = f" ({'; '.join(each[:60] for each in stored.plan_items)})" if stored.plan_items else ""
-    text = f"{stored.question[:300]}{items}{VERDICT_SEPARATOR}{result}"
-    return ContextSource(source=stored.id, origin="verdict", quote=text)

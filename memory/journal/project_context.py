@@ -27,13 +27,10 @@ class ProjectNote(Value):
 
 
 class StoredVerdict(NamedTuple):
-    """A room's latest verdict with its journal ID, the people with a secret ballot, and its plan's item labels."""
+    """A room's latest verdict, and the people with a secret ballot."""
 
-    id: str
     verdict: Verdict
-    question: str
     secret: list[str]
-    plan_items: list[str]
 
 
 class ContextStore:
@@ -66,16 +63,13 @@ class ContextStore:
         entries = await self.list_entries(project)
         return next((each.text for each in reversed(entries) if each.is_description), "")
 
-    async def list_decisions(self, project: str, before_room: str, limit: int) -> list[StoredVerdict]:
-        """List the latest verdicts with a winner, oldest first, leaving out `before_room` and later rooms.
-
-        A rejected plan is no decision: "no" to one draft of "Nice" does not rule out Nice.
-        """
-        rows = await self._postgres.fetch_all("list_decisions", project=project, room=before_room, limit=limit)
+    async def list_verdicts(self, project: str, before_room: str, limit: int) -> list[StoredVerdict]:
+        """List the latest verdicts with a winner, oldest first, leaving out `before_room` and later rooms."""
+        rows = await self._postgres.fetch_all("list_verdicts", project=project, room=before_room, limit=limit)
         decisions: list[StoredVerdict] = []
-        for id, verdict, *rest in reversed(rows):
+        for id, verdict, secret in reversed(rows):
             try:
-                decisions.append(StoredVerdict(id, Verdict.model_validate(verdict), *rest))
+                decisions.append(StoredVerdict(Verdict.model_validate(verdict), secret))
             except ValidationError:  # It must not stop the project's later rooms.
                 log.warning("Event %s is not a valid verdict; it is left out", id)
         return decisions

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from parley.context import ContextCheck, ProjectContext
+from parley.context import ContextCheck, Precedent, ProjectContext
 from parley.context_checks import fill_shortlists
 from parley.rooms.config import RoomConfig
 
@@ -11,8 +11,23 @@ _HIDDEN_QUOTE = "shown to members only"
 
 def hide_context(config: RoomConfig) -> RoomConfig:
     """Return a configuration without the project's notes and rules, but with the options that they supplied."""
-    proposal = fill_shortlists(config.proposal).replace(context=(), description="", project_context=ProjectContext())
+    revisited = [each for each in config.proposal.project_context.precedents if each.is_revisited]
+    context = ProjectContext(precedents=tuple(map(_hide_precedent, revisited)))
+    proposal = fill_shortlists(config.proposal).replace(context=(), description="", project_context=context)
     return config.replace(proposal=proposal)
+
+
+def _hide_precedent(precedent: Precedent) -> Precedent:
+    return Precedent(
+        source="",
+        quote="",
+        decision="",
+        issues=precedent.issues,
+        judgements=precedent.judgements,
+        is_confirmed=precedent.is_confirmed,
+        is_protected=precedent.is_protected,
+        is_by_few=precedent.is_by_few,
+    )
 
 
 def hide_citations(checks: Iterable[ContextCheck]) -> tuple[ContextCheck, ...]:

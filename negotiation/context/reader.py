@@ -6,19 +6,26 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from zoneinfo import ZoneInfo
 
+from negotiation.context.precedents import find_precedents, judge_answers
 from negotiation.context.scope import binds_everything, find_issues
 from negotiation.context.verification import list_judgements, list_options, verify_rule
 from negotiation.parsing.context_draft import CONTEXT_PROMPT, ContextDraft, DraftRule, write_sources
-from parley.context import ContextCitation, ContextRule, ContextSource, ProjectBudget, ProjectContext
+from parley.context import (
+    UNCHECKED_DECISIONS,
+    ContextCitation,
+    ContextRule,
+    ContextSource,
+    DecisionSource,
+    Precedent,
+    ProjectBudget,
+    ProjectContext,
+)
 from parley.fallback import Fallback
 from parley.identity import derive_id
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.proposals import Proposal
 from parley.text.words import collect_name_stems
-
-VERDICT_SEPARATOR = " Decided: "
-"""Stands between the question and the result in the text of an earlier verdict."""
 
 MAX_PROMPT_CHARACTERS = 24_000
 """The most context that the LLM is given. Notes beyond it are treated as they are offline."""
@@ -33,7 +40,7 @@ class ContextReader:
 
     async def read(self, proposal: Proposal, sources: Sequence[ContextSource]) -> ProjectContext:
         """Find the rules that bind a proposal. `sources` are oldest first."""
-        if not sources:
+        if not fit_prompt(sources):
             return build_context(proposal, sources, None)
         result = await READ_CONTEXT.within(self.timeout_s).run(self.model, proposal, fit_prompt(sources))
         return _report(build_context(proposal, sources, result.value), result.fallback)
@@ -43,6 +50,7 @@ class ContextReader:
         context = proposal.project_context
         new = {label: key for label, key in _hash_labels(proposal).items() if key not in (context.judged or ())}
         asked = [rule for rule in context.rules if _needs_judgement(rule, proposal, set(new))]
+        asked += [each for each in context.precedents if each.judgements and new]
         if self.model is None or context.judged is None or not asked:
             return context
         judged = (*context.judged, *new.values())
@@ -50,11 +58,13 @@ class ContextReader:
         drafts = result.value or ()
 
         def extend(rule: ContextRule) -> ContextRule:
+            judge = judge_answers if isinstance(rule, Precedent) else list_judgements
             own = (draft for draft in drafts if rule in asked and draft.source == asked.index(rule) + 1)
-            added = (each for draft in own for each in list_judgements(draft, proposal) if each.label in new)
+            added = (each for draft in own for each in judge(draft, proposal) if each.label in new)
             return rule.replace(judgements=(*rule.judgements, *added))
 
-        return _report(context.replace(judged=judged, rules=tuple(map(extend, context.rules))), result.fallback)
+        rules, precedents = tuple(map(extend, context.rules)), tuple(map(extend, context.precedents))
+        return _report(context.replace(judged=judged, rules=rules, precedents=precedents), result.fallback)
 
 
 async def _draft_rules(
@@ -78,7 +88,7 @@ def fit_prompt(sources: Sequence[ContextSource]) -> tuple[ContextSource, ...]:
     """Return the sources that the LLM is given, in order. Later ones take precedence."""
     kept, left = list[ContextSource](), MAX_PROMPT_CHARACTERS
     for source in reversed(sources):
-        if len(source.quote) <= left:
+        if len(source.quote) <= left and source != UNCHECKED_DECISIONS:
             kept.append(source)
             left -= len(source.quote)
     return tuple(reversed(kept))
@@ -94,12 +104,23 @@ def build_context(
         sources: The context, oldest first.
         drafts: What the LLM found in `fit_prompt(sources)`, or None if none has read it.
     """
-    numbers = {} if drafts is None else {each.source: at for at, each in enumerate(fit_prompt(sources), 1)}
+    given = () if drafts is None else fit_prompt(sources)
+    rejected = Counter("context_not_in_source" for each in drafts or () if not 1 <= each.source <= len(given))
+
+    def find_drafts(source: ContextSource) -> list[DraftRule] | None:
+        if drafts is None or source not in given:
+            return None
+        number = given.index(source) + 1
+        return [each for each in drafts if each.source == number]
+
+    precedents = find_precedents(proposal, {x: find_drafts(x) for x in sources if isinstance(x, DecisionSource)})
     rules, unread = list[ContextRule](), list[ContextCitation]()
-    rejected = Counter("context_not_in_source" for each in drafts or () if each.source not in numbers.values())
     for source in sources:
-        found, is_unread = list[ContextRule](), source.source not in numbers and _is_worth_showing(source, proposal)
-        for draft in (each for each in drafts or () if each.source == numbers.get(source.source)):
+        if any(each.covers(source) for each in precedents):
+            continue
+        own = find_drafts(source)
+        found, is_unread = list[ContextRule](), own is None and _is_worth_showing(source, proposal)
+        for draft in own or ():
             try:
                 found.append(verify_rule(draft, source, proposal))
             except ValueError:
@@ -111,32 +132,42 @@ def build_context(
             continue
         rules += (rule for rule in found if rule.issues)
         if is_unread:
-            unread.append(ContextCitation(**source.model_dump(exclude={"value"})))
-    digest = compute_digest(proposal, sources)
-    if not (rules or unread):
-        return ProjectContext(digest=digest, rejected=dict(rejected))
-    return ProjectContext(
+            unread.append(source.to_citation())
+    context = ProjectContext(
+        supersedes=proposal.project_context.supersedes,
+        checked=list_decision_ids(sources),
+        digest=compute_digest(proposal, sources),
+        rejected=dict(rejected),
+    )
+    if not (rules or unread or precedents):
+        return context
+    return context.replace(
         rules=tuple(rules),
         unread=tuple(unread),
+        precedents=tuple(precedents),
         judged=None if drafts is None else tuple(_hash_labels(proposal).values()),
         group_size=len(proposal.participants),
-        digest=digest,
-        rejected=dict(rejected),
     )
 
 
+def list_decision_ids(sources: Sequence[ContextSource]) -> tuple[str, ...]:
+    """Return the IDs of the decisions among these sources."""
+    return tuple(dict.fromkeys(each.source for each in sources if each.origin == "verdict"))
+
+
 def compute_digest(proposal: Proposal, sources: Sequence[ContextSource]) -> str:
-    """Hash what a reading depends on. Other rooms' verdicts are left out: they never reopen this one."""
+    """Hash what a reading depends on. Of decisions it notes only whether there are any."""
     texts = [f"{each.source} {each.quote}" for each in sources if each.origin != "verdict"]
     names = (issue.name for issue in proposal.issues)
-    return derive_id("context", *texts, *names, *_hash_labels(proposal)).hex if texts else ""
+    return derive_id("context", *texts, *names, *_hash_labels(proposal)).hex if sources else ""
 
 
 def _is_worth_showing(source: ContextSource, proposal: Proposal) -> bool:
     """Without an LLM, show notes, and a verdict whose result is part of an option, but not itself one."""
-    if source.origin != "verdict":
+    if not isinstance(source, DecisionSource):
         return source.origin == "entry"
-    result = collect_name_stems(source.quote.rpartition(VERDICT_SEPARATOR)[2])
+    decision = source.entry.decision
+    result = collect_name_stems(decision.result if source.item is None else decision.items[source.item])
     labels = [*map(collect_name_stems, _hash_labels(proposal))]
     return result not in labels and any(result < label for label in labels)
 

@@ -36,7 +36,9 @@ def verify_rule(draft: DraftRule, source: ContextSource, proposal: Proposal) -> 
             raise ValueError("the quote is not in its source")
         source = source.replace(quote=quote, value=_convert_value(draft, source.quote))
     issues = tuple(proposal.issues[number - 1].name for number in draft.issues)
-    return ContextRule(**dict(source), issues=issues, judgements=list_judgements(draft, proposal))
+    return ContextRule(
+        **dict(source.to_citation()), value=source.value, issues=issues, judgements=list_judgements(draft, proposal)
+    )
 
 
 def list_options(proposal: Proposal, issue: Issue) -> tuple[Candidate, ...]:
@@ -56,7 +58,7 @@ def list_judgements(draft: DraftRule, proposal: Proposal) -> tuple[RuleJudgement
 
 
 def _convert_value(draft: DraftRule, text: str) -> ContextValue | None:
-    if draft.type == "requirement":
+    if draft.type in ("requirement", "revisited"):
         return None
     if not all(word in fold_text(text) for name in draft.names for word in split_words(name)):
         raise ValueError("a name is not in its source")

@@ -24,7 +24,7 @@ from negotiation.tally.certificate import build_certificate, tally_ballots
 from negotiation.tally.explanation import explain_verdict
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import ProposalVersion
-from parley.context import ContextCheck
+from parley.context import UNCHECKED_DECISIONS, ContextCheck
 from parley.context_checks import check_choices, list_joint_violations
 from parley.fallback import Fallback
 from parley.options import Option
@@ -133,6 +133,8 @@ def _find_first_leader(report: RoundReport, winner: Option | None) -> str | None
 def _cite_context(inputs: TallyInput, chosen: Sequence[Option]) -> tuple[ContextCheck, ...]:
     """Return what the project's context ruled out, and what it says about the result."""
     checks = [*inputs.excluded, *list_joint_violations(inputs.proposal)]
+    if inputs.proposal.plan and inputs.proposal.project_context.lacks_decisions:
+        checks.append(ContextCheck.cite(UNCHECKED_DECISIONS, "unknown", "the plan"))
     for choices in [option.choices for option in chosen] or [()]:
         checks += check_choices(inputs.proposal, choices)
     return tuple(dict.fromkeys(checks))

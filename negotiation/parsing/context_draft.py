@@ -22,8 +22,12 @@ statement has exact dates. An option is `violated` if it is or needs one of the 
 - "fact": information on the one option in `names` that people may care about, with its full price if that is stated. \
 List that option as `met`.
 - "requirement": any other condition on the result, including that it fits an earlier verdict. Judge every option.
+- "revisited": the question asks again, in any words, what a verdict settled. `violated` has the answers that would \
+overturn the verdict: labels, or "yes" or "no" for a yes/no question. Leave it empty if any result takes its place, as \
+with an open question, a ranking or a number. Cite a verdict "as a whole" only if all its parts are asked again. A \
+question that only builds on a verdict (a hotel, after the city) has a "requirement" instead.
 Leave out what concerns other matters, what a later statement replaces, suggestions, and one person's tastes or \
-limits. An earlier verdict does not bind a question that asks the same thing again. Return a rule for every item that \
+limits. Return a rule for every item that \
 has a `value`, with no `issues` if it concerns none."""
 
 
@@ -32,7 +36,7 @@ class DraftRule(Value):
 
     source: int = Field(description="the item's number")
     quote: str = Field(description="the sentence that says it, copied word for word")
-    type: Literal["budget", "shortlist", "exclusion", "fact", "requirement"]
+    type: Literal["budget", "shortlist", "exclusion", "fact", "requirement", "revisited"]
     issues: tuple[int, ...] = Field(description="the positions of the issues that it binds, from 1")
     names: tuple[str, ...] = Field(default=(), description="in the item's own words")
     amount: float | None = None

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
+from negotiation.context.supersession import list_effects
 from negotiation.record.proceedings import Proceedings
 from negotiation.record.views import Views
 from negotiation.review import build_review
@@ -75,13 +76,19 @@ def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
     closing, config = record.verdict_episode, history.get_config(record)
     assert closing is not None
     verdict, proposal = closing.event.verdict, config.proposal
+    effects, replaces = list_effects(proposal.project_context, verdict), list[Supersession]()
+    for precedent, effect in effects.items():
+        if effect == "replaced":
+            for id in (precedent.decision, *precedent.predecessors):
+                replaces.append(Supersession(decision=id, item=precedent.item, at=_get_time(closing)))
+    parts = proposal.list_parts(verdict.winner) if verdict.winner else []
     decision = Decision(
         id=str(closing.id),
         room_id=proposal.room,
         question=proposal.question,
         result=format_result(config, verdict),
         items=_list_items(proposal, verdict),
-        binding=verdict.is_firm,
+        binding=verdict.is_firm and "too_few" not in effects.values(),
         valid_at=_get_time(closing),
     )
     if proposal.plan:
@@ -90,8 +97,10 @@ def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
         decision = decision.replace(result=UNNAMED_RESULT, items=[UNNAMED_RESULT for _ in decision.items])
     return LogEntry(
         decision=decision,
-        options=tuple(each.label for issue in proposal.lists for each in issue.candidates),
-        voters=config.electors,
+        replaces=tuple(replaces),
+        options=tuple(proposal.list_labels()),
+        over_at=max(filter(None, (issue.find_booked(each).end for issue, each in parts)), default=None),
+        voters=config.deciders,
         is_by_few=verdict.outcome == "decided_by_few",
     )
 

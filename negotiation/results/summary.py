@@ -91,7 +91,7 @@ def explain_count(
         _cite_context(verdict, "unknown"),
         _cite_context(verdict, "violated"),
     )
-    notes = [*_describe_removals(config)]
+    notes = [*verdict.earlier_decisions, *_describe_removals(config)]
     if vetoes and (vetoes.overruled or verdict.outcome == "all_vetoed"):
         notes.append(describe_veto_rule(vetoes))
     notes += [*describe_ignored_dates(config), *_describe_optional(verdict)]

@@ -92,7 +92,7 @@ def explain_published(inputs: TallyInput, verdict: PublicResult, headline: str, 
         headline: What to say first.
         ruled_out: A sentence on the vetoes of hidden ballots, or "".
     """
-    sentences = [headline, *describe_pending(inputs.config, verdict)]
+    sentences = [headline, *describe_pending(inputs.config, verdict), *verdict.earlier_decisions]
     if verdict.certificate.turn_taking:
         sentences.append(TURN_TAKING)
     sentences += describe_checks(verdict.context)

@@ -199,6 +199,15 @@ class ActionRecorded(Event):
     person: str | None = None
 
 
+class SupersessionConfirmed(Event):
+    """The organiser said whether the room's result `replaces` a decision that voters were warned of, or its `item`."""
+
+    kind: Literal["supersession"] = "supersession"
+    decision: str
+    item: int | None = None
+    replaces: bool
+
+
 class Submitted(Event):
     """An input from outside the room. It counts from the next round.
 
@@ -249,6 +258,7 @@ RoomEvent = (
     | VerdictReached
     | RecordWritten
     | ActionRecorded
+    | SupersessionConfirmed
     | Submitted
     | RoundStarted
 )

@@ -206,6 +206,7 @@ class PublicResult(Public):
     secret_ballots: int = 0
     ruled_out: tuple[str, ...] = ()
     context: tuple[ContextCheck, ...] = ()
+    earlier_decisions: tuple[str, ...] = Field(default=(), description="What a closing does to them, in sentences.")
     claims: tuple[PublicClaim, ...] = ()
     disputed_facts: tuple[str, ...] = ()
     commitments: tuple[PublicCommitment, ...] = ()

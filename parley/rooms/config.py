@@ -241,6 +241,11 @@ class RoomConfig(RoomTerms):
         """The IDs of the participants whose scores count."""
         return tuple(filter(self.is_elector, self.proposal.participants))
 
+    @property
+    def deciders(self) -> tuple[str, ...]:
+        """The IDs of the electors who vote on every issue."""
+        return tuple(each for each in self.electors if all(issue.concerns(each) for issue in self.proposal.issues))
+
     def admits(self, member: str) -> bool:
         """Return whether a member of the project may take a seat unasked. One who was removed may not."""
         return self.open_to_members and member not in self.names

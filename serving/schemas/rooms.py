@@ -27,7 +27,7 @@ from parley.questions.request import IssueRequest
 from parley.rooms.config import MAX_PARTICIPANTS, RoomTerms
 from parley.rooms.lifecycle import CloseReason, RoomStatus
 from parley.verdicts import Rule
-from serving.schemas.base import FreeText, Schema
+from serving.schemas.base import FreeText, Schema, Uid
 
 _GOAL = "`give_up` drops the least-liked option. `take` chooses the best-liked, which offline mode assumes."
 
@@ -50,6 +50,9 @@ class _RoomQuestion(RoomTerms):
     participants: list[PersonId] = Field(min_length=1, max_length=MAX_PARTICIPANTS)
     issues: list[IssueRequest] | None = Field(None, max_length=8)
     goal: Goal | None = Field(None, description=_GOAL)
+    supersedes: list[Uid] = Field(
+        [], max_length=8, description="The IDs of standing decisions that a firm result replaces, whichever it is."
+    )
     rule: Rule | None = Field(
         None,
         max_length=100,
@@ -101,6 +104,14 @@ class PreviewOut(Schema):
     asked_at: datetime = Field(description="The time from which words such as “Friday” were read.")
     timezone: str = Field(description="The IANA zone in which the room would read days and hours.")
     understanding: Understanding
+
+
+class SupersessionIn(Schema):
+    """Whether a room's result replaces one of the decisions in its `understanding.decisions`."""
+
+    decision: Uid
+    item: int | None = None
+    replaces: bool = True
 
 
 class RoomOut(Schema):

@@ -6,15 +6,21 @@ from typing import Annotated
 from pydantic import Field
 
 from negotiation.state import RoomHistory
+from parley.clock import next_timestamp
 from parley.decisions import Decision, ExplainedDecision
-from parley.identity import room_address
+from parley.errors import RequestError
+from parley.events.room import SupersessionConfirmed
+from parley.identity import new_transaction, room_address
+from parley.journal import Draft
 from parley.schedule import Timestamp
 from serving.auth.access import Access
-from serving.auth.rules import in_project
+from serving.auth.rules import in_project, manages_room
 from serving.projection.recounts import read_listed_room
 from serving.replica import Replica
 from serving.schemas.base import FreeText, Limit, Offset, Uid
+from serving.schemas.rooms import SupersessionIn
 from serving.services.operation import operation
+from serving.services.rooms import load_history
 from serving.views.decisions import explain_decision
 from serving.views.room_view import RoomView, identify_reader
 
@@ -42,6 +48,30 @@ async def list_decisions(
         decisions = reversed(await log.list_decisions(id, at))
     made = [each for each in decisions if each.valid_at <= time]
     return await explain_decisions(made[offset : offset + limit], replica, access)
+
+
+@operation(manages_room("id"), limit="rooms")
+async def confirm_supersession(replica: Replica, access: Access, id: Uid, body: SupersessionIn) -> None:
+    """Say whether a room's result replaces a decision that it warns of. This reopens nothing, and is safe to repeat."""
+    history = await load_history(id, replica)
+    context = history.get_context()
+    if all((each.decision, each.item) != (body.decision, body.item) for each in context.precedents):
+        raise RequestError(
+            "This room's voters were not warned of that decision.",
+            409,
+            "Name one from its `understanding.decisions`, or open a room with `supersedes`.",
+        )
+    if context.confirm(body.decision, body.item, replaces=body.replaces) == context:
+        return
+    assert history.last is not None
+    transaction = new_transaction()
+    draft = Draft(
+        stream=room_address(id),
+        key=f"supersession:{transaction}",
+        occurred_at=next_timestamp(replica.adapters.clock, history.last.occurred_at),
+        event=SupersessionConfirmed(decision=body.decision, item=body.item, replaces=body.replaces),
+    )
+    await replica.adapters.journal.append([draft], transaction)
 
 
 async def explain_decisions(decisions: Iterable[Decision], replica: Replica, access: Access) -> list[ExplainedDecision]:

@@ -8,7 +8,7 @@ from actors.voting.recommendation import ISSUE_NAME, build_candidates, build_pro
 from memory.journal.registry import Person
 from negotiation.context.scope import name_issue
 from negotiation.goals import describe_assumption
-from parley.context import ContextCitation, describe_checks
+from parley.context import ContextCitation, ContextRule, describe_checks
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
 from parley.identity import new_transaction, parse_owner, twin_address
@@ -172,9 +172,11 @@ async def _add_project_context(
     if request.options is None and (listed := tuple(each.label for each in proposal.issues[0].candidates)):
         request = await _parse_options(request.replace(options=listed), person.timezone, replica)
         context = await replica.context.reader.judge_new_options(proposal)
-    rules = (rule.replace(issues=(ISSUE_NAME,) if rule.issues else ()) for rule in context.rules)
-    notes = [ContextCitation.model_validate(each.model_dump(exclude={"value"})) for each in sources]
-    return request.replace(project_context=context.replace(rules=tuple(rules)), notes=notes)
+    contradicted = [each for each in context.precedents if each.judgements]  # Advice overturns nothing.
+    decided = [ContextRule(**dict(x.to_citation()), issues=x.issues, judgements=x.judgements) for x in contradicted]
+    rules = (rule.replace(issues=(ISSUE_NAME,) if rule.issues else ()) for rule in (*context.rules, *decided))
+    notes = [each.to_citation() for each in sources]
+    return request.replace(project_context=context.replace(rules=tuple(rules), precedents=(), checked=()), notes=notes)
 
 
 async def _present(record: RecommendationRecord, uid: str, replica: Replica) -> RecommendationsOut:

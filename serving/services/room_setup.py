@@ -4,16 +4,19 @@ from statistics import mode
 
 from memory.journal.listings import Listings
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.context.reader import build_context, fit_prompt
+from negotiation.context.reader import build_context, fit_prompt, list_decision_ids
 from negotiation.journal import find_opening
 from negotiation.parsing.interface import ParsedQuestion
 from negotiation.parsing.offline.parser import split_proposal
 from negotiation.plans.interface import PlanRequest
 from negotiation.plans.reading import parse_plan
+from parley.context import UNCHECKED_DECISIONS, ContextSource
 from parley.errors import RequestError
 from parley.identity import room_address
 from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
+from serving.decision_log import find_first_version
+from serving.decision_sources import DecisionQuery
 from serving.replica import Replica
 
 _MAX_CONTEXT_NOTES = 50
@@ -24,7 +27,7 @@ async def configure_room(room: str, request: RoomRequest, replica: Replica) -> R
     """Parse a question. If it is about a whole proposal, the room reviews that. Raises RequestError (400, 404, 422)."""
     environment = await _load_environment(room, request, replica)
     parse_request = make_parse_request(request, environment)
-    sources = await replica.context.load_sources(request.project, request.question)
+    sources = await _load_sources(request, environment, replica)
     parsed = await replica.parser.parse(parse_request.replace(context=fit_prompt(sources)))
     if parsed.intent != "decision":
         return await _configure_proposal(request, environment, parsed, replica)
@@ -46,7 +49,9 @@ async def configure_plan(
     """
     environment = await _load_environment(room, request, replica)
     parsed = await parse_plan(plan, make_parse_request(request, environment), replica.adapters.model, previous)
-    return _build_review_config(request, environment, parsed)
+    config = _build_review_config(request, environment, parsed)
+    await _require_earlier_voters(config, environment, replica)
+    return config
 
 
 async def load_plan_proposal(room: str, project: str, replica: Replica) -> Proposal:
@@ -66,6 +71,35 @@ def require_group(request: RoomRequest) -> RoomRequest:
             "Name more participants, or ask one person's twin: POST /recommendations/generate.",
         )
     return request
+
+
+async def _load_sources(request: RoomRequest, environment: RoomEnvironment, replica: Replica) -> list[ContextSource]:
+    absent = environment.names.keys() - set(request.electorate or request.participants)
+    query = DecisionQuery([request.question], cited=request.supersedes, absent=absent)
+    sources = await replica.context.load_sources(request.project, request.question, query)
+    if UNCHECKED_DECISIONS not in sources and not set(request.supersedes).issubset(list_decision_ids(sources)):
+        raise RequestError(
+            "`supersedes` must name binding decisions of rooms that still stand.",
+            409,
+            "Take their IDs from GET /projects/{id}/decisions. A context entry is replaced by a new entry.",
+        )
+    return sources
+
+
+async def _require_earlier_voters(config: RoomConfig, environment: RoomEnvironment, replica: Replica) -> None:
+    """A revision supersedes the accepted version, so it must ask the members who accepted that."""
+    absent = environment.names.keys() - set(config.deciders)
+    first_version = await find_first_version(replica.adapters.journal, config.proposal)
+    if not absent or first_version == config.proposal.room:
+        return
+    log = await replica.adapters.decisions.load(config.proposal.project)
+    for decision in log.succession.list_decisions(environment.asked_at):
+        entry = log.succession.entries[decision.id]
+        missing = sorted(absent.intersection(entry.voters))
+        if entry.first_version == first_version and missing:
+            raise RequestError(
+                "This revision leaves out members who accepted the plan.", 409, f"Add {', '.join(missing)}."
+            )
 
 
 async def _configure_proposal(

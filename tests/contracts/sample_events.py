@@ -69,6 +69,7 @@ async def list_room_events() -> list[JournalEvent]:
         room.ProposalAmended(version={"number": 2, "changes": moves}),
         room.RoundFailed(code="INTERNAL", error="KeyError"),
         room.RecordWritten(),
+        room.SupersessionConfirmed(decision="earlier", replaces=True),
         room.ActionRecorded(status="accepted", person="ana"),
         room.Submitted(submission=Reopened()),
         room.RoundStarted(number=2, input_version=9),

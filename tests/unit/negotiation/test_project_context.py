@@ -12,6 +12,7 @@ from parley.context import ContextSource
 from parley.errors import LlmError
 from parley.profile.facts import Knowledge
 from parley.proposals import Proposal
+from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import ContextChanged, IssuesReviewed, Reopened
 from parley.verdicts import Verdict
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config, view_openly
@@ -33,8 +34,11 @@ class Project:
         fields = ({"quote": x} if isinstance(x, str) else {"quote": x["type"], "value": x} for x in entries)
         self.sources = [ContextSource.model_validate({"source": str(at), **x}) for at, x in enumerate(fields)]
 
-    async def load_sources(self, project: str, question: str, room: str = "") -> list[ContextSource]:
+    async def load_room_sources(self, config: RoomConfig) -> list[ContextSource]:
         return self.sources
+
+    async def load_decisions(self, config: RoomConfig) -> list[ContextSource]:
+        return [each for each in self.sources if each.origin == "verdict"]
 
     async def count_concessions(self, proposal: Proposal) -> dict[str, int]:
         return self.concessions

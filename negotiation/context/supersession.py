@@ -1,0 +1,87 @@
+"""What a room's result does to the standing decisions that it revisits, and how people are told."""
+
+from typing import Literal
+
+from parley.context import UNCHECKED_DECISIONS, Precedent, ProjectContext
+from parley.decisions import DecisionWarning
+from parley.verdicts import Verdict
+
+type Effect = Literal["replaced", "kept", "undetermined", "not_firm", "too_few"]
+
+_RELATED = "A related decision stands{quote}. Does this replace it? The organiser can say so."
+_PROTECTED = "It stays whatever wins, because not everybody who made it has a vote here."
+_EFFECTS: dict[Effect, str] = {
+    "replaced": "This supersedes an earlier decision{quote}.",
+    "kept": "An earlier decision still stands{quote}.",
+    "undetermined": _RELATED,
+    "not_firm": "This is no firm result, so an earlier decision still stands{quote}.",
+    "too_few": "This does not bind, because too few took part to overturn an earlier decision{quote}.",
+}
+
+
+def list_effects(context: ProjectContext, verdict: Verdict) -> dict[Precedent, Effect]:
+    """Return what a verdict that closes its room does to each precedent. One that does not bind replaces none."""
+    effects: dict[Precedent, Effect] = {}
+    for precedent in context.precedents:
+        if precedent.is_revisited is not False:
+            effects[precedent] = _find_effect(precedent, verdict)
+    if "too_few" in effects.values():
+        for precedent, effect in effects.items():
+            if effect == "replaced":
+                effects[precedent] = "kept"
+    return effects
+
+
+def describe_effects(context: ProjectContext, verdict: Verdict) -> list[str]:
+    """Return the sentences with which a closed room's result says what became of earlier decisions."""
+    sentences = [_EFFECTS[effect].format(quote=_quote(each)) for each, effect in list_effects(context, verdict).items()]
+    if context.lacks_decisions:
+        sentences.append(UNCHECKED_DECISIONS.quote)
+    return list(dict.fromkeys(sentences))
+
+
+def list_warnings(context: ProjectContext) -> list[DecisionWarning]:
+    """Return what people should know about earlier decisions before they vote."""
+    warnings = [
+        DecisionWarning(decision=each.decision, item=each.item, text=_warn(each), replaces=each.is_revisited)
+        for each in context.precedents
+    ]
+    if context.lacks_decisions:
+        warnings.append(DecisionWarning(decision="", text=UNCHECKED_DECISIONS.quote, replaces=False))
+    return list(dict.fromkeys(warnings))
+
+
+def _find_effect(precedent: Precedent, verdict: Verdict) -> Effect:
+    if verdict.winner is None:
+        return "kept"
+    judged, statuses = {each.label: each.status for each in precedent.judgements}, set[str]()
+    for choice in verdict.winner.choices:
+        if choice.issue in precedent.issues:
+            statuses.update(judged.get(each.label, "unknown") for each in choice.candidates)
+    if statuses == {"met"}:
+        return "kept"
+    is_unjudged = bool(judged) and "violated" not in statuses and not precedent.is_confirmed
+    if precedent.is_revisited is None or is_unjudged:
+        return "undetermined"
+    if not verdict.is_firm:
+        return "not_firm"
+    if precedent.is_protected or (verdict.outcome == "decided_by_few" and not precedent.is_by_few):
+        return "too_few"
+    return "replaced"
+
+
+def _warn(precedent: Precedent) -> str:
+    quote = _quote(precedent)
+    if precedent.is_revisited is None:
+        return _RELATED.format(quote=quote)
+    if not precedent.is_revisited:
+        return f"The organiser says that this does not replace a related decision{quote}."
+    against = [f"“{each.label}”" for each in precedent.judgements if each.status == "violated"]
+    conflict, effect = "This question revisits", "A firm result will supersede it."
+    if against:
+        conflict, effect = f"Choosing {' or '.join(against)} contradicts", "It is superseded if that wins."
+    return f"{conflict} a standing decision{quote}. {_PROTECTED if precedent.is_protected else effect}"
+
+
+def _quote(precedent: Precedent) -> str:
+    return f": “{precedent.quote}”" if precedent.quote else ""
