@@ -26,6 +26,8 @@ from negotiation.results.details import (
 )
 from negotiation.results.headline import AWAITS_CONSENT, describe_lead, describe_wait
 from negotiation.results.personal import PersonalResult
+from negotiation.results.presenter import Presenter
+from negotiation.results.presenters import get_presenter, present_summary
 from negotiation.results.ruled_out import RuledOut, find_ruled_out
 from negotiation.results.sides import SideFinder, Sides
 from negotiation.results.summary import (
@@ -71,6 +73,7 @@ from parley.public.verdicts import (
     PublicVerdict,
     VerdictSummary,
 )
+from parley.questions import Issue
 from parley.terms import Claim, Commitment
 from parley.verdicts import Verdict
 
@@ -334,7 +337,7 @@ class RoundView:
         secret = (each for each in verdict.certificate.vetoes if each.person in self.visibility.hidden)
         ruled_out = find_ruled_out(secret, inputs.proposal, inputs.options)
         result = self._publish_result(verdict, ruled_out)
-        summary = self._summarise(inputs, verdict, result)
+        summary = present_summary(self._summarise(inputs, verdict, result), self.list_presenters(verdict))
         explanation = f"{verdict.explanation} {name_doubts(result)}".strip()
         if self._is_open or self._reader.is_guest or not self.visibility.shows_everything:
             headline = summary.decision if self._is_open else state_outcome(self._config, result)
@@ -435,6 +438,11 @@ class RoundView:
             for_you=for_you,
             tasks=list_task_shares(inputs, verdict.winner) if verdict.winner else (),
         )
+
+    def list_presenters(self, verdict: Verdict) -> Iterator[Presenter[Issue]]:
+        """Yield what shows the result of each issue of this round."""
+        for issue in self._proposal.issues:
+            yield get_presenter(issue)(issue, verdict, self.visibility, self.votes, self._is_open)
 
     def _describe_assumption(self, result: PublicResult, ruled_out: RuledOut) -> str:
         """People read the question themselves. Only a public poll may show that all of them have voted."""

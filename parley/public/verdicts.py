@@ -11,6 +11,7 @@ from parley.outcomes import IneligibleReason, Outcome, PendingReason, QuestionKi
 from parley.public.ballots import PublicAbsence, PublicVeto
 from parley.public.base import Public
 from parley.public.moves import PublicClaim, PublicCommitment
+from parley.public.pictures import Picture
 from parley.verdicts import Rule, VetoPolicy
 
 
@@ -234,6 +235,7 @@ class VerdictSummary(Public):
         next_step: What to do if there is no result.
         for_you: What the reader got and gave up. Nobody else sees it.
         tasks: Who does what, if tasks were assigned.
+        pictures: The results of the issues whose kinds have a picture, such as a ranking.
     """
 
     decision: str
@@ -244,6 +246,7 @@ class VerdictSummary(Public):
     next_step: str = ""
     for_you: str = ""
     tasks: tuple[TaskShare, ...] = ()
+    pictures: tuple[Picture, ...] = ()
 
     @property
     def lines(self) -> list[str]:

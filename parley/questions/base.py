@@ -50,6 +50,8 @@ class BaseIssue(Value):
     """A label is enough to propose a new candidate."""
     reports_ties: ClassVar[bool] = True
     """A draw is reported even among candidates that each voter scores equally."""
+    is_debatable: ClassVar[bool] = True
+    """Arguments could change its result. A room without such an issue holds no debate."""
     max_suggestions: ClassVar[int] = 0
     """How many candidates one twin may propose."""
     counting_note: ClassVar[str] = ""

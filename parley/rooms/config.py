@@ -99,11 +99,6 @@ class RoomTerms(Value):
     )
 
     @property
-    def has_debate(self) -> bool:
-        """Whether the mode includes a debate."""
-        return self.mode not in ("poll", "schedule")
-
-    @property
     def asks_to_wait(self) -> bool:
         """Whether these terms set `wait_for_people`, or imply it."""
         return bool(self.wait_for_people or self.expected or self.closes_at)
@@ -210,6 +205,11 @@ class RoomConfig(RoomTerms):
     def opened_by(self) -> str | None:
         """The signed-in person who opened the room."""
         return self.proposal.opened_by
+
+    @property
+    def has_debate(self) -> bool:
+        """Whether the mode includes a debate, and an issue can gain from one."""
+        return self.mode not in ("poll", "schedule") and any(issue.is_debatable for issue in self.proposal.issues)
 
     @property
     def is_large(self) -> bool:

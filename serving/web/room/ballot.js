@@ -4,6 +4,7 @@ import { Problem } from "../lib/api.js";
 import { h, randomId, redraw } from "../lib/dom.js";
 import { field, input } from "../lib/widgets.js";
 import { capitalise, formatInterval, formatWeekday, getViewerZone, joinParts } from "../lib/format.js";
+import { INPUTS } from "./kinds.js";
 
 /** @type {{ value: Api.BallotRow["answer"], label: string, symbol: string, tone: string }[]} */
 export const ANSWERS = [
@@ -59,6 +60,14 @@ export function createBallot() {
   const marked = new Map();
   /** @type {Map<string, HTMLInputElement>} */
   const ideas = new Map();
+  /** @type {Map<string, import("./kinds.js").BallotInput | undefined>} */
+  const inputs = new Map();
+  /** @param {Api.BallotSection} section */
+  const findInput = ({ kind, issue }) => {
+    const key = `${kind} ${issue}`;
+    if (!inputs.has(key)) inputs.set(key, INPUTS[kind]?.());
+    return inputs.get(key);
+  };
   /** @type {number} */
   let version;
   let isSecret = false;
@@ -104,13 +113,15 @@ export function createBallot() {
 
   /** @param {Api.BallotSection[]} sections @param {string} timezone */
   const render = (sections, timezone) => {
-    shown = sections.filter(({ rows, accepts_ideas }) => rows.length || accepts_ideas);
+    shown = sections.filter((each) => each.rows.length || each.accepts_ideas || findInput(each));
     /** @param {Api.BallotSection} section */
-    const titleOf = ({ kind, issue }) =>
-      kind === "assignment" ? "Would you take this on?" : shown.length > 1 ? capitalise(issue) : "What works for you?";
+    const titleOf = (section) => {
+      if (section.kind === "assignment") return "Would you take this on?";
+      return shown.length > 1 ? capitalise(section.issue) : (findInput(section)?.title ?? "What works for you?");
+    };
     /** @param {Api.BallotSection} each */
     const renderSection = (each) => [
-      each.rows.map((row) => renderRow(each.issue, row, timezone)),
+      findInput(each)?.render(each, timezone) ?? each.rows.map((row) => renderRow(each.issue, row, timezone)),
       each.accepts_ideas && renderIdea(each),
     ];
     return [...new Set(shown.map(titleOf))].map((title) =>
@@ -122,18 +133,23 @@ export function createBallot() {
     );
   };
 
+  /** @param {Api.BallotSection} section @returns {Record<string, unknown>} */
+  const readRows = ({ issue, rows }) => {
+    const answers = rows.map((row) => [row.option.id, findAnswer(issue, row)]).filter(([, answer]) => answer);
+    return answers.length ? { answers: Object.fromEntries(answers) } : {};
+  };
   /** @returns {Api.VoteIn} */
   const read = () => {
-    /** @param {Api.BallotSection} section */
-    const listAnswers = ({ issue, rows }) =>
-      rows.map((row) => [row.option.id, findAnswer(issue, row)]).filter(([, answer]) => answer);
-    const given = shown.map(({ issue }) => [issue, ideas.get(issue)?.value.trim()]).filter(([, label]) => label);
-    if (!given.length && !shown.flatMap(listAnswers).length) throw new Problem({ detail: "Give at least one answer." });
-    return {
-      answers: Object.fromEntries(shown.map((each) => [each.issue, Object.fromEntries(listAnswers(each))])),
-      ideas: Object.fromEntries(given),
-      version,
-    };
+    /** @type {Record<string, Record<string, unknown>>} */
+    const vote = {};
+    for (const section of shown) {
+      const given = { ...(findInput(section)?.read() ?? readRows(section)) };
+      const idea = ideas.get(section.issue)?.value.trim();
+      if (idea) given.ideas = idea;
+      for (const [name, value] of Object.entries(given)) vote[name] = { ...vote[name], [section.issue]: value };
+    }
+    if (!Object.keys(vote).length) throw new Problem({ detail: "Give at least one answer." });
+    return { ...vote, version };
   };
   /** @param {Paper} paper @param {string} timezone */
   const show = (paper, timezone) => {

@@ -7,6 +7,7 @@ import { actions, bar, button, openFormDialog, personBadge, submitButton, tag } 
 import { formatNames, isLarge } from "../lib/people.js";
 import { capitalise, formatList, formatNumber, joinParts } from "../lib/format.js";
 import { renderCommitments } from "./debate.js";
+import { renderPictures } from "./kinds.js";
 import { changeRoom, closeRoom, renderAssumption } from "./manage.js";
 import { describeStatus } from "./status.js";
 import { describeTime, isDated } from "./times.js";
@@ -35,6 +36,7 @@ export function renderStanding(state) {
       verdict.summary.wording &&
       h("p.proposal-text", verdict.summary.wording),
     turnout?.expected > 0 && bar(Math.min(1, turnout.answered / turnout.expected)),
+    verdict && renderPictures(state),
     hasSummary && [
       renderSummary(verdict),
       renderAssumption(state, verdict.summary.assumption),
@@ -57,6 +59,7 @@ export function renderDecision(state) {
   const earlier = state.history.findLast(({ closed_by, winner }) => closed_by && winner && winner !== state.winner);
   return [
     renderWinner(state),
+    renderPictures(state),
     earlier && h("p", `The vote was reopened. This replaces the earlier decision: ${earlier.winner}.`),
     verdict.summary.tasks.length > 0 && renderTasks(state, verdict.summary.tasks),
     tone === "good" ? summary : h(".card.notice.stack", { class: tone }, h("h2", title), summary),
@@ -106,7 +109,7 @@ function listChoices({ verdict, issues }) {
 /** @param {Room} state */
 function renderWinner(state) {
   const { summary, subgroups } = state.verdict;
-  const assigned = summary.tasks.flatMap((share) => share.tasks);
+  const drawn = [...summary.tasks.flatMap((share) => share.tasks), ...summary.pictures.map(({ issue }) => issue)];
   /** @param {Api.Candidate} candidate @param {number} index @param {Api.Candidate[]} all */
   const renderCandidate = (candidate, index, all) => {
     const [time, next] = [candidate, all[index + 1] ?? {}].map((each) => describeTime(each, state));
@@ -115,7 +118,7 @@ function renderWinner(state) {
   };
   const entries = [];
   for (const { issue, candidates } of listChoices(state))
-    if (!assigned.includes(issue)) entries.push(h("div", h("dt.kicker", issue), candidates.map(renderCandidate)));
+    if (!drawn.includes(issue)) entries.push(h("div", h("dt.kicker", issue), candidates.map(renderCandidate)));
   for (const { people, option, label } of subgroups)
     entries.push(h("div", h("dt.kicker", formatNames(people.map(state.name))), h("dd", state.labels[option] ?? label)));
   return entries.length > 0 && h("dl.decision", entries);

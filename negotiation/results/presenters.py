@@ -1,0 +1,24 @@
+"""The presenter of each kind of question that has its own."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from negotiation.results.presenter import Presenter
+from parley.public.verdicts import VerdictSummary
+from parley.questions import Issue
+
+_PRESENTERS: dict[str, type[Presenter[Any]]] = {}
+
+
+def get_presenter(issue: Issue) -> type[Presenter[Any]]:
+    """Return the class that presents the issue's result."""
+    return _PRESENTERS.get(issue.kind, Presenter)
+
+
+def present_summary(summary: VerdictSummary, presenters: Iterable[Presenter[Issue]]) -> VerdictSummary:
+    """Return a summary with the words and the picture of each issue."""
+    pictures = []
+    for presenter in presenters:
+        summary = presenter.reword(summary)
+        pictures.append(presenter.draw())
+    return summary.replace(pictures=tuple(filter(None, pictures)))
