@@ -214,6 +214,8 @@ class Twin:
             async with self._extraction_lock:
                 if event_id in self._fold.unextracted:
                     await self._apply_written(await self._recorder.record(event_id, self.fence))
+        if self._fold.state.unposted:
+            await self._apply_written(await self._recorder.retract_unposted(self.fence))
 
     async def _apply_written(self, written: Sequence[Episode]) -> None:
         """Fold the events that this twin has just appended, if possible without reading them back."""

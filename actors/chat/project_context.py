@@ -1,19 +1,30 @@
 """Keyword search over the texts that were shared with a project."""
 
 import asyncio
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 
+from actors.chat.claimed_lines import Claims
 from actors.dependencies import TwinDependencies
 from actors.profile.attribution import PROJECT
 from memory.retrieval.keyword_index import KeywordIndex
 from parley.arguments import Source
 from parley.context import ContextSource
 from parley.errors import RequestError, RetrievalError, SyncError
-from parley.events.project import DocumentShared, NoteAdded, PassageShared, SentencesWithheld
+from parley.events.project import (
+    CONVERSATION,
+    DocumentShared,
+    MessagePosted,
+    MessageWithdrawn,
+    NoteAdded,
+    PassageShared,
+    SentencesWithheld,
+)
 from parley.identity import parse_owner, project_address
 from parley.journal import Episode, has_event, select, select_events
+from parley.posts import PLANNER
 from parley.profile.withheld import remove_withheld
 from parley.records import Authorship, Evidence, Span
 from parley.text.credentials import has_credentials, redact_credentials
@@ -24,6 +35,8 @@ _MAX_POST_CHARS = 700
 _SMALL_PROJECT_TEXTS = 8
 """Up to this many texts are all returned. Their relevance is judged later, by meaning."""
 
+_Text = NoteAdded | PassageShared | MessagePosted
+
 
 class SharedContext:
     """Follows project streams for one person's twin, with a keyword index per project."""
@@ -33,12 +46,14 @@ class SharedContext:
         self.undated: dict[str, datetime] = {}  # when each undated file was shared, by SHA-256
         self._lock = asyncio.Lock()
         self._positions: dict[str, int] = {}
-        self._texts: dict[str, dict[str, Episode[NoteAdded | PassageShared]]] = {}
+        self._texts: dict[str, dict[str, Episode[_Text]]] = {}
         self._indices: dict[str, KeywordIndex] = {}
         self._copies: dict[tuple[str, Span], Episode[PassageShared]] = {}  # the indexed one, by project and place
         self._common: set[tuple[str, Span]] = set()  # the places that several members claim as their own words
         self._posts: dict[str, list[Source]] = {}  # the paragraphs of each of the person's own texts
         self._withheld: dict[str, dict[str, Sequence[str]]] = {}  # person -> cause -> fingerprints
+        self._claims = defaultdict[str, Claims](Claims)
+        self._withdrawn = defaultdict[str, list[Source]](list)  # the paragraphs of the person's messages, without text
 
     async def search(self, project: str, query: str, limit: int) -> list[Evidence]:
         """Return up to `limit` shared texts by keyword score, best first, or all if there are very few.
@@ -52,16 +67,29 @@ class SharedContext:
         scores = self._indices[project].search(query, limit=limit)
         if len(texts) <= max(_SMALL_PROJECT_TEXTS, limit):
             scores |= {id: 0.0 for id in texts if id not in scores}
-        found = [(texts[id], score) for id, score in scores.items()]
-        passages = select_events((text for text, _ in found), PassageShared)
-        names = {uid: await self._load_name(uid) for uid in {each.person for each in passages}}
+        return await self._cite_texts([(texts[id], score) for id, score in scores.items()])
+
+    async def search_messages(self, project: str, query: str, limit: int) -> list[Evidence]:
+        """Return the messages of others that best match a query, oldest first. Raises RetrievalError."""
+        async with self._lock:
+            await self._catch_up(project)
+        found = []
+        for id, score in self._indices[project].search(query).items():
+            text = self._texts[project][id]
+            if isinstance(text.event, MessagePosted) and text.event.by != self._person:
+                found.append((text, score))
+        return await self._cite_texts(sorted(found[:limit], key=lambda each: each[0].version))
+
+    async def _cite_texts(self, found: Sequence[tuple[Episode[_Text], float]]) -> list[Evidence]:
+        people = {self._find_person(text) for text, _ in found}
+        names = {uid: await self._load_name(uid) for uid in people if uid}
         cited = [self._cite_text(text, score, names) for text, score in found]
         return [each for each in cited if each.quote]
 
     async def list_own_posts(self, project: str, question: str) -> list[Source]:
-        """Return the paragraphs of the person's notes and own shared words: the best keyword matches, then the newest.
+        """Return the paragraphs of the person's notes, messages and own files: the best matches, then the newest.
 
-        One with a sentence that they have withheld has no text.
+        One that is withdrawn, or has a sentence that they have withheld, has no text.
 
         Raises:
             RetrievalError: The project's stream cannot be read.
@@ -80,12 +108,20 @@ class SharedContext:
         for at, post in enumerate(posts):
             if remove_withheld(post.text, withheld) != post.text:
                 posts[at] = post.replace(text="")
-        return posts
+        return posts + self._withdrawn[project]
 
-    def _is_own(self, project: str, text: NoteAdded | PassageShared) -> bool:
+    def _is_own(self, project: str, text: _Text) -> bool:
         if isinstance(text, NoteAdded):
             return text.by == self._person and not text.is_description
+        if isinstance(text, MessagePosted):
+            return text.by == self._person
         return self._attribute_passage(project, text) == ("own", None)
+
+    def _find_person(self, text: Episode) -> str | None:
+        """Return the ID of a message's author, or of a passage's claimant or else its uploader."""
+        if has_event(text, PassageShared):
+            return self._claims[parse_owner(text.stream)].find_author(text) or text.event.person
+        return text.event.by if isinstance(text.event, MessagePosted) else None
 
     async def _load_name(self, uid: str) -> str:
         try:
@@ -93,14 +129,22 @@ class SharedContext:
         except (RequestError, SyncError):  # they have left, or the registry is unavailable
             return uid
 
-    def _cite_text(self, text: Episode[NoteAdded | PassageShared], score: float, names: Mapping[str, str]) -> Evidence:
-        """Leave out the sentences that the uploader has since disowned, ended or made private."""
+    def _cite_text(self, text: Episode[_Text], score: float, names: Mapping[str, str]) -> Evidence:
+        """Leave out the sentences that the author or uploader has since disowned, ended or made private."""
         event = text.event
         cite = partial(Evidence, id=str(text.id), source="context", valid_from=text.occurred_at, score=score)
         if isinstance(event, NoteAdded):
             return cite(quote=event.text, whose="unknown", speaker=PROJECT)
-        whose, speaker = self._attribute_passage(parse_owner(text.stream), event)
-        withheld = set[str]().union(*self._withheld.get(event.person, {}).values())
+        person = self._find_person(text) or ""
+        withheld = set[str]().union(*self._withheld.get(person, {}).values())
+        whose: Authorship = "own" if person == self._person else "other"
+        speaker = None if person == self._person else names.get(person, PLANNER)
+        if isinstance(event, MessagePosted):
+            quote = remove_withheld(event.text, withheld).strip()
+            return cite(quote=quote, whose=whose, speaker=speaker, source_file=CONVERSATION)
+        withheld.update(*self._withheld.get(event.person, {}).values())
+        if person == event.person:
+            whose, speaker = self._attribute_passage(parse_owner(text.stream), event)
         return cite(
             quote=remove_withheld(_read_passage(event), withheld),
             whose=whose,
@@ -121,14 +165,26 @@ class SharedContext:
 
     def _apply(self, project: str, episode: Episode) -> None:
         event = episode.event
+        self._claims[project].apply(episode)
         if has_event(episode, NoteAdded):
             self._index_text(project, episode, episode.event.text, replaces=episode.event.replaces)
         elif has_event(episode, PassageShared):
             self._index_passage(project, episode)
+        elif has_event(episode, MessagePosted):
+            self._index_text(project, episode, episode.event.text, replaces=())
+        elif isinstance(event, MessageWithdrawn):
+            self._withdraw(project, event)
         elif isinstance(event, DocumentShared) and not event.is_dated:
             self.undated.setdefault(event.sha256, episode.occurred_at)
         elif isinstance(event, SentencesWithheld):
             self._withheld.setdefault(event.person, {})[event.cause] = event.fingerprints
+
+    def _withdraw(self, project: str, withdrawal: MessageWithdrawn) -> None:
+        message = self._texts[project].pop(withdrawal.message, None)
+        self._indices[project].remove(withdrawal.message)
+        if message and withdrawal.by == self._person:
+            for at, _ in enumerate(_split_paragraphs(message.event.text)):
+                self._withdrawn[project].append(Source(id=f"{message.id}:{at}", text=""))
 
     def _index_passage(self, project: str, passage: Episode[PassageShared]) -> None:
         """Index one copy per place in a file, preferably the reader's."""
@@ -140,9 +196,7 @@ class SharedContext:
         kept = self._copies[place] = passage if passage.event.person == self._person else earlier
         self._index_text(project, kept, _read_passage(kept.event), replaces=[str(earlier.id)])
 
-    def _index_text(
-        self, project: str, episode: Episode[NoteAdded | PassageShared], text: str, replaces: Sequence[str]
-    ) -> None:
+    def _index_text(self, project: str, episode: Episode[_Text], text: str, replaces: Sequence[str]) -> None:
         texts, index = self._texts[project], self._indices[project]
         for superseded in replaces:
             texts.pop(superseded, None)

@@ -28,6 +28,7 @@ from parley.events.twin import (
     PreferenceStated,
     Retracted,
     TimeBooked,
+    WordsPosted,
 )
 from parley.journal import Episode
 from parley.profile.bookings import Booking
@@ -93,6 +94,8 @@ class FoldState(BaseModel):
     last_message: _LastMessage | None = None
     confidential_transactions: frozenset[str] = frozenset()
     unextracted: tuple[str, ...] = ()
+    posts: dict[str, str] = Field(default_factory=dict)  # the `WordsPosted` that state each entry
+    unposted: frozenset[str] = frozenset()  # entries that went with their post, and that the projections still hold
     has_deferred_items: bool = False
     undated: dict[str, datetime] = Field(default_factory=dict)
     forgotten: frozenset[str] = frozenset()
@@ -177,7 +180,7 @@ class ProfileFold:
 
     @property
     def unextracted(self) -> tuple[str, ...]:
-        """IDs of the messages and choices that wait for extraction, oldest first."""
+        """IDs of the messages, posts and choices that wait for extraction, oldest first."""
         return self.state.unextracted
 
     @property
@@ -252,8 +255,14 @@ class ProfileFold:
     def _apply(self, episode: Episode) -> None:
         state, event_id, event = self.state, str(episode.id), episode.event
         match event:
-            case PreferenceStated(statement=statement):
+            case PreferenceStated(post=post) if post in state.forgotten:  # withdrawn during its extraction
+                self._unpost({event_id})
+            case PreferenceStated(statement=statement, post=post):
                 self._add_statement(episode, statement)
+                if post:
+                    state.posts[event_id] = post
+            case WordsPosted() if event.project:
+                state.unextracted += (event_id,)
             case MessageSent(role="person"):
                 self._add_message(episode, event)
             case ExtractionFinished(source=source):
@@ -283,6 +292,7 @@ class ProfileFold:
                 state.relevance.setdefault(event.project, {}).update(event.relevance)
             case Retracted(ids=ids):
                 self._remove(ids)
+                state.unposted = state.unposted.difference(ids)
             case Forgotten():
                 self._undo_forgetting(event)
                 self._forget(event_id, event)
@@ -411,6 +421,12 @@ class ProfileFold:
         state.silenced |= frozenset(request.silenced)
         state.unextracted = tuple(each for each in state.unextracted if each not in ids)
         self._remove(ids)
+        self._unpost({entry for entry, post in state.posts.items() if post in ids})
+
+    def _unpost(self, entries: set[str]) -> None:
+        self.state.forgotten |= entries
+        self.state.unposted |= entries
+        self._remove(entries)
 
     def _remove(self, ids: Collection[str]) -> None:
         state = self.state

@@ -10,7 +10,15 @@ from actors.profile.attribution import ROOM
 from memory.retrieval.query import strip_vocatives
 from parley.events.chat import MessageSent, SessionSummarised
 from parley.events.imports import ChunkImported, ItemImported, TextImported
-from parley.events.twin import ChoiceMade, Forgotten, PreferenceStated, Retracted, ValueStated, VerdictRemembered
+from parley.events.twin import (
+    ChoiceMade,
+    Forgotten,
+    PreferenceStated,
+    Retracted,
+    ValueStated,
+    VerdictRemembered,
+    WordsPosted,
+)
 from parley.identity import derive_id
 from parley.journal import Episode, select_events
 from parley.ports import NewMemory
@@ -93,6 +101,8 @@ def _project_event(person: str, episode: Episode) -> Iterator[NewMemory]:
     match event:
         case MessageSent(role="person", tool=None):
             yield from _project_message(episode, event)
+        case WordsPosted():
+            yield from _project_post(episode, event)
         case ChunkImported():
             yield from _project_chunk(episode, event)
         case ItemImported() if not event.revision.arrived_late:
@@ -179,6 +189,18 @@ def _project_message(episode: Episode, message: MessageSent) -> Iterator[NewMemo
                 question=message.question or None,
                 may_count=not message.private,
             ),
+        )
+
+
+def _project_post(episode: Episode, post: WordsPosted) -> Iterator[NewMemory]:
+    """These memories have no `project`: guests get the project's copy."""
+    for part, (text, _, _, own) in enumerate(split_by_author(post.text, 0, post.pasted)):
+        yield NewMemory(
+            **_describe_origin(episode, "document"),
+            text=text,
+            whose=_AUTHORSHIP[own],
+            domain="message",
+            extra={"part": part, "source_file": post.place},
         )
 
 

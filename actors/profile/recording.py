@@ -1,6 +1,6 @@
-"""Extract statements from a person's chat turns, interview answers and reasons for choices.
+"""Extract statements from a person's chat turns, posts, interview answers and reasons for choices.
 
-A message or a choice is pending until an `ExtractionFinished` event names it. That event and the statements
+Each is pending until an `ExtractionFinished` event names it. That event and the statements
 are appended in one commit, so a crash can repeat the extractor's work but never its result.
 """
 
@@ -9,13 +9,15 @@ from functools import partial
 
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.corrections import drop_forgotten_turns
+from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold, drop_credential_entries
+from actors.profile.post_context import PostContext
 from actors.profile.validity import contradicts, find_protected
 from parley.events.chat import ChatTurn, MessageSent
-from parley.events.twin import ChoiceMade, ExtractionFinished, PreferenceStated, TwinEvent
+from parley.events.twin import ChoiceMade, ExtractionFinished, PreferenceStated, Retracted, TwinEvent, WordsPosted
 from parley.extraction import Author, Extraction, ProfileUpdate, SourceText
-from parley.identity import derive_id, twin_address
-from parley.journal import Draft, Episode
+from parley.identity import derive_id, new_transaction, twin_address
+from parley.journal import Draft, Episode, has_event, select
 from parley.profile.entries import ProfileEntry, Statement
 from parley.records import Fence
 from parley.text.credentials import has_credentials
@@ -23,6 +25,7 @@ from parley.text.quotation import split_quotable
 
 _CONTEXT_TURNS = 6
 _CONTEXT_CHARS = 600
+_POSTS_PER_COMMIT = 100
 _SEARCHED_TURNS = 50  # The session may have gone on since the pending turn.
 
 
@@ -33,6 +36,7 @@ class Recorder:
         self._person, self._fold, self._stream = person, fold, twin_address(person.uid)
         self._journal, self._extractor = dependencies.journal, dependencies.extractor
         self._is_importing, self._list_open_rooms = dependencies.is_importing, dependencies.list_open_rooms
+        self._dependencies = dependencies
         self._last_report: Episode | None = None
 
     async def record(self, event_id: str, fence: Fence) -> list[Episode]:
@@ -42,18 +46,58 @@ class Recorder:
             Fenced: Another instance of the twin has taken over, or an erasure is under way.
         """
         pending = await self._journal.find_by_id(event_id)
+        if pending and has_event(pending, WordsPosted):
+            return await self._record_posts(pending, fence)
         if pending is None or not isinstance(pending.event, MessageSent | ChoiceMade):
             return []
         source = await self._build_source(pending, pending.event)
-        person, known = self._person, drop_credential_entries(self._fold.profile).current
-        author = Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
-        extraction = await self._extractor.extract([source], author, known)
+        known = drop_credential_entries(self._fold.profile).current
+        extraction = await self._extract([source], known)
         if any(found.statement.is_one_off for found in extraction.statements):
             extraction = _tie_to_rooms(extraction, await self._find_rooms(pending.event))
         drafts = _build_drafts(pending, extraction, known)
         written = await self._journal.append(drafts, pending.transaction_id, fence=fence)
         self._last_report = written[-1]
         return written
+
+    async def _record_posts(self, first: Episode[WordsPosted], fence: Fence) -> list[Episode]:
+        """Extract a post together with those after it.
+
+        Others write its context and may read the result, so the extractor gets only the entries that they may know.
+        """
+        posts, context = await self._read_posts(first), PostContext(self._dependencies)
+        sources = [await context.build_source(post) for post in posts]
+        disclosed = DisclosurePolicy(self._fold, first.event.project or "").list_attributable()
+        extraction = await self._extract(sources, disclosed)
+        if not first.event.is_claimed and any(found.statement.is_one_off for found in extraction.statements):
+            extraction = _tie_to_rooms(extraction, await self._find_rooms(first.event))
+        drafts, known = list[Draft](), self._fold.profile.current
+        for number, post in enumerate(posts):
+            report = extraction if number == 0 else Extraction()  # The cost is reported once.
+            stated = [found for found in extraction.statements if found.source == number]
+            drafts += _build_drafts(post, report.replace(statements=stated), known)
+        return await self._journal.append(drafts, first.transaction_id, fence=fence)
+
+    async def _read_posts(self, first: Episode[WordsPosted]) -> list[Episode[WordsPosted]]:
+        posts, waiting = [first], set(self._fold.unextracted)
+        following = await self._journal.read(self._stream, after=first.version, limit=_POSTS_PER_COMMIT - 1)
+        for post in select(following, WordsPosted):
+            is_alike = post.event.project == first.event.project and post.event.is_claimed == first.event.is_claimed
+            if is_alike and str(post.id) in waiting:
+                posts.append(post)
+        return posts
+
+    async def _extract(self, sources: Sequence[SourceText], known: Sequence[ProfileEntry]) -> Extraction:
+        person = self._person
+        author = Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
+        return await self._extractor.extract(sources, author, known)
+
+    async def retract_unposted(self, fence: Fence) -> list[Episode]:
+        """Tell the projections which entries have gone with their posts, and return that event. Raises Fenced."""
+        transaction, now = new_transaction(), self._dependencies.clock.now()
+        event = Retracted(ids=tuple(sorted(self._fold.state.unposted)))
+        draft = Draft(stream=self._stream, key=f"unposted:{transaction}", occurred_at=now, event=event)
+        return await self._journal.append([draft], transaction, fence=fence)
 
     async def report(self, event_id: str) -> ProfileUpdate:
         """Return what was recorded from an event. The result is empty if the event was never extracted."""
@@ -74,7 +118,7 @@ class Recorder:
             cost=report.cost,
         )
 
-    async def _find_rooms(self, event: MessageSent | ChoiceMade) -> tuple[str, ...] | None:
+    async def _find_rooms(self, event: MessageSent | ChoiceMade | WordsPosted) -> tuple[str, ...] | None:
         """Return the rooms that "this time" may mean. None for a choice, which is already made."""
         if isinstance(event, ChoiceMade):
             return None
@@ -128,11 +172,9 @@ def _tie_to_rooms(extraction: Extraction, rooms: tuple[str, ...] | None) -> Extr
 
 def _build_drafts(source: Episode, extraction: Extraction, known: Sequence[ProfileEntry]) -> list[Draft]:
     source_id, events = str(source.id), dict[str, TwinEvent]()
-    # A reason is erased with its choice. A message can be forgotten in part, so its statements do not cite it.
-    choice = source_id if isinstance(source.event, ChoiceMade) else None
     for number, found in enumerate(extraction.statements):
         statement = _inherit_privacy(found.statement, known)
-        events[_make_statement_key(source_id, number)] = PreferenceStated(statement=statement, choice=choice)
+        events[_make_statement_key(source_id, number)] = _build_statement(source, statement)
     events[_make_report_key(source_id)] = ExtractionFinished(
         source=source_id,
         statements=len(extraction.statements),
@@ -144,6 +186,18 @@ def _build_drafts(source: Episode, extraction: Extraction, known: Sequence[Profi
         Draft(stream=source.stream, key=key, occurred_at=source.occurred_at, event=event)
         for key, event in events.items()
     ]
+
+
+def _build_statement(source: Episode, statement: Statement) -> PreferenceStated:
+    match source.event:
+        case ChoiceMade():
+            return PreferenceStated(statement=statement, choice=str(source.id))
+        case WordsPosted(project=project, place=place):
+            return PreferenceStated(
+                statement=statement.replace(source_file=place), project=project, post=str(source.id)
+            )
+        case _:  # A message can be forgotten in part, so its statements do not cite it.
+            return PreferenceStated(statement=statement)
 
 
 def _inherit_privacy(statement: Statement, known: Sequence[ProfileEntry]) -> Statement:

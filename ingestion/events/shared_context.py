@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 from itertools import groupby
 
+from ingestion.events.versions import hash_parts
 from parley.events.imports import ChunkImported, DocumentImported, ItemImported, TextImported
 from parley.events.project import DocumentShared, PassageShared
 from parley.identity import project_address
@@ -29,9 +30,9 @@ def build_shared_drafts(project: str, person: str, drafts: Sequence[Draft]) -> l
 
 def _share_text(stream: str, person: str, draft: Draft, source: TextImported) -> Iterator[Draft]:
     if isinstance(source, ChunkImported):
-        place, page, author = f"{source.sha256}:{source.number}", source.page, None
+        place, page, author, thread = f"{source.sha256}:{source.number}", source.page, None, ""
     else:
-        place, page, author = draft.key, None, source.other_author
+        place, page, author, thread = draft.key, None, source.other_author, hash_parts(source.thread)
     dates = _find_date_changes(source)
     for number, (text, start, end, own) in enumerate(_split_public_text(source, dates)):
         at = next((at for begin, at in reversed(dates.items()) if begin <= start), draft.occurred_at)
@@ -44,6 +45,7 @@ def _share_text(stream: str, person: str, draft: Draft, source: TextImported) ->
             start=start,
             end=end,
             page=page,
+            thread=thread,
         )
         key = f"context:{person}:{place}" + (f":{number}" if number else "")
         yield Draft(stream=stream, key=key[:512], occurred_at=at, event=event)

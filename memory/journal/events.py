@@ -20,7 +20,7 @@ from parley.events import JournalEvent
 from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported
-from parley.events.project import ProjectEvent, SentencesWithheld
+from parley.events.project import ConversationEvent, ProjectEvent, SentencesWithheld
 from parley.events.room import (
     BallotCast,
     BallotsUnsealed,
@@ -39,7 +39,15 @@ from parley.journal import Draft, Episode, select, select_events
 from parley.ports import Clock
 from parley.records import Fence
 
-_UNPROJECTED = (Recommended, Explained, PositionDrafted, DraftDiscarded, Disclosed, SentencesWithheld)
+_UNPROJECTED = (
+    Recommended,
+    Explained,
+    PositionDrafted,
+    DraftDiscarded,
+    Disclosed,
+    SentencesWithheld,
+    *get_args(ConversationEvent),
+)
 _ProjectedRoomEvent = (
     RoomOpened | PoolBuilt | BallotCast | BallotsUnsealed | MoveMade | VotesTallied | VerdictReached | Submitted
 )

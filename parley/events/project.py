@@ -2,10 +2,14 @@
 
 from typing import Literal
 
+from parley.arguments import Comment
 from parley.context import ContextValue
 from parley.events.base import Event, EventId
 from parley.events.imports import FileEvent
 from parley.records import Span
+
+CONVERSATION = "the project's conversation"
+"""What the citation of a message shows instead of a file's name."""
 
 
 class NoteAdded(Event):
@@ -39,6 +43,7 @@ class PassageShared(FileEvent):
 
     Attributes:
         speaker: The person's ID for their own words. Otherwise the author's name, or None if that is unknown.
+        thread: For a message, a hash of its conversation's title.
     """
 
     kind: Literal["passage_shared"] = "passage_shared"
@@ -48,6 +53,7 @@ class PassageShared(FileEvent):
     start: int
     end: int
     page: int | None = None
+    thread: str = ""
 
     @property
     def span(self) -> Span:
@@ -69,4 +75,56 @@ class SentencesWithheld(Event):
     fingerprints: tuple[str, ...]
 
 
-ProjectEvent = NoteAdded | DocumentShared | PassageShared | SentencesWithheld
+class MessagePosted(Event):
+    """Somebody wrote to the project's conversation. Replies and readers name the message by this event's ID.
+
+    Attributes:
+        by: The author's ID. None for a planner, which `comment.person` then identifies.
+    """
+
+    kind: Literal["message_posted"] = "message_posted"
+    comment: Comment
+    by: str | None
+
+    @property
+    def text(self) -> str:
+        """What the message says."""
+        return self.comment.text
+
+
+class MessageWithdrawn(Event):
+    """A `message` was taken back. `by` is its author, or None for a planner."""
+
+    kind: Literal["message_withdrawn"] = "message_withdrawn"
+    message: EventId
+    by: str | None
+
+
+class QuestionRaised(Event):
+    """A `message` became the question of a `room`."""
+
+    kind: Literal["question_raised"] = "question_raised"
+    message: EventId
+    room: str
+
+
+class LinesClaimed(Event):
+    """The person `by` says that they wrote what shared chats have under a `name`. `lines` has its fingerprints."""
+
+    kind: Literal["lines_claimed"] = "lines_claimed"
+    by: str
+    name: str
+    lines: tuple[str, ...]
+
+
+class ClaimUndone(Event):
+    """The claims to a `name`, which were made `by` this person, no longer stand."""
+
+    kind: Literal["claim_undone"] = "claim_undone"
+    by: str
+    name: str
+
+
+ConversationEvent = MessagePosted | MessageWithdrawn | QuestionRaised | LinesClaimed | ClaimUndone
+
+ProjectEvent = NoteAdded | DocumentShared | PassageShared | SentencesWithheld | ConversationEvent

@@ -7,10 +7,11 @@ from pydantic import AwareDatetime, Field
 from parley.cost import Cost
 from parley.disclosure import DisclosureChange, DisclosureRecord, Relevance, Screening
 from parley.drafts import PositionDraft
-from parley.events.base import Event, EventId, ProjectScoped
+from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
 from parley.events.imports import ImportEvent, Revision
 from parley.events.interview import InterviewEvent
+from parley.events.project import CONVERSATION
 from parley.fallback import Fallback
 from parley.profile.account import ValueStatement
 from parley.profile.assessment import HeldView
@@ -27,6 +28,7 @@ class PreferenceStated(ProjectScoped):
     Attributes:
         revision: The imported item that states it. A new revision retracts the statement.
         choice: The choice whose reason states it. It is erased with that choice.
+        post: The `WordsPosted` that state it. It is forgotten and erased with them.
         copy_of: The entry from a file that it repeats without forgotten words. It is erased with that entry.
     """
 
@@ -34,14 +36,35 @@ class PreferenceStated(ProjectScoped):
     statement: Statement
     revision: Revision | None = None
     choice: EventId | None = None
+    post: EventId | None = None
     copy_of: EventId | None = None
 
 
-class ExtractionFinished(Event):
-    """The statements of a message or a choice were extracted. They are in the same commit.
+class WordsPosted(ProjectScoped):
+    """The person wrote to a project's conversation, or claimed a line of a shared chat. The twin extracts from it.
 
     Attributes:
-        source: That message or choice.
+        context: The project's messages or lines that lead up to it. The last is the one that it answers.
+        pasted: The parts of `text` that other people wrote.
+    """
+
+    kind: Literal["words_posted"] = "words_posted"
+    text: str
+    context: tuple[EventId, ...] = ()
+    pasted: tuple[ByteRange, ...] = ()
+    is_claimed: bool = False
+
+    @property
+    def place(self) -> str:
+        """What citations show instead of a file's name."""
+        return "a shared chat" if self.is_claimed else CONVERSATION
+
+
+class ExtractionFinished(Event):
+    """The statements of a message, a post or a choice were extracted. They are in the same commit.
+
+    Attributes:
+        source: That message, post or choice.
         statements: Their number. If they were cited, erasing one would erase this event and repeat the extraction.
         rejected: The number of LLM results that failed a check, by reason.
     """
@@ -250,6 +273,7 @@ TwinEvent = (
     | PreferenceStated
     | ExtractionFinished
     | ChoiceMade
+    | WordsPosted
     | Corrected
     | Retracted
     | Forgotten

@@ -1,0 +1,68 @@
+"""Load what a post answers, so that "I agree" means something. A twin keeps no copy of other people's words."""
+
+from typing import NamedTuple
+
+from actors.dependencies import TwinDependencies
+from parley.errors import RequestError
+from parley.events.project import MessagePosted, PassageShared
+from parley.events.twin import WordsPosted
+from parley.extraction import SourceText
+from parley.identity import parse_owner
+from parley.journal import Episode
+from parley.posts import PLANNER, make_withdrawal_key
+from parley.text.quotation import sanitise_name
+
+_CONTEXT_CHARS = 300
+_QUESTION_CHARS = 1000
+
+
+class _Line(NamedTuple):
+    """`speaker` is a person's ID, or a name."""
+
+    speaker: str
+    name: str
+    text: str
+
+
+class PostContext:
+    """Reads the context of a batch of posts, each line once."""
+
+    def __init__(self, dependencies: TwinDependencies) -> None:
+        self._journal, self._people = dependencies.journal, dependencies.people
+        self._lines: dict[str, _Line | None] = {}
+
+    async def build_source(self, post: Episode[WordsPosted]) -> SourceText:
+        """Return a post with the words that it answers. If those were withdrawn or erased, it has no context."""
+        source = SourceText(text=post.event.text, written_at=post.occurred_at)
+        for id in post.event.context:
+            if id not in self._lines:
+                self._lines[id] = await self._load_line(id)
+        lines = [self._lines[id] for id in post.event.context]
+        answered = lines[-1] if lines else None
+        if answered is None:
+            return source
+        if answered.speaker != parse_owner(post.stream):
+            source = source.replace(question=answered.text[-_QUESTION_CHARS:])
+            lines.pop()
+        context = (f"{each.name}: {' '.join(each.text[-_CONTEXT_CHARS:].split())}" for each in lines if each)
+        return source.replace(context="\n".join(context))
+
+    async def _load_line(self, id: str) -> _Line | None:
+        episode = await self._journal.find_by_id(id)
+        if episode is None:
+            return None
+        match episode.event:
+            case MessagePosted(by=by, text=text) if not await self._journal.find(
+                episode.stream, make_withdrawal_key(id)
+            ):
+                return _Line(by or "", await self._load_name(by) if by else PLANNER, text)
+            case PassageShared(speaker=speaker, text=text):
+                return _Line(speaker or "", sanitise_name(speaker or "", "Somebody"), text)
+            case _:
+                return None
+
+    async def _load_name(self, uid: str) -> str:
+        try:
+            return sanitise_name((await self._people.get_person(uid)).name, uid)
+        except RequestError:  # erased meanwhile
+            return "Somebody"

@@ -1,0 +1,59 @@
+"""Build the events by which words in a project reach their author's twin, and leave it again."""
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime
+
+from parley.events.base import ByteRange
+from parley.events.project import MessagePosted, MessageWithdrawn
+from parley.events.twin import Forgotten, WordsPosted
+from parley.identity import derive_id, project_address, twin_address
+from parley.journal import Draft
+
+PLANNER = "Planner"
+"""The name under which a program's messages appear."""
+
+CONTEXT_MESSAGES = 3
+"""How many of the preceding messages a twin reads to understand one."""
+
+
+def build_message_drafts(
+    project: str, message: MessagePosted, at: datetime, context: Sequence[str] = (), pasted: Sequence[ByteRange] = ()
+) -> list[Draft]:
+    """Build a message's event and, if a person wrote it, the copy for their twin. See `WordsPosted` for the rest."""
+    comment = message.comment
+    posted = Draft(stream=project_address(project), key=f"message:{comment.id}", occurred_at=at, event=message)
+    if message.by is None:
+        return [posted]
+    words = WordsPosted(project=project, text=comment.text, context=tuple(context), pasted=tuple(pasted))
+    return [posted, build_post_draft(message.by, str(posted.id), words, at)]
+
+
+def build_withdrawal_drafts(message: Draft[MessagePosted], at: datetime) -> list[Draft]:
+    """Build the events that take a message back from its project, and from its author's twin."""
+    id, person = str(message.id), message.event.by
+    key, event = make_withdrawal_key(id), MessageWithdrawn(message=id, by=person)
+    withdrawn = Draft(stream=message.stream, key=key, occurred_at=at, event=event)
+    if person is None:
+        return [withdrawn]
+    return [withdrawn, build_unposting_draft(person, [id], key, at)]
+
+
+def make_withdrawal_key(message: str) -> str:
+    """Return the key of the event that withdraws the message with this journal ID."""
+    return f"withdrawn:{message}"
+
+
+def build_post_draft(person: str, origin: str, words: WordsPosted, at: datetime) -> Draft:
+    """Build a twin's copy of its person's words. `origin` identifies the message, or the claim and its line."""
+    return Draft(stream=twin_address(person), key=f"post:{origin}", occurred_at=at, event=words)
+
+
+def derive_post_id(person: str, origin: str) -> str:
+    """Return the journal ID of the event that `build_post_draft` builds."""
+    return str(derive_id("episode", twin_address(person), f"post:{origin}"))
+
+
+def build_unposting_draft(person: str, origins: Iterable[str], key: str, at: datetime) -> Draft:
+    """Build the event with which a twin forgets these copies, and with them all that it learned from them."""
+    event = Forgotten(ids=tuple(derive_post_id(person, each) for each in origins))
+    return Draft(stream=twin_address(person), key=key, occurred_at=at, event=event)
