@@ -9,6 +9,8 @@ from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
 from typing import Self
 
+from actors.briefing.inquiries import TwinAnswer, answer_inquiry
+from actors.briefing.members import MemberBrief, write_brief
 from actors.chat.confirmation import describe_changes
 from actors.chat.conversation import TwinChat, build_answer_draft
 from actors.chat.retraction import load_restored
@@ -42,13 +44,13 @@ from actors.values.corrections import plan_value_edit
 from actors.values.llm import WRITE_VALUES
 from actors.values.writer import AccountWriter
 from actors.voting.ballot import Voter
-from actors.voting.brief import MemberBrief, write_brief
 from actors.voting.conflicts import ConflictChecker
 from actors.voting.evaluation import Evaluator
 from actors.voting.recommendation import Adviser, PrivateAdviser
 from actors.voting.views import Views
 from graph.projection import build_personal_facts
 from parley.answers import Answer
+from parley.arguments import Source
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.conflicts import ConflictCause, ConflictQuery
 from parley.cost import Cost, collect_costs
@@ -562,13 +564,32 @@ class Twin:
 
     async def brief(self, project: str, topic: str) -> MemberBrief:
         """Return what the person discloses on a topic, after journaling it."""
+        brief = await write_brief(await self._prepare_policy(project, topic), topic, self._similarity)
+        if brief.list_sources():
+            await self._log_briefing(project, brief.list_sources())
+        return brief
+
+    async def answer_inquiry(self, project: str, question: str, asker: str | None) -> TwinAnswer:
+        """Answer from what the person discloses, after journaling it. `asker` is None for a program."""
+        policy = await self._prepare_policy(project, question)
+        answer, said = await answer_inquiry(policy, question, self._similarity, self._dependencies.model)
+        await self._log_briefing(project, said, question, (asker,) if asker else ())
+        return answer
+
+    async def _prepare_policy(self, project: str, topic: str) -> DisclosurePolicy:
         await self._refresh()
         await self._reviewer.catch_up(project)
-        brief = await write_brief(await self._load_policy(project), topic, self._similarity, self._dependencies.model)
-        if named := sorted(each.id for each in (*brief.needs, *brief.wants)):
-            name = BRIEF_PREFIX + derive_id("brief", project, self._dependencies.clock.now().date()).hex[:16]
-            await self._log_disclosure(DisclosureRecord(project=project, room=name, audience=(), named=tuple(named)))
-        return brief
+        return await self._load_policy(project, topic=topic)
+
+    async def _log_briefing(
+        self, project: str, said: Sequence[Source], question: str = "", audience: tuple[str, ...] = ()
+    ) -> None:
+        """A day's briefs share one line of the disclosure log, and so do the repetitions of a question."""
+        name = BRIEF_PREFIX + derive_id("brief", project, self._dependencies.clock.now().date(), question).hex[:16]
+        named = tuple(sorted(each.id for each in said))
+        await self._log_disclosure(
+            DisclosureRecord(project=project, room=name, audience=audience, named=named, question=question)
+        )
 
     async def find_conflicts(self, query: ConflictQuery) -> list[ConflictCause]:
         """List what speaks against a decision or a vote, for the person's eyes only. Raises VoteError."""
@@ -580,14 +601,14 @@ class Twin:
         async with self._enter_room(proposal) as policy:
             return await self._private_adviser.check_unused(policy, proposal, winner)
 
-    async def _load_policy(self, project: str, proposal: Proposal | None = None) -> DisclosurePolicy:
+    async def _load_policy(self, project: str, proposal: Proposal | None = None, topic: str = "") -> DisclosurePolicy:
         return DisclosurePolicy(
             self._fold,
             project,
             trusted=project in await self._dependencies.people.get_trusted_projects(self.principal.uid),
             is_guest=project not in await self._dependencies.people.get_memberships(self.principal.uid),
             proposal=proposal,
-            posts=await self._retrieval.shared.list_own_posts(project, proposal.question if proposal else ""),
+            posts=await self._retrieval.shared.list_own_posts(project, proposal.question if proposal else topic),
         )
 
     # --- drafts

@@ -136,7 +136,7 @@ class ListAddition(Value):
 
 
 BRIEF_PREFIX = "brief-"
-"""Starts the `room` of a `DisclosureRecord` that is about a planner's brief."""
+"""Starts the `room` of a `DisclosureRecord` that is about a planner's brief or inquiry."""
 
 
 class DisclosureRecord(Value):
@@ -148,6 +148,7 @@ class DisclosureRecord(Value):
         open_ballot: They can read the person's scores.
         named: The IDs of the entries that were given as a reason, or that a proposal names.
         checked: The IDs of the constraints that stood against an option, or might have, without being named.
+        question: What an inquiry asked. It is erased with the asker, who is the `audience`.
     """
 
     project: str
@@ -157,6 +158,7 @@ class DisclosureRecord(Value):
     open_ballot: bool = False
     named: tuple[str, ...] = ()
     checked: tuple[str, ...] = ()
+    question: str = ""
 
 
 class Permissions(Value):

@@ -25,7 +25,7 @@ def add_argument(move: Move, argument: Argument | None, request: MoveRequest) ->
     same = (each for cited in argument.citations for each in sources if each.text == cited.text)
     if not request.turn.restate:  # what it answered may not be restated yet
         argument = argument.replace(citations=tuple(dict.fromkeys(same)))
-        if not (argument.citations and _is_supported(argument.text, _list_support(move, argument, request.turn))):
+        if not (argument.citations and is_supported(argument.text, _list_support(move, argument, request.turn))):
             argument = argument.replace(text="")
     return move.replace(argument=argument, evidence=tuple(dict.fromkeys([*move.evidence, *argument.source_ids])))
 
@@ -45,7 +45,8 @@ def _list_support(move: Move, argument: Argument, turn: Turn) -> list[str]:
     return texts
 
 
-def _is_supported(prose: str, texts: list[str]) -> bool:
+def is_supported(prose: str, texts: list[str]) -> bool:
+    """Return whether every quotation and figure in the prose is in one of the texts."""
     known = "\n".join(map(_normalise, texts))
     if not all(_normalise(quoted) in known for quoted in QUOTATION.findall(prose)):
         return False

@@ -13,7 +13,7 @@ type Target = tuple[str, str]
 """An issue's name and a candidate's ID."""
 
 MAX_SOURCE_CHARS = 12_000
-_MIN_COSINE = 0.35
+MIN_COSINE = 0.35
 _MIN_NAMING_OVERLAP = 0.6
 
 
@@ -51,7 +51,7 @@ async def gather_material(
     close = set[Source]()
     if similarity:
         cosines = await similarity.compare([each.text for each in selected], _list_topics(proposal))
-        close = {each for each, row in zip(selected, cosines, strict=True) if row.max() >= _MIN_COSINE}
+        close = {each for each, row in zip(selected, cosines, strict=True) if row.max() >= MIN_COSINE}
     relevant = dict[Source, Sequence[Target]]()
     for source in selected:
         targets = _list_named(source, proposal)
@@ -68,8 +68,13 @@ def select_sources(sources: Iterable[Source], proposal: Proposal, essential: Col
     def rank(source: Source) -> tuple[bool, int, str]:
         return source.id not in essential, -len(stems & collect_stems(source.text)), source.text
 
+    return fit_sources(sorted(sources, key=rank))
+
+
+def fit_sources(ranked: Iterable[Source]) -> list[Source]:
+    """Return as many sources as fit a prompt, preferring the first."""
     selected, space = list[Source](), MAX_SOURCE_CHARS
-    for source in sorted(sources, key=rank):
+    for source in ranked:
         if len(source.text) <= space:
             selected.append(source)
             space -= len(source.text)

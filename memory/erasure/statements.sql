@@ -56,7 +56,8 @@ WITH owner AS (DELETE FROM lease WHERE address = %(stream)s)
 DELETE FROM stream WHERE address = %(stream)s;
 
 -- name: drop_from_audiences
-UPDATE event SET payload = jsonb_set(payload, '{record,audience}', (payload #> '{record,audience}') - %(person)s::text)
+UPDATE event
+SET payload = jsonb_set(payload #- '{record,question}', '{record,audience}', (payload #> '{record,audience}') - %(person)s::text)
 WHERE kind = 'disclosed' AND payload #> '{record,audience}' ? %(person)s;
 
 -- name: add_tombstones

@@ -6,8 +6,10 @@ from math import inf
 from typing import NamedTuple
 
 from negotiation.probing.exposure import hash_subject, is_bare_time, list_exposed, list_prices
+from parley.identity import derive_id
 from parley.probes import Probe
 from parley.proposals import Proposal
+from parley.text.prices import parse_prices
 
 _MAX_QUESTIONS = 20
 _MAX_PRICED_QUESTIONS = 10
@@ -31,6 +33,12 @@ def build_probes(proposal: Proposal, asker: str | None, suspects: Collection[str
         for person in list_exposed(proposal, issue, asker, suspects):
             probes[person] = probes.get(person, Probe()) + asked
     return probes
+
+
+def build_inquiry_probe(question: str) -> Probe:
+    """Return what a question to the twins asks of each: it counts as one option, with the prices that it states."""
+    prices = frozenset(float(each.amount) for each in parse_prices(question))
+    return Probe(options=frozenset([derive_id("inquiry", question).hex[:16]]), prices=prices)
 
 
 def find_excess(new: Probe, own: Sequence[Probe], related: Sequence[Probe], scale: float = 1) -> str | None:

@@ -13,6 +13,7 @@ import parley.arguments
 import parley.attributes
 import parley.context
 import parley.cost
+import parley.decisions
 import parley.disclosure
 import parley.fallback
 import parley.options
@@ -176,9 +177,20 @@ class BallotSection(Model):
 class Brief(Model):
     """What a planner should know before drafting a plan."""
 
-    members: list[MemberBrief]
+    description: str
     context: list[ProjectNote]
-    """The project's budget, shortlist, facts and notes."""
+    """The project's latest budget, shortlist, facts and notes."""
+    decisions: list[parley.decisions.ExplainedDecision]
+    """Those that stand. Of many, the most relevant."""
+    decisions_left_out: int | None
+    """Null if the decision log could not be read."""
+    open_questions: list[OpenProposal]
+    agreements: list[BriefPoint]
+    differences: list[BriefPoint]
+    members: list[MemberBrief]
+    fallbacks: list[parley.fallback.Fallback]
+    sections: list[ReportSection]
+    """All parts in words, for a person or an LLM."""
 
 
 class BriefEntry(Model):
@@ -205,6 +217,24 @@ class BriefEntry(Model):
         | Offer
     )
     valid_until: datetime | None = None
+
+
+class BriefPoint(Model):
+    """A subject on which several members have spoken. It has one side if they agree."""
+
+    subject: str
+    sides: list[BriefSide]
+    question: str = ""
+    """With an LLM: the question for a room that would settle it."""
+    settled_by: str | None = None
+    """With an LLM: the ID of a decision that answers it."""
+
+
+class BriefSide(Model):
+    """A position, and the words of those who hold it. An LLM's `view` is empty if they do not bear it out."""
+
+    view: str
+    quotes: list[PublicQuote]
 
 
 class CalendarFeed(Model):
@@ -828,6 +858,15 @@ class IngestionOut(Model):
     dead_letters: int
 
 
+class InquiryOut(Model):
+    """The twins' answers."""
+
+    answers: list[TwinAnswer]
+    items: list[ReportItem]
+    """The answers in words, for a person or an LLM."""
+    fallbacks: list[parley.fallback.Fallback]
+
+
 class InterviewOut(Model):
     """Where a person's interview about a project stands."""
 
@@ -916,6 +955,46 @@ class IssueRequest(Model):
     """For a subset: how many items to select."""
     personal: bool = False
     """For a subset: each person may skip an item, so contested items become optional."""
+
+
+class ItemFinding(Model):
+    """The result for one item. If it does not block, its `objections` are a minority's, or still to be confirmed."""
+
+    item: str
+    """The item's ID."""
+    label: str
+    blocks: bool
+    """It prevents acceptance. The same for every reader."""
+    causes: list[Literal["opposed", "constraint", "hours", "unavailable", "decision", "context"]]
+    summary: str
+    """Why it blocks, or what is to be checked."""
+    objections: list[PublicObjection]
+    """Those of the ballots that you may see."""
+    citations: list[parley.context.ContextCheck]
+    """The context that it breaks, or may break."""
+    change: str
+    """What to write instead."""
+
+
+class ItemRequest(Model):
+    """One item of a plan."""
+
+    id: str | None = None
+    """Defaults to the label in lower case."""
+    label: str
+    start: datetime | None = None
+    end: datetime | None = None
+    facts: list[str] = Field(default_factory=list)
+    fallback: bool = False
+    """A second choice, all else being equal."""
+    attributes: parley.attributes.OptionAttributes | None = None
+    """Takes precedence over the label and the facts."""
+    owner: str | None = None
+    """The ID or name of who does the work."""
+    hours: float | None = None
+    """How long the work takes in all."""
+    weekly_hours: float | None = None
+    """Instead of `hours`: a rate."""
 
 
 class JobsOut(Model):
@@ -1010,7 +1089,7 @@ class LoggedDisclosure(Model):
     question: str | None
     """Null if the room was deleted."""
     brief: bool = False
-    """Not a room, but one day's briefs for members and planners."""
+    """Not a room, but one day's briefs or, with a `question`, an inquiry."""
     audience: list[str]
     """Who could read it, beside a planner that opened the room."""
     room_size: int | None = None
@@ -1038,21 +1117,25 @@ class MapPoint(Model):
 
 
 class MemberBrief(Model):
-    """What one member discloses. Empty lists do not mean that they have no constraints.
-
-    Attributes:     mode: What they chose. Unless it is `speak_for_me`, the brief has at most what they shared
-    with the project.     needs: All disclosed hard constraints, whatever the topic.     wants: Disclosed
-    tastes, opinions and skills, the most relevant first.     available: False if their twin could not be
-    reached.
-    """
+    """What one member discloses. Empty lists do not mean that they have no constraints."""
 
     person: str
     name: str
     mode: Literal["speak_for_me", "show_me_first", "only_vote"] | None = None
+    """Null until they choose."""
     needs: list[BriefEntry] = Field(default_factory=list)
+    """Hard constraints, whatever the topic."""
+    skills: list[BriefEntry] = Field(default_factory=list)
+    hours: list[BriefEntry] = Field(default_factory=list)
+    """The most work that they can take on."""
     wants: list[BriefEntry] = Field(default_factory=list)
+    """Tastes and opinions, the most relevant first."""
+    posts: list[parley.arguments.Source] = Field(default_factory=list)
+    """What else they wrote to the project."""
+    left_out: int = 0
+    """How many disclosed wants and posts were less relevant."""
     available: bool = True
-    fallback: parley.fallback.Fallback | None = None
+    """False if their twin could not be reached."""
 
 
 class ModelUsage(Model):
@@ -1136,6 +1219,15 @@ class Offer(Model):
     subject: str | None = None
     capacity: int | None = None
     delegated: bool = False
+
+
+class Omission(Model):
+    """What members want or a decision requires, and the plan lacks. It does not block."""
+
+    text: str
+    """What to add."""
+    quotes: list[PublicQuote]
+    citations: list[parley.context.ContextCitation]
 
 
 class OpenProposal(Model):
@@ -1356,7 +1448,7 @@ class PlanIssue(Model):
 
 
 class PlanReview(Model):
-    """A plan, and the responses to it."""
+    """A plan, and its review."""
 
     text: str = ""
     items: list[parley.options.Candidate] = Field(default_factory=list)
@@ -1366,11 +1458,16 @@ class PlanReview(Model):
     room_id: str
     title: str
     status: Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"] = "in_review"
+    findings: list[ItemFinding] = Field(default_factory=list)
+    """One for each item, once they are counted."""
+    omissions: list[Omission] = Field(default_factory=list)
     responses: list[TwinResponse] = Field(default_factory=list)
     blocked: list[PublicObjection] = Field(default_factory=list)
-    """The items that stop the plan for people with secret ballots."""
+    """The items that people's objections block, without names. See `findings`."""
     explanation: str = ""
     """The room's verdict, which cites the project's context."""
+    report: list[str] = Field(default_factory=list)
+    """The findings and omissions as lines of text."""
 
 
 class Planner(Model):
@@ -1666,13 +1763,16 @@ class PublicConfig(Model):
 
 
 class PublicObjection(Model):
-    """What speaks against one item. `reason` and `change` are empty unless the person lets their twin name them."""
+    """What speaks against one item. It has words only if the person lets their twin name them."""
 
     item: str
     """The item's ID."""
     label: str
     kind: Literal["violated", "unknown", "unavailable", "dislike"]
+    person: str | None
     reason: str
+    words: str
+    """The reason in the person's own words."""
     change: str
     """The smallest change that removes this objection."""
 
@@ -1695,6 +1795,13 @@ class PublicProposal(Model):
     hours: dict[str, float]
     bargaining: bool
     rules: parley.attributes.RoomRules
+
+
+class PublicQuote(Model):
+    """Words that a person lets their twin repeat."""
+
+    person: str
+    text: str
 
 
 class RatingOut(Model):
@@ -1856,6 +1963,23 @@ class Remark(Model):
     version: int | None
     is_yours: bool
     is_withdrawn: bool
+
+
+class ReportItem(Model):
+    """One statement, with the lines that support it."""
+
+    text: str
+    details: list[str] = Field(default_factory=list)
+    room_id: str | None = None
+
+
+class ReportSection(Model):
+    """One part of a brief, in words."""
+
+    title: str
+    items: list[ReportItem]
+    note: str
+    """Why it is empty or incomplete, and what would fill it."""
 
 
 class RereadingOut(Model):
@@ -2201,6 +2325,19 @@ class TurnOut(Model):
     """What the twin's answer is based on."""
     proposed: parley.answers.ProposedAction | None = None
     links: list[parley.answers.PageLink] = Field(default_factory=list)
+
+
+class TwinAnswer(Model):
+    """One twin's answer. Without `citations`, it does not know or may not say."""
+
+    person: str
+    name: str
+    text: str = ""
+    """What an LLM concludes from the citations. It is no vote or promise."""
+    citations: list[parley.arguments.Source] = Field(default_factory=list)
+    available: bool = True
+    """False if the twin could not be reached."""
+    fallback: parley.fallback.Fallback | None = None
 
 
 class TwinModel(Model):

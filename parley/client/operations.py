@@ -9,7 +9,9 @@ from typing import Any, Literal
 
 import parley.attributes
 import parley.context
+import parley.decisions
 import parley.records
+import parley.schedule
 from parley.client import models
 from parley.client.calls import NOT_GIVEN, File
 from parley.client.sse import ServerEvent
@@ -158,6 +160,19 @@ class Operations:
     @operation("PUT", "/projects/{id}/owner")
     def transfer_project(self, id: str, *, owner: str) -> None:
         """Make another member the project's owner. You stay a member."""
+
+    @operation("GET", "/projects/{id}/decisions", query=["q", "as_of", "superseded", "limit", "offset"])
+    def list_decisions(
+        self,
+        id: str,
+        *,
+        q: str = NOT_GIVEN,
+        as_of: datetime | None = NOT_GIVEN,
+        superseded: bool = NOT_GIVEN,
+        limit: int = NOT_GIVEN,
+        offset: int = NOT_GIVEN,
+    ) -> list[parley.decisions.ExplainedDecision]:
+        """List a project's standing decisions with the reasons that you may see, newest or most relevant first."""
 
     @operation("POST", "/projects/{id}/context")
     def add_context(
@@ -749,10 +764,17 @@ class Operations:
         """Record what was done about a decision. It changes nothing else, and repeating it has no effect."""
 
     @operation("POST", "/projects/{id}/brief")
-    def get_brief(self, id: str, *, topic: str) -> models.Brief:
-        """Get what the members disclose of their needs and wants on a topic, and the project's context.
+    def get_brief(self, id: str, *, topic: str = NOT_GIVEN) -> models.Brief:
+        """Get the standing decisions, open questions, where members agree and differ, and their skills and hours.
 
-        Members see in their disclosure log what was included.
+        It has only what members let their twins repeat. They see in their disclosure log what was included.
+        """
+
+    @operation("POST", "/projects/{id}/inquiries")
+    def ask_twins(self, id: str, *, question: str, people: Sequence[str] = NOT_GIVEN) -> models.InquiryOut:
+        """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
+
+        It decides nothing. Members see it in their disclosure log, and it counts against the limits on probing.
         """
 
     @operation("POST", "/plans", headers=["idempotency_key"])
@@ -763,9 +785,10 @@ class Operations:
         title: str,
         idempotency_key: str | None = NOT_GIVEN,
         text: str = NOT_GIVEN,
-        items: Sequence[models.OptionRequest] = NOT_GIVEN,
+        items: Sequence[models.ItemRequest] = NOT_GIVEN,
         start: datetime | None = NOT_GIVEN,
         end: datetime | None = NOT_GIVEN,
+        period: parley.schedule.Interval | None = NOT_GIVEN,
         price: parley.attributes.Price | None = NOT_GIVEN,
         participants: Sequence[str] = NOT_GIVEN,
         vetoes: Literal["any", "share"] | None = NOT_GIVEN,

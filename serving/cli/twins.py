@@ -481,6 +481,8 @@ def _describe_groups(opinions: "models.OpinionMap") -> Iterator[str | Table]:
             yield build_table([f"{title} (% for/against)", *(each.name for each in opinions.groups)], rows)
 
 
-def describe_fallbacks(response: "models.ChatOut | models.RoomState | models.RecommendationsOut") -> list[str]:
+def describe_fallbacks(
+    response: "models.ChatOut | models.RoomState | models.RecommendationsOut | models.Brief | models.InquiryOut",
+) -> list[str]:
     """Return a warning for each job that ran offline although an LLM is configured."""
     return [f"Warning: the {fallback.job} job ran offline: {fallback.reason}" for fallback in response.fallbacks]

@@ -29,11 +29,12 @@ from parley.rooms.lifecycle import RoomStatus
 from serving.auth.access import Access
 from serving.replica import Replica
 from serving.schemas.base import Schema
+from serving.schemas.briefs import Brief, BriefIn, InquiryIn, InquiryOut
 from serving.schemas.chat import ChatIn, ChatOut
 from serving.schemas.comments import CommentIn, RemarkIn
 from serving.schemas.drafts import OwnDraft, PositionIn
 from serving.schemas.people import ContextIn, ContextOut, ProjectIn, ProjectOut
-from serving.schemas.plans import Brief, BriefIn, PlanIn
+from serving.schemas.plans import PlanIn
 from serving.schemas.problems import convert_validation_error
 from serving.schemas.recommendations import ChoiceIn, ChoiceOut, RecommendationIn, RecommendationsOut
 from serving.schemas.rooms import (
@@ -53,6 +54,7 @@ from serving.schemas.rooms import (
 )
 from serving.services import (
     actions,
+    briefs,
     chat,
     comments,
     context,
@@ -183,6 +185,9 @@ class _ContextArguments(ContextIn, _InProject): ...
 
 
 class _BriefArguments(BriefIn, _InProject): ...
+
+
+class _InquiryArguments(InquiryIn, _InProject): ...
 
 
 class _PlanArguments(_Retryable, PlanIn): ...
@@ -333,8 +338,14 @@ async def add_context(arguments: _ContextArguments, call: OperationCall) -> Cont
 
 @register("reads")
 async def get_brief(arguments: _BriefArguments, call: OperationCall) -> Brief:
-    """Get what each member needs and wants on a topic. They may have further needs that they keep private."""
-    return await plans.get_brief(call.replica, call.access, arguments.project, arguments)
+    """Get decisions, open questions, agreements, differences, skills and hours. Private needs are not in it."""
+    return await briefs.get_brief(call.replica, call.access, arguments.project, arguments)
+
+
+@register("reads")
+async def ask_twins(arguments: _InquiryArguments, call: OperationCall) -> InquiryOut:
+    """Ask all members' twins what the brief leaves open. Silence is no consent. You get 20 questions a day."""
+    return await briefs.ask_twins(call.replica, call.access, arguments.project, arguments)
 
 
 @register("adds")

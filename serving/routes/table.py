@@ -14,6 +14,7 @@ from serving.services import (
     accounts,
     actions,
     auth,
+    briefs,
     calendars,
     chat,
     comments,
@@ -228,7 +229,8 @@ ROUTES: dict[str, list[Route]] = {
         Route("POST /rooms/{id}/actions", actions.record_action, status=201, errors=[404, 409]),
     ],
     "plans": [
-        Route("POST /projects/{id}/brief", plans.get_brief, errors=[404]),
+        Route("POST /projects/{id}/brief", briefs.get_brief, errors=[404]),
+        Route("POST /projects/{id}/inquiries", briefs.ask_twins, errors=[404]),
         Route("POST /plans", plans.submit_plan, status=202, errors=[400, 404]),
     ],
     "proposals": [

@@ -95,7 +95,7 @@ class LoggedDisclosure(Schema):
     project: ProjectId
     at: datetime
     question: str | None = Field(description="Null if the room was deleted.")
-    brief: bool = Field(False, description="Not a room, but one day's briefs for members and planners.")
+    brief: bool = Field(False, description="Not a room, but one day's briefs or, with a `question`, an inquiry.")
     audience: list[PersonId] = Field(description="Who could read it, beside a planner that opened the room.")
     room_size: int | None = Field(None, description="For a large room, whose participants `audience` does not list.")
     open_ballot: bool

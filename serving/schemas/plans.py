@@ -1,31 +1,15 @@
-"""Schemas for briefs and plans."""
+"""Schemas for plans."""
 
 from typing import Literal, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
-from actors.voting.brief import MemberBrief
-from memory.journal.project_context import ProjectNote
 from negotiation.plans.interface import ItemRequest
 from parley.attributes import Price
 from parley.identity import MAX_MEMBERS, PersonId, ProjectId, RoomId, Title
 from parley.questions.plan import MAX_PLAN_ITEMS
 from parley.schedule import Interval, Timestamp
 from serving.schemas.base import FreeText, Schema
-
-
-class BriefIn(Schema):
-    """What is being planned."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"topic": "A summer holiday"}]})
-    topic: FreeText = Field(min_length=1, max_length=500)
-
-
-class Brief(Schema):
-    """What a planner should know before drafting a plan."""
-
-    members: list[MemberBrief]
-    context: list[ProjectNote] = Field(description="The project's budget, shortlist, facts and notes.")
 
 
 class PlanIn(Schema):

@@ -245,7 +245,7 @@ async def _summarise_room(
         room_id=records[0].room,
         project=records[0].project,
         at=events[0].occurred_at,
-        question=opening.event.config.proposal.question if opening else None,
+        question=opening.event.config.proposal.question if opening else records[0].question or None,
         brief=records[0].room.startswith(BRIEF_PREFIX),
         audience=sorted({person for record in records for person in record.audience}),
         room_size=max((record.room_size for record in records if record.room_size), default=None),

@@ -1,45 +1,20 @@
-"""Operations for the planner's loop: get a brief, submit a plan, read the responses, submit a revision."""
+"""Operations for the planner's loop: submit a plan, read the responses, submit a revision."""
 
-import asyncio
 from functools import partial
 
-from actors.twin import Twin
-from actors.voting.brief import MemberBrief
-from memory.journal.registry import Person
 from negotiation.config import RoomRequest
 from negotiation.plans.interface import PlanRequest
-from parley.errors import RequestError, RetrievalError
+from parley.errors import RequestError
 from parley.public.plans import PlanReview
 from parley.rooms.config import RoomConfig
 from serving.auth.access import Access
 from serving.auth.rules import if_present, in_project, in_room, shares_project
 from serving.replica import Replica
 from serving.schemas.base import Uid
-from serving.schemas.plans import Brief, BriefIn, PlanIn
-from serving.services.context import list_context
+from serving.schemas.plans import PlanIn
 from serving.services.operation import operation
 from serving.services.room_setup import configure_plan, load_plan_proposal
 from serving.services.rooms import WaitSeconds, create_room, load_room, wait_for_room
-
-
-@operation(in_project("id"), limit="rooms")
-async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) -> Brief:
-    """Get what the members disclose of their needs and wants on a topic, and the project's context.
-
-    Members see in their disclosure log what was included.
-    """
-    registry = replica.adapters.registry
-    people = await registry.list_people([*(await registry.get_project(id)).members])
-    slots = asyncio.Semaphore(replica.settings.room.concurrent_twins)
-
-    async def ask(person: Person) -> MemberBrief:
-        try:
-            async with slots:
-                return await replica.twin(person.uid).call(Twin.brief, id, body.topic)
-        except RetrievalError:
-            return MemberBrief(person=person.uid, name=person.name, available=False)
-
-    return Brief(members=await asyncio.gather(*map(ask, people)), context=await list_context(replica, access, id))
 
 
 @operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")

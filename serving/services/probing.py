@@ -5,7 +5,7 @@ from functools import partial
 
 from memory.accounts.probes import Asker, ProbeStore
 from negotiation.probing.exposure import add_ideas, list_link_users
-from negotiation.probing.limits import build_probes, find_excess
+from negotiation.probing.limits import build_inquiry_probe, build_probes, find_excess
 from negotiation.state import RoomHistory
 from parley.arguments import Comment
 from parley.errors import RequestError
@@ -25,10 +25,9 @@ async def limit_question(
         proposal: The question and its participants as the caller wants them.
         history: The room so far, if the caller changes one.
     """
-    caller = access.caller
-    if not caller.owner:
+    if not access.caller.owner:
         submissions = list(history.get_submissions().values()) if history else []
-        await _record(proposal, caller.person or f"program {caller.subject}", list_link_users(submissions), replica)
+        await _record(proposal, _name_asker(access), list_link_users(submissions), replica)
 
 
 async def limit_seats(people: Collection[str], history: RoomHistory, access: Access, replica: Replica) -> None:
@@ -46,6 +45,20 @@ async def limit_ideas(submissions: Sequence[Submission], history: RoomHistory, r
             blank = config.proposal.with_issues(each.with_candidates(()) for each in lists)
             link_users = list_link_users([*history.get_submissions().values(), *submissions])
             await _record(add_ideas(blank, [submission]), submission.person, link_users, replica)
+
+
+async def limit_inquiry(project: str, question: str, people: Collection[str], access: Access, replica: Replica) -> None:
+    """Count a question to these people's twins. Each answers alone, in any company. Raises RequestError (429)."""
+    if not access.caller.owner:
+        store, asker = ProbeStore(replica.adapters.postgres), _name_asker(access)
+        sponsor = (await store.find_inviters([asker])).get(asker, asker)
+        probes = {person: build_inquiry_probe(question) for person in people if person != asker}
+        check = partial(_check, replica.settings.serve.rate_limit_scale)
+        await store.record(Asker(asker, sponsor, project), probes, replica.adapters.clock.now(), check)
+
+
+def _name_asker(access: Access) -> str:
+    return access.caller.person or f"program {access.caller.subject}"
 
 
 async def _record(proposal: Proposal, asker: str, link_users: Collection[str], replica: Replica) -> None:

@@ -143,11 +143,8 @@ function renderLog(log, names = {}) {
       "li.stack.entry",
       h(
         "h3",
-        brief
-          ? "A planner’s brief"
-          : question === null
-            ? "A deleted room"
-            : h("a", { href: path`#/rooms/${room_id}` }, question),
+        brief && (question ? `Your twin was asked: ${question}` : "A planner’s brief"),
+        !brief && (question === null ? "A deleted room" : h("a", { href: path`#/rooms/${room_id}` }, question)),
       ),
       h(
         "small",

@@ -7,6 +7,7 @@ import { form, quietButton, section, submitButton } from "../lib/widgets.js";
 import { renderChoiceOffer } from "../privacy/choice.js";
 import { renderRoomRow } from "../room/list.js";
 import { renderInterviewOffer } from "../twin/interview.js";
+import { renderBrief } from "./brief.js";
 import { renderContext } from "./context.js";
 import { renderMembers } from "./members.js";
 import { renderPlanners } from "./planners.js";
@@ -42,7 +43,7 @@ export async function projectView({ me, id, signal }) {
     description && h("p", description),
     h(
       ".columns",
-      h("div", renderChoiceOffer(me, id), roomForm, rooms, renderInterviewOffer(me, id)),
+      h("div", renderChoiceOffer(me, id), roomForm, rooms, renderBrief(id), renderInterviewOffer(me, id)),
       h("aside.stack", people, contextCard, planners),
     ),
   ];

@@ -7,9 +7,7 @@ from uuid import uuid4
 import pytest
 
 from actors.matching.job import build_matcher
-from actors.matching.similarity import SimilarityService
 from actors.profile.forms import Form
-from actors.voting.brief import write_brief
 from graph.projection import build_project_facts
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import RoomJournal
@@ -170,17 +168,6 @@ async def test_an_llm_reads_a_long_plan_and_a_revision_that_gives_only_the_chang
 
 async def test_an_llm_recognises_a_question_about_a_proposal() -> None:
     assert (await parse("What would you change about it?", {"intent": "feedback", "issues": []})).intent == "feedback"
-
-
-async def test_a_brief_has_only_named_entries_on_the_topic(group: Group) -> None:
-    ben = group.twins["ben"]
-    await group.allow_everything("ben")
-    similarity = SimilarityService(group.world.dependencies.embedder)
-    model = ScriptedModel({"entries": [1, 9]})
-    brief = await write_brief(await ben._load_policy(PROJECT), "A concert", similarity, model)
-    assert [each.description for each in brief.wants] == ["Loves jazz"]
-    await group.allow("ben", mode="show_me_first")
-    assert (await ben.brief(PROJECT, "A concert")).wants == ()
 
 
 async def test_one_secret_dislike_is_shown_only_if_nothing_else_explains_the_failure() -> None:

@@ -1,0 +1,1 @@
+"""What twins tell a planner. It rests only on words that their people allow, so it cannot depend on a secret."""

@@ -1,0 +1,106 @@
+"""Operations with which a planner learns what a team wants: the brief, and questions to the twins."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Sequence
+
+from actors.briefing.comparison import COMPARE_VIEWS, ComparisonRequest
+from actors.briefing.inquiries import TwinAnswer
+from actors.briefing.members import MemberBrief
+from actors.twin import Twin
+from negotiation.names import distinguish_names
+from parley.decisions import Decision
+from parley.errors import RequestError, RetrievalError
+from parley.text.quotation import sanitise_name
+from serving.auth.access import Access
+from serving.auth.rules import in_project
+from serving.replica import Replica
+from serving.schemas.base import Uid
+from serving.schemas.briefs import MAX_ASKED, Brief, BriefFacts, BriefIn, InquiryIn, InquiryOut
+from serving.services.context import list_context
+from serving.services.decisions import explain_decisions
+from serving.services.operation import operation
+from serving.services.probing import limit_inquiry
+from serving.services.projects import require_member
+from serving.services.proposals import list_open_proposals
+from serving.views.brief import build_sections, word_answer
+
+_MAX_DECISIONS = 20
+
+
+@operation(in_project("id"), limit="rooms")
+async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) -> Brief:
+    """Get the standing decisions, open questions, where members agree and differ, and their skills and hours.
+
+    It has only what members let their twins repeat. They see in their disclosure log what was included.
+    """
+    project, model = await replica.adapters.registry.get_project(id), replica.adapters.model
+    description = await replica.context.store.get_description(id)
+    topic = body.topic.strip() or f"{project.title}. {description}"
+    members = await _ask_each(
+        project.members, lambda uid: replica.twin(uid).call(Twin.brief, id, topic), MemberBrief, replica
+    )
+    decisions, left_out = await _select_decisions(id, topic, replica)
+    compared = await COMPARE_VIEWS.run(model, ComparisonRequest(topic, description, members, decisions))
+    facts = BriefFacts(
+        description=description,
+        context=await list_context(replica, access, id),
+        decisions=await explain_decisions(decisions, replica, access),
+        decisions_left_out=left_out,
+        open_questions=await list_open_proposals(replica, access, id),
+        agreements=[each for each in compared.value.points if len(each.sides) == 1],
+        differences=[each for each in compared.value.points if len(each.sides) > 1],
+        members=[each.leave_out(compared.value.unrelated) for each in members],
+        fallbacks=[compared.fallback] if compared.fallback else [],
+    )
+    return Brief(**dict(facts), sections=build_sections(facts, is_offline=model is None or bool(facts.fallbacks)))
+
+
+@operation(in_project("id"), limit="rooms")
+async def ask_twins(replica: Replica, access: Access, id: Uid, body: InquiryIn) -> InquiryOut:
+    """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
+
+    It decides nothing. Members see it in their disclosure log, and it counts against the limits on probing.
+    """
+    people = body.people or (await replica.adapters.registry.get_project(id)).members
+    if len(people) > MAX_ASKED:
+        raise RequestError(f"At most {MAX_ASKED} twins can be asked at once.", 422, "Set `people`, or open a room.")
+    for person in body.people:
+        await require_member(replica, person, id)
+    await limit_inquiry(id, body.question, people, access, replica)
+
+    async def ask(uid: str) -> TwinAnswer:
+        return await replica.twin(uid).call(Twin.answer_inquiry, id, body.question, access.caller.person)
+
+    answers = await _ask_each(people, ask, TwinAnswer, replica)
+    fallbacks = dict.fromkeys(each.fallback for each in answers if each.fallback)
+    return InquiryOut(answers=answers, items=list(map(word_answer, answers)), fallbacks=list(fallbacks))
+
+
+async def _ask_each[R: (MemberBrief, TwinAnswer)](
+    uids: Sequence[str], ask: Callable[[str], Awaitable[R]], kind: type[R], replica: Replica
+) -> list[R]:
+    """Return each twin's reply under a distinct name. One that cannot be reached gets an empty reply of this `kind`."""
+    people = await replica.adapters.registry.list_people(list(uids))
+    names = distinguish_names({each.uid: sanitise_name(each.name, each.uid) for each in people})
+    slots = asyncio.Semaphore(replica.settings.room.concurrent_twins)
+
+    async def ask_one(uid: str) -> R:
+        try:
+            async with slots:
+                return (await ask(uid)).replace(name=names[uid])
+        except RetrievalError:
+            return kind(person=uid, name=names[uid], available=False)
+
+    return await asyncio.gather(*map(ask_one, names))
+
+
+async def _select_decisions(project: str, topic: str, replica: Replica) -> tuple[list[Decision], int | None]:
+    """Return the standing decisions that fit a brief, oldest first, and how many do not. None if that is unknown."""
+    log, now = replica.adapters.decisions, replica.adapters.clock.now()
+    try:
+        standing = selected = await log.list_decisions(project, now)
+        if len(standing) > _MAX_DECISIONS:
+            selected = await log.search_decisions(project, topic, now, limit=_MAX_DECISIONS)
+    except RetrievalError:
+        return [], None
+    return sorted(selected, key=lambda each: each.valid_at), len(standing) - len(selected)

@@ -1,0 +1,51 @@
+// A project's brief, and questions to its twins. Both wait for a click, because members' disclosure logs record them.
+
+import { path, post } from "../lib/api.js";
+import { fill, h } from "../lib/dom.js";
+import { renderFallbacks } from "../lib/fallbacks.js";
+import { field, form, input, section, submitButton } from "../lib/widgets.js";
+
+/** @param {string} id */
+export function renderBrief(id) {
+  const [parts, answers] = [h(".stack"), h(".stack", { "aria-live": "polite" })];
+  const briefForm = form(
+    async (data) => {
+      const brief = await post("/projects/{id}/brief", { id }, { topic: data.get("topic") });
+      fill(parts, brief.sections.map(renderPart), renderFallbacks(brief));
+    },
+    field("What are you planning?", input("topic", { maxlength: 2000 }), "Leave it empty for the whole project."),
+    submitButton("Get the brief"),
+  );
+  const inquiryForm = form(
+    async (data) => {
+      const inquiry = await post("/projects/{id}/inquiries", { id }, { question: data.get("inquiry") });
+      fill(answers, renderItems(inquiry.items), renderFallbacks(inquiry));
+    },
+    field(
+      "What else do you need to know?",
+      input("inquiry", { required: true, minlength: 3, maxlength: 500 }),
+      "Each twin answers from what it may repeat. Members can see what you asked.",
+    ),
+    submitButton("Get the twins’ answers"),
+  );
+  return section(
+    "Brief",
+    "What is settled, where you agree and differ, and who can do what.",
+    h(".card.stack.brief", briefForm, parts, inquiryForm, answers),
+  );
+}
+
+/** @param {Api.ReportSection} part */
+const renderPart = ({ title, items, note }) =>
+  h(".stack.entry", h("h3.kicker", title), renderItems(items), note && h("small", note));
+
+/** @param {Api.ReportItem[]} items */
+const renderItems = (items) => h("ul.stack", items.map(renderItem));
+
+/** @param {Api.ReportItem} item */
+const renderItem = ({ text, details, room_id }) =>
+  h(
+    "li",
+    h("p", room_id ? h("a", { href: path`#/rooms/${room_id}` }, text) : text),
+    details.map((line) => h("p.support", line)),
+  );
