@@ -73,6 +73,7 @@ from parley.profile.withheld import remove_withheld
 from parley.proposals import Proposal
 from parley.recommendations import RecommendationRecord, RecommendationRequest
 from parley.records import Evidence, Fence, Memory, Value
+from parley.schedule import Period
 from parley.style import StyleTally, describe_style
 from parley.text.quotation import sanitise_name
 
@@ -562,9 +563,9 @@ class Twin:
         policy = await self._load_policy(project)
         return [policy.resolve_permissions(each, is_sent=True) for each in evidence]
 
-    async def brief(self, project: str, topic: str) -> MemberBrief:
+    async def brief(self, project: str, topic: str, period: Period | None = None) -> MemberBrief:
         """Return what the person discloses on a topic, after journaling it."""
-        brief = await write_brief(await self._prepare_policy(project, topic), topic, self._similarity)
+        brief = await write_brief(await self._prepare_policy(project, topic), topic, period, self._similarity)
         if brief.list_sources():
             await self._log_briefing(project, brief.list_sources())
         return brief

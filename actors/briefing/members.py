@@ -10,9 +10,12 @@ from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from parley.arguments import Source
 from parley.disclosure import SpeakingMode
+from parley.profile.entries import Profile
+from parley.profile.hours import compute_working_hours
 from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity, Skill
 from parley.records import Value
+from parley.schedule import Period
 
 MAX_WANTS = 40
 
@@ -36,6 +39,7 @@ class MemberBrief(Value):
     needs: tuple[BriefEntry, ...] = Field(default=(), description="Hard constraints, whatever the topic.")
     skills: tuple[BriefEntry, ...] = ()
     hours: tuple[BriefEntry, ...] = Field(default=(), description="The most work that they can take on.")
+    hours_in_period: float | None = Field(default=None, description="What `hours` and `needs` leave of the period.")
     wants: tuple[BriefEntry, ...] = Field(default=(), description="Tastes and opinions, the most relevant first.")
     posts: tuple[Source, ...] = Field(default=(), description="What else they wrote to the project.")
     left_out: int = Field(default=0, description="How many disclosed wants and posts were less relevant.")
@@ -54,7 +58,9 @@ class MemberBrief(Value):
         return self.replace(wants=wants, posts=posts, left_out=self.left_out + removed)
 
 
-async def write_brief(policy: DisclosurePolicy, topic: str, similarity: SimilarityService) -> MemberBrief:
+async def write_brief(
+    policy: DisclosurePolicy, topic: str, period: Period | None, similarity: SimilarityService
+) -> MemberBrief:
     """Sort what a person discloses in a project by kind, and by its relevance to a topic. Raises RetrievalError."""
     profile = policy.profile
     entries = {each.id: each for each in policy.list_attributable()}
@@ -70,6 +76,9 @@ async def write_brief(policy: DisclosurePolicy, topic: str, similarity: Similari
                 id=entry.id, description=description, words=source.text, value=value, valid_until=entry.valid_until
             )
         )
+    disclosed = Profile(
+        person=profile.person, name=profile.name, timezone=profile.timezone, entries=tuple(entries.values())
+    )
     return MemberBrief(
         person=profile.person,
         name=profile.name,
@@ -77,6 +86,7 @@ async def write_brief(policy: DisclosurePolicy, topic: str, similarity: Similari
         needs=tuple(parts["needs"]),
         skills=tuple(parts["skills"]),
         hours=tuple(parts["hours"]),
+        hours_in_period=_add_up_hours(disclosed, period) if period else None,
         wants=tuple(parts["wants"][:MAX_WANTS]),
         posts=tuple(posts),
         left_out=len(parts["wants"][MAX_WANTS:]),
@@ -87,6 +97,11 @@ async def rank_sources(sources: Sequence[Source], topic: str, similarity: Simila
     """Return each source's cosine similarity to the topic, highest first. Raises RetrievalError."""
     [cosines] = await similarity.compare([topic], [each.text for each in sources])
     return {sources[index]: float(cosines[index]) for index in (-cosines).argsort(kind="stable")}
+
+
+def _add_up_hours(profile: Profile, period: Period) -> float | None:
+    hours = compute_working_hours(profile, period)
+    return None if hours.assumed else hours.total
 
 
 def _choose_part(value: ProfileValue) -> str:

@@ -1128,6 +1128,8 @@ class MemberBrief(Model):
     skills: list[BriefEntry] = Field(default_factory=list)
     hours: list[BriefEntry] = Field(default_factory=list)
     """The most work that they can take on."""
+    hours_in_period: float | None = None
+    """What `hours` and `needs` leave of the period."""
     wants: list[BriefEntry] = Field(default_factory=list)
     """Tastes and opinions, the most relevant first."""
     posts: list[parley.arguments.Source] = Field(default_factory=list)

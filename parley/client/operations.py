@@ -764,7 +764,9 @@ class Operations:
         """Record what was done about a decision. It changes nothing else, and repeating it has no effect."""
 
     @operation("POST", "/projects/{id}/brief")
-    def get_brief(self, id: str, *, topic: str = NOT_GIVEN) -> models.Brief:
+    def get_brief(
+        self, id: str, *, topic: str = NOT_GIVEN, period: parley.schedule.Period | None = NOT_GIVEN
+    ) -> models.Brief:
         """Get the standing decisions, open questions, where members agree and differ, and their skills and hours.
 
         It has only what members let their twins repeat. They see in their disclosure log what was included.

@@ -134,7 +134,9 @@ def chat(
 @command()
 def decide(
     question: Annotated[str, Argument(help='For example "Dinner: satay or pizza?"')],
-    participants: Annotated[list[str], Option("--with", metavar="PERSON", help="A participant. Repeatable.")],
+    participants: Annotated[
+        list[str] | None, Option("--with", metavar="PERSON", help="A participant. Repeatable. Default: all members.")
+    ] = None,
     option: Annotated[list[str] | None, Option(help="An option. Repeatable. Default: those in the question.")] = None,
     project: Annotated[str | None, Option(help="An existing project. Default: one for these participants.")] = None,
     rule: Annotated[str | None, Option(help="Voting rule, such as star, schulze, approval or borda.")] = None,
@@ -148,10 +150,13 @@ def decide(
     """Let several people's twins decide a question."""
     from parley.client import Problem, models
 
-    project_id = project or _derive_project_id(participants)
+    if not (participants or project):
+        raise ValueError("Say who decides: --with PERSON, or --project for all of its members.")
+    project_id = project or _derive_project_id(participants or ())
     candidates = [models.OptionRequest(label=label) for label in option or ()]
     issues = [models.IssueRequest(name="choice", options=candidates)] if candidates else None
     with open_client(url) as client:
+        participants = participants or list(client.get_project(project_id).members)
         open_room = partial(
             client.open_room,
             project=project_id,
@@ -172,7 +177,7 @@ def decide(
             room = open_room()
         if not as_json:
             ask_to_choose(client, project_id, participants)
-        _report_room(client, room.room_id, explain, as_json)
+        report_room(client, room.room_id, explain, as_json)
 
 
 @command()
@@ -199,7 +204,7 @@ def show_room(
 ) -> None:
     """Show a room's decision, or where it stands while it is open."""
     with open_client(url) as client:
-        _report_room(client, room, explain, as_json, person)
+        report_room(client, room, explain, as_json, person)
 
 
 @rooms.command("record")
@@ -232,7 +237,7 @@ def cast_vote(
     with open_client(url) as client:
         client.cast_vote(room, person, option=option, why=comment, post_why=bool(comment), reopen=reopen)
         print(client.get_ballot(room, person).notice, file=sys.stderr)
-        _report_room(client, room, False, as_json, person)
+        report_room(client, room, False, as_json, person)
 
 
 @rooms.command("comment")
@@ -247,7 +252,7 @@ def post_comment(
     """Say something in a room, and show it with the twins' replies. A comment is not a vote."""
     with open_client(url) as client:
         client.post_comment(room, person=person, text=text, replies_to=reply_to)
-        _report_room(client, room, False, as_json, person)
+        report_room(client, room, False, as_json, person)
 
 
 @rooms.command("withdraw")
@@ -269,7 +274,7 @@ def correct_remark(
     """Replace your comment, or what your twin said, in this room. To change what it knows, use `parley chat`."""
     with open_client(url) as client:
         correction = client.correct_remark(room, remark, text=text)
-        _report_room(client, room, False, as_json, correction.author)
+        report_room(client, room, False, as_json, correction.author)
 
 
 @rooms.command("close")
@@ -283,7 +288,7 @@ def close_room(
     with open_client(url) as client:
         ids = {label: id for id, label in client.get_room(room).labels.items()}
         client.close_room(room, accept=accept and ids.get(accept, accept))
-        _report_room(client, room, False, as_json)
+        report_room(client, room, False, as_json)
 
 
 @rooms.command("reopen")
@@ -291,7 +296,7 @@ def reopen_room(room: RoomId, url: Url = None, as_json: Json = False) -> None:
     """Count a closed room again, with what the twins know now."""
     with open_client(url) as client:
         client.reopen_room(room)
-        _report_room(client, room, False, as_json)
+        report_room(client, room, False, as_json)
 
 
 @rooms.command("reverse")
@@ -300,7 +305,7 @@ def reverse_room(room: RoomId, url: Url = None, as_json: Json = False) -> None:
     with open_client(url) as client:
         is_reversed = any(issue.goal == "give_up" for issue in client.get_room(room).understanding.issues)
         client.change_room(room, goal="take" if is_reversed else "give_up")
-        _report_room(client, room, False, as_json)
+        report_room(client, room, False, as_json)
 
 
 @rooms.command("questions")
@@ -343,7 +348,7 @@ def review_draft(
     with open_client(url) as client:
         if send or send_text is not None:
             client.send_draft(room, person, text=send_text)
-            _report_room(client, room, False, as_json, person)
+            report_room(client, room, False, as_json, person)
             return
         if discard:
             client.discard_draft(room, person)
@@ -368,7 +373,7 @@ def answer_question(
     """Answer a room's question and show the new verdict."""
     with open_client(url) as client:
         client.answer_room(room, person, question=question, answer=answer, not_limits=not_limit or [])
-        _report_room(client, room, False, as_json)
+        report_room(client, room, False, as_json)
 
 
 @rooms.command("import-polis")
@@ -385,7 +390,7 @@ def import_polis(
     export = read_export(folder, people)
     with open_client(url) as client:
         print(f"Counting {len(export.votes):,} people's votes on {len(export.statements)} statements.", file=sys.stderr)
-        _report_room(client, replay_export(client, export, open_ballots=open_ballots), False, as_json)
+        report_room(client, replay_export(client, export, open_ballots=open_ballots), False, as_json)
 
 
 def _derive_project_id(participants: Sequence[str]) -> str:
@@ -393,7 +398,8 @@ def _derive_project_id(participants: Sequence[str]) -> str:
     return "group-" + hashlib.sha256(" ".join(sorted(participants)).encode()).hexdigest()[:12]
 
 
-def _report_room(client: "Client", room_id: str, explain: bool, as_json: bool, reader: str | None = None) -> None:
+def report_room(client: "Client", room_id: str, explain: bool, as_json: bool, reader: str | None = None) -> None:
+    """Wait for a room's count and print it, as the person `reader` sees it if one is given. Its ID goes to stderr."""
     room = client.wait_for_room(room_id)
     if reader:
         room = client.get_room(room_id, person=reader)

@@ -9,6 +9,7 @@ from memory.journal.project_context import ProjectNote
 from parley.decisions import ExplainedDecision
 from parley.fallback import Fallback
 from parley.identity import PersonId
+from parley.schedule import Period
 from serving.schemas.base import FreeText, Schema
 from serving.schemas.rooms import OpenProposal
 
@@ -20,6 +21,7 @@ class BriefIn(Schema):
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"topic": "A summer holiday"}]})
     topic: FreeText = Field("", max_length=2000, description="Defaults to the project's title and description.")
+    period: Period | None = Field(None, description="The days of the work, over which members' hours are added up.")
 
 
 class BriefFacts(Schema):
@@ -40,7 +42,7 @@ class ReportItem(Schema):
     """One statement, with the lines that support it."""
 
     text: str
-    details: list[str] = []
+    details: list[str] = Field(default_factory=list)
     room_id: str | None = None
 
 

@@ -37,7 +37,7 @@ async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) ->
     description = await replica.context.store.get_description(id)
     topic = body.topic.strip() or f"{project.title}. {description}"
     members = await _ask_each(
-        project.members, lambda uid: replica.twin(uid).call(Twin.brief, id, topic), MemberBrief, replica
+        project.members, lambda uid: replica.twin(uid).call(Twin.brief, id, topic, body.period), MemberBrief, replica
     )
     decisions, left_out = await _select_decisions(id, topic, replica)
     compared = await COMPARE_VIEWS.run(model, ComparisonRequest(topic, description, members, decisions))

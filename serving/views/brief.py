@@ -103,8 +103,11 @@ def _explain_no_points(members: Sequence[MemberBrief], *, is_offline: bool) -> s
 def _build_work_section(members: Sequence[MemberBrief]) -> ReportSection:
     items, notes = [], []
     for member in members:
-        if member.skills or member.hours:
-            items.append(ReportItem(text=member.name, details=_describe_entries((*member.skills, *member.hours))))
+        details = _describe_entries((*member.skills, *member.hours))
+        if member.hours_in_period is not None:
+            details.append(f"Up to {member.hours_in_period:g} hours in the period, less any absence that is not listed")
+        if details:
+            items.append(ReportItem(text=member.name, details=details))
     without_skills = [each.name for each in members if not each.skills]
     without_hours = [each.name for each in members if not each.hours]
     for part, names in ("skills", without_skills), ("hours", without_hours):

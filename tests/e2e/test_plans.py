@@ -4,6 +4,7 @@ import asyncio
 import json
 from collections.abc import AsyncIterator
 from typing import Any
+from uuid import uuid4
 
 import httpx
 import pytest
@@ -13,9 +14,7 @@ from a2a.helpers import get_data_parts, new_data_message, new_text_message
 from a2a.types import TaskState
 from a2a.utils import errors
 from autogen_core.utils import schema_to_pydantic_model
-from autogen_ext.models.replay import ReplayChatCompletionClient
 
-from examples.planner import create_family, plan_holiday
 from parley.client import Problem
 from serving.auth.tokens import issue_local_token
 from tests.e2e.server import ApiClient, RunningServer, make_options
@@ -33,15 +32,35 @@ async def http(server: RunningServer) -> AsyncIterator[httpx.AsyncClient]:
 
 @pytest.fixture
 async def family(http: httpx.AsyncClient) -> str:
-    return await create_family(http)
+    """A project's ID. Mark keeps everything private."""
+    project = f"family-{uuid4().hex[:6]}"
+    profiles = {
+        "Helen": [{"type": "price_limit", "amount": 3000, "currency": "GBP", "per": "group"}],
+        "Mark": [
+            {"type": "constraint", "text": "No planes", "topic": "travel", "excludes": ["flying"]},
+            {"type": "availability", "recurrences": [{"rrule": "FREQ=DAILY;BYMONTH=7"}]},
+        ],
+        "Sam": [
+            {"type": "preference", "subject": "cruises", "score": -1},
+            {"type": "preference", "subject": "hiking", "score": 0.6},
+        ],
+    }
+    uids = {name: f"{name.lower()}-{project}" for name in profiles}
+    ticked = {}
+    for name, uid in uids.items():
+        (await http.put(f"/people/{uid}", json={"name": name})).raise_for_status()
+        entries = [{"value": each} for each in profiles[name]]
+        saved = (await http.post(f"/twin/{uid}/profile/entries", json={"entries": entries})).raise_for_status()
+        ticked[name] = {each["id"]: "quoted" for each in saved.json()["entries"]}
+    (await http.put(f"/projects/{project}", json={"title": "Family", "members": [*uids.values()]})).raise_for_status()
+    for name in ("Helen", "Sam"):
+        consent = {"mode": "speak_for_me", "entries": ticked[name]}  # The mode alone covers no price limit.
+        (await http.patch(f"/people/{uids[name]}/projects/{project}/disclosure", json=consent)).raise_for_status()
+    return project
 
 
 def list_members(family: str) -> list[str]:
     return [f"{name}-{family}" for name in ("helen", "mark", "sam")]
-
-
-def list_responses(review: dict[str, Any]) -> list[str]:
-    return [each["response"] for each in review["responses"]]
 
 
 async def connect_a2a(http: httpx.AsyncClient, *, streaming: bool = False) -> Client:
@@ -54,19 +73,6 @@ def write(skill: str, task_id: str | None = None, **arguments: object) -> types.
 
 async def send(agent: Client, message: types.Message) -> types.StreamResponse:
     return [each async for each in agent.send_message(types.SendMessageRequest(message=message))][-1]
-
-
-async def test_the_example_planner_reaches_agreement_in_rounds(http: httpx.AsyncClient, family: str) -> None:
-    first, second, third = reviews = await plan_holiday(http, family, None)
-    assert [each["status"] for each in reviews] == ["needs_revision", "needs_revision", "accepted"]
-    assert [each["revises"] for each in reviews] == [None, first["room_id"], second["room_id"]]
-    assert list_responses(first) == ["accept_if", "secret", "accept_if"]
-    assert [each["label"] for each in first["blocked"]] == ["Flight to Nice, £200 each", "10 to 17 July"]
-    assert "planes" not in json.dumps(reviews)
-
-    scripted = ReplayChatCompletionClient([third["text"]])
-    assert [each["status"] for each in await plan_holiday(http, family, scripted)] == ["accepted"]
-    assert "at most 3000 GBP" in str(scripted.create_calls) and "planes" not in str(scripted.create_calls)
 
 
 def test_proposals_asked_as_questions_are_reviewed_and_linked(client: ApiClient, family: str) -> None:

@@ -10,7 +10,7 @@ export function renderBrief(id) {
   const [parts, answers] = [h(".stack"), h(".stack", { "aria-live": "polite" })];
   const briefForm = form(
     async (data) => {
-      const brief = await post("/projects/{id}/brief", { id }, { topic: data.get("topic") });
+      const brief = await post("/projects/{id}/brief", { id, body: { topic: data.get("topic") } });
       fill(parts, brief.sections.map(renderPart), renderFallbacks(brief));
     },
     field("What are you planning?", input("topic", { maxlength: 2000 }), "Leave it empty for the whole project."),
@@ -18,7 +18,7 @@ export function renderBrief(id) {
   );
   const inquiryForm = form(
     async (data) => {
-      const inquiry = await post("/projects/{id}/inquiries", { id }, { question: data.get("inquiry") });
+      const inquiry = await post("/projects/{id}/inquiries", { id, body: { question: data.get("inquiry") } });
       fill(answers, renderItems(inquiry.items), renderFallbacks(inquiry));
     },
     field(
