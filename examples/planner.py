@@ -9,10 +9,9 @@ If the server has sign-in, set PARLEY_TOKEN too.
 import argparse
 import asyncio
 import json
-import os
 import sys
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date
 from typing import Any
 
 import httpx
@@ -26,6 +25,8 @@ from autogen_core.models import ChatCompletionClient, ModelInfo
 from autogen_ext.models.openai import OpenAIChatCompletionClient
 from openai import OpenAIError
 from pydantic import BaseModel
+
+from parley.settings import Settings, load_settings
 
 type Json = dict[str, Any]
 
@@ -193,13 +194,17 @@ def show(heading: str, lines: list[str]) -> None:
     print(heading, *lines, sep="\n  ", end="\n\n", flush=True)
 
 
-def connect_model(name: str) -> ChatCompletionClient:
-    """Return the LLM that the environment names, or exit with what to set."""
-    key = os.environ.get("OPENAI_API_KEY")
-    if not (key or os.environ.get("OPENAI_BASE_URL")):
-        sys.exit("The planner needs an LLM. Set OPENAI_API_KEY, or OPENAI_BASE_URL and --model for a local one.")
+def connect_model(settings: Settings) -> ChatCompletionClient:
+    """Return the LLM that the environment or .env names, or exit with what to set."""
+    if not (settings.openai_api_key or settings.openai_base_url):
+        sys.exit("The planner needs an LLM. Set OPENAI_API_KEY, or OPENAI_BASE_URL and PARLEY_MODEL__NAME.")
     info = ModelInfo(family="unknown", vision=False, function_calling=False, json_output=True, structured_output=True)
-    return OpenAIChatCompletionClient(model=name, api_key=key or "unused", model_info=info)
+    return OpenAIChatCompletionClient(
+        model=settings.model.name,
+        base_url=settings.openai_base_url or "https://api.openai.com/v1",
+        api_key=settings.openai_api_key.get_secret_value() if settings.openai_api_key else "unused",
+        model_info=info,
+    )
 
 
 async def main(arguments: list[str]) -> None:
@@ -207,18 +212,16 @@ async def main(arguments: list[str]) -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("project")
     parser.add_argument("goal")
-    parser.add_argument("--model", default=os.environ.get("PARLEY_MODEL__NAME", "gpt-4o-mini"))
     parser.add_argument("--url", default="http://127.0.0.1:8000")
     options = parser.parse_args(arguments)
 
-    model, token = connect_model(options.model), os.environ.get("PARLEY_TOKEN")
-    headers = {"Authorization": f"Bearer {token}"} if token else {}
+    settings = load_settings()
+    model = connect_model(settings)
+    headers = {"Authorization": f"Bearer {settings.token.get_secret_value()}"} if settings.token else {}
     try:
         async with httpx.AsyncClient(headers=headers, timeout=600) as http:
             parley = await create_client(options.url, ClientConfig(httpx_client=http, streaming=False))
-            await pursue(
-                options.goal, datetime.now().astimezone().date(), Planner(model), Team(parley, options.project)
-            )
+            await pursue(options.goal, settings.clock.now().date(), Planner(model), Team(parley, options.project))
     except (NeedsPeople, A2AError, OpenAIError) as error:
         sys.exit(f"Stopped: {error}")
     finally:

@@ -24,11 +24,16 @@ def put_project(
     as_json: Json = False,
 ) -> None:
     """Create a project, or add members to it. The first member owns it. With sign-in, the others are invited."""
+    from parley.client import Problem
+
     with open_client(url) as client:
-        title = project.title()
-        if any(each.id == project for each in client.list_accessible_projects()):
+        try:
             known = client.get_project(project)
             title, members = known.title, [*known.members, *known.invited, *members]
+        except Problem as problem:
+            if problem.status not in (403, 404):
+                raise
+            title = project.title()
         client.put_project(project, title=title, members=list(dict.fromkeys(members)))
         saved = client.get_project(project)
     report(as_json, saved, f"Members of {saved.title}: {', '.join(saved.names.values())}.")

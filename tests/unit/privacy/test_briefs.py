@@ -1,0 +1,151 @@
+"""A brief and the twins' answers have all that members allow, and depend on nothing else. LLM answers are scripted."""
+
+import json
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+import pytest
+
+from actors.briefing.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest
+from actors.briefing.inquiries import TwinAnswer
+from actors.briefing.members import MemberBrief
+from parley.events.twin import Disclosed
+from parley.journal import select_events
+from parley.schedule import Period
+from serving.schemas.briefs import BriefFacts
+from serving.views.brief import build_sections
+from tests.unit.actors.world import PROJECT
+from tests.unit.matching.requests import ScriptedModel
+from tests.unit.privacy.group import Group
+
+FOR, AGAINST = "I love karaoke, because everybody joins in.", "I hate karaoke, because it is loud."
+HOURS = "I can work at most 10 hours a week."
+FORTNIGHT = Period(start=date(2026, 9, 7), end=date(2026, 9, 20))
+
+
+@pytest.fixture
+async def band() -> Group:
+    """Cleo has not chosen a mode."""
+    group = await Group.create(
+        ana=f"{FOR}\n\nI like jazz.\n\nI prefer tea to coffee.\n\n{HOURS}",
+        ben=f"{AGAINST}\n\nI love jazz.\n\nI prefer coffee to tea.\n\nI like sushi.",
+        cleo="I hate jazz, because of zqxreason.",
+    )
+    for person in ("ana", "ben"):
+        await group.allow_everything(person)
+    return group
+
+
+async def gather(group: Group) -> ComparisonRequest:
+    return ComparisonRequest("A party", "", [await twin.brief(PROJECT, "A party") for twin in group.twins.values()])
+
+
+async def ask_ana(group: Group, question: str, model: ScriptedModel | None = None) -> TwinAnswer:
+    group.world.dependencies = replace(group.world.dependencies, model=model)
+    return await (await group.world.twin("ana")).answer_inquiry(PROJECT, question, "ben")
+
+
+def list_sides(point: BriefPoint) -> dict[str, list[str]]:
+    return {side.view: [each.person for each in side.quotes] for side in point.sides}
+
+
+def cite(prompt: Any, words: str) -> list[int]:
+    return [int(number) for number, each in prompt.get("statements", {}).items() if words in str(each)]
+
+
+async def test_offline_equal_subjects_are_compared_until_they_are_taken_back(band: Group) -> None:
+    points = (await COMPARE_VIEWS.run(None, await gather(band))).value.points
+    assert {each.subject: list_sides(each) for each in points} == {
+        "coffee or tea": {"For tea": ["ana"], "For coffee": ["ben"]},
+        "jazz": {"For": ["ana", "ben"]},
+        "karaoke": {"For": ["ana"], "Against": ["ben"]},
+    }
+    assert AGAINST in str(points)
+    await band.allow("ben", entries={await band.find_entry("ben", "karaoke"): "counts"})
+    assert "karaoke" not in str(await COMPARE_VIEWS.run(None, await gather(band)))
+
+
+async def test_a_point_needs_the_words_of_several_members_and_of_every_side(band: Group) -> None:
+    def compare(prompt: Any) -> object:
+        def side(view: str, words: str) -> object:
+            return {"view": view, "cites": [*cite(prompt, words), 99]}
+
+        points = {
+            "Singing": [side("It involves all.", FOR), side("It reaches 110 decibels.", AGAINST)],
+            "Music": [side("Jazz.", "jazz"), side("Opera.", "nobody's words")],
+            "Food": [side("All want sushi.", "sushi")],
+        }
+        drafts = [{"subject": subject, "sides": sides, "settled_by": 1} for subject, sides in points.items()]
+        return {"points": drafts, "unrelated": cite(prompt, "tea") + cite(prompt, "hours")}
+
+    model, request = ScriptedModel(compare), await gather(band)
+    compared = (await COMPARE_VIEWS.run(model, request)).value
+    [point] = compared.points
+    assert (list_sides(point), point.settled_by) == ({"It involves all.": ["ana"], "": ["ben"]}, None)
+    ana = request.members[0].leave_out(compared.unrelated)
+    assert (len(ana.wants), len(ana.hours), ana.left_out) == (2, 1, 1)
+    assert len(model.prompts) == 1 and "zqx" not in str(model.prompts)
+
+
+async def test_invented_points_fall_back_to_equal_subjects(band: Group) -> None:
+    model = ScriptedModel(lambda _: {"points": [{"subject": "Opera", "sides": [{"view": "Yes", "cites": [99]}]}]})
+    result = await COMPARE_VIEWS.run(model, await gather(band))
+    assert result.fallback and len(result.value.points) == 3
+
+
+async def test_hours_over_a_period_count_only_disclosed_absences() -> None:
+    group = await Group.create(ana=f"{HOURS}\n\nI am away from 7 to 13 September 2026.")
+    await group.allow_everything("ana")
+    totals = [(await group.twins["ana"].brief(PROJECT, "Work", FORTNIGHT)).hours_in_period]
+    for words in ("away", "hours"):
+        await group.allow("ana", entries={await group.find_entry("ana", words): "counts"})
+        totals.append((await group.twins["ana"].brief(PROJECT, "Work", FORTNIGHT)).hours_in_period)
+    assert totals == [10, 20, None]
+
+
+@pytest.mark.parametrize("mode", [None, "speak_for_me", "only_vote"])
+async def test_a_twin_with_a_secret_reads_like_one_without(mode: str | None) -> None:
+    outputs = []
+    for diary in ("", "I am allergic to peanuts.\n\nI can pay at most €37."):
+        group = await Group.create(ana=diary)
+        await group.allow("ana", mode=mode)
+        echo = ScriptedModel(lambda prompt: {"cites": [1], "answer": json.dumps(prompt)})
+        brief = await group.twins["ana"].brief(PROJECT, "Peanuts", FORTNIGHT)
+        outputs.append([brief, await ask_ana(group, "Peanuts for €40?"), await ask_ana(group, "Peanuts?", echo)])
+    assert outputs[0] == outputs[1]
+
+
+@pytest.mark.parametrize(
+    ("words", "written", "shown", "logged"),
+    [
+        ("karaoke", "She loves it.", True, ["karaoke"]),
+        ("karaoke", "She loves it, and jazz.", True, ["karaoke", "jazz"]),
+        ("karaoke", "She would pay €50.", False, ["karaoke"]),
+        ("nobody's words", "She loves it.", False, []),
+    ],
+)
+async def test_an_answer_rests_on_its_citations_and_is_logged(
+    band: Group, words: str, written: str, shown: bool, logged: list[str]
+) -> None:
+    model = ScriptedModel(lambda prompt: {"cites": cite(prompt, words), "answer": written})
+    answer = await ask_ana(band, "Shall we sing?", model)
+    assert bool(answer.text) == shown
+    [event] = select_events(await band.world.journal.read("twin/ana"), Disclosed)
+    assert (event.record.question, event.record.audience) == ("Shall we sing?", ("ben",))
+    assert set(event.record.named) == {await band.find_entry("ana", each) for each in logged}
+
+
+async def test_offline_a_twin_quotes_only_what_is_close(band: Group) -> None:
+    assert [each.text for each in (await ask_ana(band, "Karaoke?")).citations] == [FOR]
+    assert not (await ask_ana(band, "Which database is best?")).citations
+
+
+@pytest.mark.parametrize(("left_out", "note"), [(0, "No decision"), (180, "180"), (None, "could not be read")])
+def test_every_empty_part_says_why(left_out: int | None, note: str) -> None:
+    empty = dict.fromkeys(("context", "decisions", "open_questions", "agreements", "differences", "fallbacks"), ())
+    members = [MemberBrief(person="ana", name="Ana")]
+    facts = BriefFacts(description="", decisions_left_out=left_out, members=members, **empty)
+    notes = {each.title: each.note for each in build_sections(facts, is_offline=True)}
+    assert all(notes.values())
+    assert note in notes["Standing decisions"] and "Speak for me" in notes["Where members differ"]
