@@ -171,12 +171,12 @@ async def schedule(title: str, work: Work, members: list[str], team: Team) -> No
         question=f"Who does what for “{title}”?",
         participants=members,
         issues=[{"kind": "assignment", **each.model_dump()} for each in work.tasks],
-        rules={"period": {"start": str(work.start), "end": str(work.end)}},
+        period={"start": str(work.start), "end": str(work.end)},
     )
     show(room["question"], summarise(room))
     timeline = room["verdict"]["summary"]["timeline"]
     if timeline:
-        show("Timeline", ["{start} to {end}  {name}: {task} ({hours:g} h)".format(**x) for x in timeline["tasks"]])
+        show("Timeline", ["{start} to {end}  {name}: {task} ({hours:g} h)".format(**x) for x in timeline])
     if not timeline or room["verdict"]["provisional"]:
         raise NeedsPeople(
             f"The plan is accepted, but its tasks are not settled. See: parley rooms show {room['room_id']}"

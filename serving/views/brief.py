@@ -21,12 +21,12 @@ _HOW_TO_SPEAK = "Members can write in the project's conversation, or tell their 
 def build_sections(brief: BriefFacts, *, is_offline: bool) -> list[ReportSection]:
     """Put each part of a brief into words. With `is_offline`, no LLM has compared the members' views."""
     names = {each.person: each.name for each in brief.members}
-    background = filter(None, [brief.description, *(each.text for each in brief.context if not each.is_description)])
+    background = [brief.description, *(each.text for each in brief.context if not each.is_description)]
     no_points = _explain_no_points(brief.members, is_offline=is_offline)
     return [
         _build_section(
             "The project",
-            [ReportItem(text=each) for each in background],
+            [ReportItem(text=each) for each in background if each],
             "It has no description or notes yet. Its owner can describe it, and any member can add context.",
         ),
         ReportSection(

@@ -33,6 +33,7 @@ def test_bisection_is_stopped_on_every_path(mal: Prober, client: ApiClient, serv
         mal.call("PUT", f"/rooms/{room}/votes/{mal.mal}", **idea),
         mal.call("PUT", f"/rooms/{alone}/participants/{mal.ana}"),
         mal.call("POST", "/plans", project=mal.ana, title="Evening", text="- Show (€38 per person)"),
+        mal.call("POST", f"/projects/{mal.ana}/inquiries", question="Would you pay €38?"),
     ):
         assert "24 hours" in assert_problem(refused, 429)["what_to_do"]
 
@@ -52,6 +53,17 @@ def test_concurrent_and_deleted_rooms_count(mal: Prober) -> None:
     assert len(opened) == 10
     mal.call("DELETE", f"/rooms/{opened[0]}").raise_for_status()
     assert_problem(mal.open_room(offer(3)), 429)
+
+
+def test_inquiries_are_limited_and_logged_until_the_asker_is_erased(mal: Prober, client: ApiClient) -> None:
+    path = f"/projects/{mal.ana}/inquiries"
+    assert_problem(mal.call("POST", path, question="Tea?", people=[client.create_person(f"x-{mal.mal}")]), 403)
+    responses = [mal.call("POST", path, question=f"Dish {number}?", people=[mal.ana]) for number in (*range(21), 0)]
+    assert [each.status_code for each in responses] == [200] * 20 + [429, 200]
+    logged = client.api.list_disclosures(mal.ana)
+    assert (len(logged), logged[0].question, logged[0].audience) == (20, "Dish 19?", [mal.mal])
+    client.http.delete(f"/people/{mal.mal}").raise_for_status()
+    assert {each.question for each in client.api.list_disclosures(mal.ana)} == {None}
 
 
 def test_survey_waits_for_consent(mal: Prober, client: ApiClient) -> None:
