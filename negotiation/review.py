@@ -1,64 +1,79 @@
-"""Each twin's response to a plan, as far as one reader may see it."""
+"""The review of a plan, as far as one reader may see it."""
 
-from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
+from negotiation.advice.dossier import Dossier
+from negotiation.advice.editor import EditorPrompt
 from negotiation.state import RoomHistory, RoundRecord
+from negotiation.tally.plans import find_acceptance
 from negotiation.view import RoundView
-from parley.ballots import Objection, ObjectionKind, SealedBallot, SealedStance
+from negotiation.visibility import Visibility
+from parley.ballots import ObjectionKind, SealedBallot, SealedPosition, SealedStance
 from parley.context import describe_checks
 from parley.options import NO_OPINION
-from parley.public.plans import PlanReview, PlanStatus, PublicObjection, ResponseKind, TwinResponse
+from parley.plan_findings import Advice
+from parley.proposals import Proposal
+from parley.public.plans import (
+    ItemFinding,
+    Omission,
+    PlanReview,
+    PlanStatus,
+    PublicObjection,
+    PublicQuote,
+    ResponseKind,
+    TwinResponse,
+)
 from parley.public.verdicts import PublicVerdict
 from parley.questions.plan import Plan
+from parley.verdicts import Verdict
+
+_KINDS: dict[str, ObjectionKind] = {"constraint": "violated", "unavailable": "unavailable", "opposed": "dislike"}
+_MAX_UNMET_WISHES = 3  # of one person
 
 
 def build_review(history: RoomHistory, record: RoundRecord, published: RoundView) -> PlanReview | None:
     """Return the review of a round's plan, or None if the room is not about a plan."""
-    proposal = history.get_config(record).proposal
-    if (plan := proposal.plan) is None:
+    proposal, verdict = history.get_config(record).proposal, record.verdict
+    plan = proposal.plan
+    if plan is None:
         return None
-    room, title = proposal.room, proposal.issues[0].name
-    if record.verdict is None:
-        status = "awaiting_people" if history.is_settled else "in_review"
-        return PlanReview(**dict(plan), room_id=room, title=title, status=status)
-    verdict = published.publish_verdict(record.verdict)
-    positions = {person: x for each in history.rounds[: record.number] for person, x in each.positions.items()}
-    ballots = record.sealed_ballots
-    yes = next((option.id for option in record.options if option.label == "yes"), "")
-    asked = {each.person for each in verdict.questions}
-    responses, secret = list[TwinResponse](), list[tuple[str, ObjectionKind]]()
-    for person in proposal.participants if ballots else ():
-        ballot, position = ballots.get(person), positions.get(person)
-        stance = ballot.find_stance(yes) if ballot else None
-        objections = (
-            [x for x in published.reseal_position(position).objections if _stands(x, stance)] if position else []
-        )
-        if ballot and not published.visibility.shows(person):
-            secret.extend({(each.candidate, each.kind) for each in _list_decisive(stance, objections)})
-            responses.append(TwinResponse(person=person, response="secret"))
-            continue
-        responses.append(
-            TwinResponse(
-                person=person,
-                response=_classify(ballot, stance, objections, plan) if ballot else "unknown",
-                objections=_publish(objections, plan) if ballot else (),
-                asked=person in asked,
-            )
-        )
-    status = _find_status(verdict, responses)
-    if status == "accepted" and history.status == "open":
-        status = "awaiting_people"
-    is_unexplained = status == "needs_revision" and all(x.response not in ("accept_if", "reject") for x in responses)
-    return PlanReview(
-        **dict(plan),
-        room_id=room,
-        title=title,
-        status=status if history.is_settled else "in_review",
-        responses=tuple(responses),
-        blocked=_publish_secret(Counter(secret), plan, is_unexplained=is_unexplained),
-        explanation=_explain(verdict),
+    review = PlanReview(**dict(plan), room_id=proposal.room, title=proposal.issues[0].name)
+    review = review.replace(status=_find_status(history, verdict))
+    if verdict is None:
+        return review
+    shown = published.publish_verdict(verdict)
+    if not record.sealed_ballots:
+        return review.replace(explanation=_explain(shown))
+
+    positions = dict[str, SealedPosition]()
+    for each in history.rounds[: record.number]:
+        positions |= each.positions
+    dossier, advice = Dossier(published.visibility, positions, verdict), _find_advice(published.visibility, verdict)
+    findings = [_add_change(each, advice) for each in dossier.findings]
+    omissions = list(_list_omissions(dossier, advice) if advice else _list_unmet_wishes(dossier))
+    return review.replace(
+        findings=findings,
+        omissions=omissions,
+        responses=[_build_response(person, dossier, published.visibility, shown) for person in proposal.participants],
+        blocked=[
+            PublicObjection(item=x.item, label=plan.labels[x.item], kind=_KINDS[x.cause]) for x in verdict.blockers
+        ],
+        explanation=_explain(shown),
+        report=list(_write_report(findings, omissions, proposal)),
     )
+
+
+def _find_status(history: RoomHistory, verdict: Verdict | None) -> PlanStatus:
+    if not history.is_settled:
+        return "in_review"
+    if verdict is None or verdict.outcome in ("held", "no_opinion"):
+        return "awaiting_people"
+    if verdict.outcome in ("cancelled", "failed", "no_quorum"):
+        return "cancelled" if verdict.outcome == "cancelled" else "failed"
+    if verdict.winner is None or verdict.winner.label != "yes" or verdict.outcome == "tied":
+        return "needs_revision"
+    return "awaiting_people" if verdict.provisional or history.status == "open" else "accepted"
 
 
 def _explain(verdict: PublicVerdict) -> str:
@@ -66,73 +81,80 @@ def _explain(verdict: PublicVerdict) -> str:
     return " ".join(dict.fromkeys([*summary, *describe_checks(verdict.context)]))
 
 
-def _stands(objection: Objection, stance: SealedStance | None) -> bool:
-    """The person's own vote or answer, or the audit, may have overruled their twin."""
-    if stance is None or objection.kind == "dislike":
-        return True
-    return bool(stance.veto) or (objection.kind != "violated" and objection.evidence_id in stance.unknown_constraints)
+def _find_advice(visibility: Visibility, verdict: Verdict) -> Advice | None:
+    """Return what the LLM wrote if the reader may still see all that it read, whatever it has cited."""
+    advised = visibility.record.advised
+    if advised is None or advised.advice is None or not visibility.shows_prose:
+        return None
+    shared = replace(visibility, reader=replace(visibility.reader, person=None))
+    prompt = EditorPrompt(Dossier(shared, visibility.record.positions, verdict))
+    return advised.advice if prompt.digest == advised.advice.digest else None
 
 
-def _list_decisive(stance: SealedStance | None, objections: Sequence[Objection]) -> list[Objection]:
-    decisive = [each for each in objections if each.kind in ("violated", "unavailable")]
-    if stance and not decisive and not stance.veto and stance.score < NO_OPINION:
-        return [each for each in objections if each.kind == "dislike"]
-    return decisive
+def _add_change(finding: ItemFinding, advice: Advice | None) -> ItemFinding:
+    for suggestion in advice.suggestions if advice else ():
+        if suggestion.item == finding.item:
+            return finding.replace(change=suggestion.text)
+    return finding
 
 
-def _publish_secret(
-    counts: Counter[tuple[str, ObjectionKind]], plan: Plan, *, is_unexplained: bool
-) -> tuple[PublicObjection, ...]:
-    """Return the impossible items. If nothing else says why the plan failed, return the one that most people dislike.
+def _list_omissions(dossier: Dossier, advice: Advice) -> Iterator[Omission]:
+    for omission in advice.suggestions:
+        if omission.item:
+            continue
+        quotes = []
+        for person, own in dossier.quotes.items():
+            quotes += [PublicQuote(person=person, text=x.text) for x in own if x.evidence_id in omission.sources]
+        citations = tuple(each for each in dossier.context if each.source in omission.sources)
+        yield Omission(text=omission.text, quotes=tuple(quotes), citations=citations)
 
-    That is what the winner of a secret vote on "Which item should go?" would reveal.
-    """
-    found = [
-        PublicObjection(item=item.id, label=item.label, kind=kind)
-        for item in plan.items
-        for id, kind in sorted(counts)
-        if id == item.id
-    ]
-    impossible = tuple(each for each in found if each.kind != "dislike")
-    if found and is_unexplained and not impossible:
-        return (max(found, key=lambda each: counts[each.item, each.kind]),)
-    return impossible
+
+def _list_unmet_wishes(dossier: Dossier) -> Iterator[Omission]:
+    for person, own in dossier.quotes.items():
+        wishes = list(dict.fromkeys(each.text for each in own if each.is_unmet_wish))[:_MAX_UNMET_WISHES]
+        if wishes:
+            text = f"No item seems to cover what {dossier.proposal.get_name(person)} wants."
+            yield Omission(text=text, quotes=tuple(PublicQuote(person=person, text=each) for each in wishes))
+
+
+def _build_response(person: str, dossier: Dossier, visibility: Visibility, verdict: PublicVerdict) -> TwinResponse:
+    ballot = visibility.record.sealed_ballots.get(person)
+    if not visibility.names(person) or (ballot and not visibility.shows(person)):
+        return TwinResponse(person=person, response="secret")
+    is_asked = any(each.person == person for each in verdict.questions)
+    if ballot is None:
+        return TwinResponse(person=person, response="unknown", asked=is_asked)
+    objections = tuple(each for each in dossier.objections if each.person == person)
+    response = _classify(ballot, find_acceptance(ballot, visibility.record.options), objections, dossier.plan)
+    return TwinResponse(person=person, response=response, objections=objections, asked=is_asked)
 
 
 def _classify(
-    ballot: SealedBallot, stance: SealedStance | None, objections: Sequence[Objection], plan: Plan
+    ballot: SealedBallot, stance: SealedStance | None, objections: Sequence[PublicObjection], plan: Plan
 ) -> ResponseKind:
     """`stance` is None if the project's context took the plan off the ballot."""
-    if decisive := _list_decisive(stance, objections):
-        leaves_nothing = len({each.candidate for each in decisive}) == len(plan.items) > 1
-        return "accept_if" if all(each.suggestion for each in decisive) and not leaves_nothing else "reject"
-    if stance and (stance.veto or (ballot.own and ballot.choice != stance.option)):
+    decisive = [each for each in objections if each.kind != "unknown"]
+    if decisive:
+        leaves_nothing = len({each.item for each in decisive}) == len(plan.items) > 1
+        return "accept_if" if all(each.change for each in decisive) and not leaves_nothing else "reject"
+    if stance is None:
+        return "unknown" if objections else "no_opinion"
+    if stance.veto or (ballot.own and ballot.choice != stance.option):
         return "reject"
-    if stance is None or stance.unknown_constraints:
+    if stance.unknown_constraints:
         return "unknown"
-    return "accept" if stance.is_clear else "no_opinion"
+    return "accept" if stance.is_clear and stance.score > NO_OPINION else "no_opinion"
 
 
-def _publish(objections: Sequence[Objection], plan: Plan) -> tuple[PublicObjection, ...]:
-    """Unnamed objections to one item become one, so that they cannot be counted."""
-    published = (
-        PublicObjection(item=item.id, label=item.label, kind=each.kind, reason=each.reason, change=each.suggestion)
-        for item in plan.items
-        for each in objections
-        if each.candidate == item.id
-    )
-    return tuple(dict.fromkeys(published))
-
-
-def _find_status(verdict: PublicVerdict, responses: Sequence[TwinResponse]) -> PlanStatus:
-    """Use only what the reader sees anyway, so that the status reveals no secret ballot."""
-    if verdict.outcome == "held":
-        return "awaiting_people"
-    if verdict.outcome in ("cancelled", "failed", "no_quorum"):
-        return "cancelled" if verdict.outcome == "cancelled" else "failed"
-    may_overrule = verdict.certificate.veto_rule and verdict.certificate.veto_rule.limit
-    kinds = {each.response for each in responses if not may_overrule}
-    has_won = verdict.winner is not None and verdict.winner.label == "yes" and verdict.outcome != "tied"
-    if kinds & {"accept_if", "reject"} or not (has_won or verdict.outcome == "no_opinion"):
-        return "needs_revision"
-    return "accepted" if has_won and not verdict.provisional and "unknown" not in kinds else "awaiting_people"
+def _write_report(findings: Sequence[ItemFinding], omissions: Sequence[Omission], proposal: Proposal) -> Iterator[str]:
+    for finding in sorted(findings, key=lambda each: not each.blocks):
+        reasons = finding.list_reasons(proposal.names)
+        if reasons:
+            yield f"{'Must change' if finding.blocks else 'Reservation'}: {finding.label}"
+            yield from (f"  {each}" for each in reasons)
+        if finding.change:
+            yield f"  Change: {finding.change}"
+    for omission in omissions:
+        yield f"Missing: {omission.text}"
+        yield from (f"  {proposal.get_name(each.person)}: “{each.text}”" for each in omission.quotes)
+        yield from (f"  From the project: “{each.quote}”" for each in omission.citations)

@@ -339,6 +339,7 @@ class VotingRound:
         if self._config.may_wait:
             turnout = count_turnout(self._journal.history, verdict, self._members)
             verdict = verdict.replace(turnout=turnout, questions=(*self._ask_for_approvals(inputs), *verdict.questions))
+        verdict = await self._context.advise_on_plan(verdict)
         await self._journal.write(VotesTallied(verdict=verdict, counted_at=now))
         return verdict
 

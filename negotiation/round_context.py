@@ -7,6 +7,8 @@ from dataclasses import dataclass, replace
 from typing import Protocol
 from weakref import WeakValueDictionary
 
+from negotiation.advice.editor import advise_planner
+from negotiation.context.plans import read_plan_context
 from negotiation.context.reader import ContextReader, compute_digest, list_decision_ids
 from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.tally.inputs import TallyInput
@@ -60,7 +62,8 @@ class RoundContext:
         proposal, sources = config.proposal, await self.project.load_room_sources(config)
         is_retry = proposal.project_context.fallback and record.number > 1
         if (is_retry or _is_stale(proposal, sources)) and record.context is None:
-            context = await self.project.reader.read(proposal, sources)
+            read = read_plan_context if proposal.plan else ContextReader.read
+            context = await read(self.project.reader, proposal, sources)
             kept = [
                 each for each in proposal.project_context.precedents if each.is_confirmed or context.lacks_decisions
             ]
@@ -101,8 +104,23 @@ class RoundContext:
         """Have the LLM judge the candidates that were proposed since the context was read, if any rule needs it."""
         history = self.journal.history
         context = history.get_context(history.current)
-        if self.project is not None and (context.rules or context.precedents):
+        if (
+            self.project is not None
+            and (context.rules or context.precedents)
+            and not history.get_config().proposal.plan
+        ):
             await self._write(await self.project.reader.judge_new_options(history.merge_candidates(history.current)))
+
+    async def advise_on_plan(self, verdict: Verdict) -> Verdict:
+        """Journal an LLM's changes and additions to a plan. Return the count's `verdict`, with any fallback."""
+        history, model = self.journal.history, self.project.reader.model if self.project else None
+        if model is None or history.get_config().proposal.plan is None:
+            return verdict
+        advised = history.current.advised
+        if advised is None:
+            advised = await advise_planner(model, history, verdict)
+            await self.journal.write(advised)
+        return verdict.replace(fallbacks=(*verdict.fallbacks, advised.fallback)) if advised.fallback else verdict
 
     def complete(self, inputs: TallyInput) -> TallyInput:
         """Add what the context has ruled out, and who gave way in earlier rooms."""

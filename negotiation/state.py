@@ -40,6 +40,7 @@ from parley.events.room import (
     DebateEnded,
     GroupsFormed,
     MoveMade,
+    PlanAdvised,
     PoolBuilt,
     PositionTaken,
     ProposalAmended,
@@ -134,6 +135,7 @@ class RoundRecord:
 
     questions: dict[str, Question] = field(default_factory=dict)
     failures: tuple[RoundFailed, ...] = ()
+    advised: PlanAdvised | None = None
     tally: Verdict | None = None
     verdict_episode: Episode[VerdictReached] | None = None
     written: RecordWritten | None = None
@@ -554,6 +556,8 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
         case VerdictReached(verdict=verdict):
             record.verdict_episode = episode.narrow(VerdictReached)
             record.questions |= {each.id: each for each in verdict.questions}
+        case PlanAdvised():
+            record.advised = event
         case RecordWritten():
             record.written, record.written_at = event, episode.version
         case SupersessionConfirmed():

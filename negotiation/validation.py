@@ -52,6 +52,7 @@ def admit_position(
         hours=position.hours,
         reservation=position.reservation,
         objections=position.objections,
+        quotes=position.quotes if proposal.disclosure == "reasons" else (),
         changes=tuple(each for each in position.changes if all(map(is_evidence_id, each.terms + each.reasons))),
         max_tasks=position.max_tasks,
         importing=position.importing,

@@ -46,7 +46,7 @@ from negotiation.tally.inputs import TallyInput
 from negotiation.visibility import Reader, RoomPermissions, Visibility
 from parley.arguments import WITHDRAWN, Comment, Withdrawal
 from parley.ballots import IssueStance, Move, ProposalVersion, SealedBallot, SealedPosition, SealedStance
-from parley.disclosure import Permissions, seal_objection, seal_stances
+from parley.disclosure import Permissions, seal_stances
 from parley.journal import Episode
 from parley.moves import describe_move, order_moves
 from parley.options import NO_OPINION, Option
@@ -204,11 +204,10 @@ class RoundView:
             )
 
     def reseal_position(self, position: SealedPosition) -> SealedPosition:
-        """Return a position's stances and objections under today's permissions. It is still not for other readers."""
+        """Return a position's stances under today's permissions. It is still not for other readers."""
         permissions = self.visibility.get_permissions(position.person, secret=position.secret)
         issues = (IssueStance(issue=x.issue, stances=seal_stances(x.stances, permissions)) for x in position.stances)
-        objections = (seal_objection(each, permissions) for each in position.objections)
-        return SealedPosition(person=position.person, stances=tuple(issues), objections=tuple(objections))
+        return SealedPosition(person=position.person, stances=tuple(issues))
 
     def list_totals(self) -> list[OptionTotal]:
         """Return one total per option, once all ballots are in. Those of task splits would show who cannot do what."""
@@ -513,6 +512,8 @@ def is_observable(episode: Episode, history: RoomHistory) -> bool:
     match episode.event:
         case events.RoomOpened() | events.Submitted() | events.RoundStarted() | events.ActionRecorded():
             return True
+        case events.PlanAdvised():
+            return False
         case events.RecordWritten() | events.SupersessionConfirmed():  # a stream has ended by then
             return False
         case events.VerdictReached(closed_by=str()):

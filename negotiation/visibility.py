@@ -115,7 +115,7 @@ class Visibility:
         if argument is None or move.secret or not self._may_follow(move):
             return None
         text = argument.text if self.shows_prose else ""
-        quotes = tuple(each for each in argument.citations if self._may_read(move.speaker, each.id))
+        quotes = tuple(each for each in argument.citations if self.may_read(move.speaker, each.id))
         has_no_answer = move.kind == "answer" and not argument.citations
         if not (text or quotes or has_no_answer):
             return None
@@ -128,7 +128,7 @@ class Visibility:
             return self.reader.insider
         for move in self.record.moves:
             read = (*move.argument.read, *move.argument.source_ids) if move.argument else ()
-            if not all(self._may_read(move.speaker, id) for id in read):
+            if not all(self.may_read(move.speaker, id) for id in read):
                 return False
         return not self.config.proposal.background
 
@@ -196,8 +196,8 @@ class Visibility:
         fewest = min((sum(map(issue.concerns, voters)) for issue in self.config.proposal.issues), default=0)
         return next((step for least, step in _TOTAL_STEPS if fewest >= least), None)
 
-    def _may_read(self, person: str, source: str) -> bool:
-        """What somebody only shared with the project's members is not for its guests, unlike what they sent here."""
+    def may_read(self, person: str, source: str) -> bool:
+        """Return False if the reader is a guest, and the person shared this source only with the project's members."""
         if not self.reader.is_guest or person == self.reader.person or self.get_permissions(person).speaks_freely:
             return True
         return any(source == each.id or source in each.entry_ids for each in self.submissions.select(Comment))

@@ -13,6 +13,7 @@ from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Basis, Ground
 from parley.fallback import Fallback
 from parley.identity import PersonId
 from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Choice, Option, derive_option_id
+from parley.plan_findings import Quote
 from parley.records import Value
 from parley.terms import ChangeOfMind, Claim, Commitment, Need
 
@@ -242,8 +243,8 @@ class CandidateSource(Value):
     evidence: tuple[str, ...]
 
 
-ObjectionKind = Literal["violated", "unknown", "unavailable", "dislike"]
-"""The item breaks a hard constraint, may break one, is known to be closed, or is disliked."""
+ObjectionKind = Literal["violated", "hours", "unknown", "unavailable", "dislike"]
+"""The item breaks a hard constraint or its owner's hours, may break one, is known to be closed, or is disliked."""
 
 
 class Objection(Value):
@@ -254,6 +255,11 @@ class Objection(Value):
     kind: ObjectionKind
     reason: str = ""
     suggestion: str = ""
+
+    @property
+    def is_violation(self) -> bool:
+        """Whether the twin vetoes the item for it."""
+        return self.kind in ("violated", "hours")
 
 
 class SealedCandidates(Value):
@@ -286,6 +292,7 @@ class SealedPosition(Value):
         importance: Weights by issue name that sum to 1.
         hours: The most hours of tasks that the person can take on.
         importing: The person's files are still being imported.
+        quotes: What the review of a plan may repeat. Their choice says nothing about a secret ballot.
         rejected: The number of discarded LLM judgements, by reason.
         terms_digest: Changes when the twin has other facts, conditions or offers to put to the room.
         has_news: The twin knows something about a candidate, so there is a debate even if all agree.
@@ -305,6 +312,7 @@ class SealedPosition(Value):
     hours: float | None = Field(default=None, ge=0)
     reservation: Reservation | None = None
     objections: tuple[Objection, ...] = ()
+    quotes: tuple[Quote, ...] = ()
     max_tasks: int | None = Field(default=None, ge=0)
     importing: bool = False
     fallback: Fallback | None = None

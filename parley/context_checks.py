@@ -24,7 +24,7 @@ from parley.pricing import MAX_FIXED_PERIOD, convert_price
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.base import ListIssue
-from parley.questions.plan import PlanIssue
+from parley.questions.plan import Plan, PlanIssue
 from parley.text.prices import parse_prices
 from parley.text.quotation import split_quotable
 from parley.text.words import collect_name_stems, collect_stems
@@ -33,6 +33,7 @@ _MAX_UNREAD_SENTENCES = 5
 _MAX_COMBINATIONS = 500
 _MAX_EXAMPLES = 3
 _MAX_QUOTE_LENGTH = 300
+_UNCHECKED = "The standing decisions could not be checked."
 _UNKNOWN_COST = Decimal(0), Decimal("Infinity")
 
 type _Part = tuple[Issue, Candidate]
@@ -74,6 +75,8 @@ def _check_candidate(proposal: Proposal, issue: Issue, candidate: Candidate) -> 
 def check_choices(proposal: Proposal, choices: Sequence[Choice]) -> list[ContextCheck]:
     """Check a whole option against the rules, and add the relevant context that could not be applied."""
     parts = _list_parts(proposal, choices)
+    if proposal.plan and _list_subjects(proposal, parts):
+        return [*_check_rules(proposal, parts), *_doubt_items(proposal, proposal.plan)]
     unplaced = (ContextCheck.cite(rule, "not_applied") for rule in proposal.project_context.rules if not rule.issues)
     return [*_check_rules(proposal, parts), *unplaced, *_check_unread(proposal, _list_subjects(proposal, parts))]
 
@@ -131,6 +134,9 @@ def _check_rules(proposal: Proposal, parts: Sequence[_Part]) -> list[ContextChec
     day = next((each for issue, each in subjects if issue.subject_kind == "time"), None)
     for rule in proposal.project_context.rules:
         bound = [(issue, each) for issue, each in subjects if issue.name in rule.issues]
+        if proposal.plan and bound:
+            checks += _check_plan(proposal, proposal.plan, rule, bound[0])
+            continue
         if isinstance(rule.value, ProjectBudget):
             checks += _check_budget(proposal, rule, rule.value.limit, bound)
             continue
@@ -139,6 +145,37 @@ def _check_rules(proposal: Proposal, parts: Sequence[_Part]) -> list[ContextChec
             if status := _check_rule(proposal, rule, each, when):
                 checks.append(ContextCheck.cite(rule, status, " · ".join(dict.fromkeys((each.label, when.label)))))
     return checks
+
+
+def _check_plan(proposal: Proposal, plan: Plan, rule: ContextRule, whole: _Part) -> list[ContextCheck]:
+    """Check a budget against the total, and any other rule against each item. Most rules concern few of them."""
+    issue, subject = whole
+    if isinstance(rule.value, ProjectBudget):
+        return list(_check_budget(proposal, rule, rule.value.limit, [(issue, plan.total or subject)]))
+    statuses: dict[str, ContextStatus | None] = {each.label: each.status for each in rule.judgements}
+    if isinstance(rule.value, ProjectExclusion):
+        statuses |= {x.label: _check_rule(proposal, rule, x, x if x.start else subject) for x in plan.items}
+    return [ContextCheck.cite(rule, status, label) for label, status in statuses.items() if status]
+
+
+def _doubt_items(proposal: Proposal, plan: Plan) -> Iterator[ContextCheck]:
+    """Ask about the items to which an unread decision or note may apply, and about the plan if the reading failed."""
+    context, (issue,) = proposal.project_context, proposal.issues
+    decisions = [each for each in context.unread if each.origin == "verdict"]
+    if context.judged is None:
+        decisions += [each for each in context.rules if not each.issues]
+    for decision in decisions:
+        words = collect_stems(decision.quote)
+        shared = [(len(words & collect_stems(each.description)), each.label) for each in plan.contents]
+        most = max((count for count, _ in shared), default=0)
+        labels = [label for count, label in shared if count == most > 0]
+        if decision.origin == "verdict" and not labels:
+            labels = [issue.name]
+        yield from (ContextCheck.cite(decision, "unknown", label) for label in labels)
+    if context.fallback and context.checked:
+        yield ContextCheck(source="", origin="verdict", quote=_UNCHECKED, status="unknown", label=issue.name)
+    notes = _check_unread(proposal, [(issue, each) for each in plan.items])
+    yield from (each for each in notes if each.origin != "verdict")
 
 
 def _check_rule(proposal: Proposal, rule: ContextRule, candidate: Candidate, when: Candidate) -> ContextStatus | None:

@@ -286,7 +286,7 @@ def seal_objection(objection: Objection, permissions: Permissions) -> Objection:
     return Objection(
         candidate=objection.candidate,
         evidence_id=objection.evidence_id,
-        kind=objection.kind,
+        kind="violated" if objection.is_violation and not is_named else objection.kind,
         reason=objection.reason if is_named else "",
         suggestion=objection.suggestion if is_named else "",
     )

@@ -16,7 +16,11 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
+from parley.questions.plan import needs_presence
 from parley.records import Evidence, Value
+
+PLAN_EVIDENCE_SCALE = 3
+"""A plan is about many things, so its one prompt holds this many times the usual evidence."""
 
 
 class MatchOption(Value):
@@ -183,7 +187,11 @@ def assess_typed(request: MatchRequest, option: MatchOption) -> Assessment:
     Constraints that these do not decide get no check: see `list_open_constraints`.
     """
     profile, candidate = request.profile, option.candidate
-    timed = assess_time(profile, candidate, request.asked_at, request.timezone, has_time=has_time(option))
+    if needs_presence(candidate, profile.person):
+        timed = assess_time(profile, candidate, request.asked_at, request.timezone, has_time=has_time(option))
+    else:
+        undated = Candidate(id=candidate.id, label=candidate.label)
+        timed = assess_time(profile, undated, request.asked_at, request.timezone, has_time=False)
     checks, context = list(timed.checks), CheckContext(request.group_size)
     for entry in profile.constraints:
         if isinstance(entry.value, Availability):
@@ -198,10 +206,11 @@ def assess_typed(request: MatchRequest, option: MatchOption) -> Assessment:
 def list_open_constraints(profile: Profile, option: MatchOption, assessment: Assessment) -> list[ProfileEntry]:
     """List the hard constraints that have no check yet.
 
-    In an assignment, capacity is checked over all tasks later.
+    Capacity is checked later, over all tasks of an assignment or all items that the person owns in a plan.
     """
     checked = {check.evidence_id for check in assessment.checks}
-    if option.kind == "task":
+    owner = option.candidate.owner
+    if option.kind == "task" or (owner and (option.candidate.has_hours or owner != profile.person)):
         checked |= {entry.id for entry in profile.constraints if isinstance(entry.value, Capacity)}
     return [entry for entry in profile.constraints if entry.id not in checked]
 

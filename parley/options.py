@@ -114,6 +114,11 @@ class Candidate(Value):
         return self.start, self.end, self.series
 
     @property
+    def has_hours(self) -> bool:
+        """Whether it is work of a stated size."""
+        return bool(self.hours or self.weekly_hours)
+
+    @property
     def is_dated(self) -> bool:
         """Whether it has a place in a calendar."""
         return bool(self.start and self.end) or self.series is not None

@@ -21,6 +21,7 @@ from parley.outcomes import (
     Subgroup,
     Turnout,
 )
+from parley.plan_findings import Blocker
 from parley.records import Value
 from parley.terms import Claim, Commitment
 
@@ -154,6 +155,7 @@ class RoundResult(Value):
         pending: Why the verdict is provisional.
         blind_questions: In a secret poll, those to ask while it is open. They do not depend on other people's votes.
         members: The result for each item of a `subset` issue.
+        blockers: The items of a plan that people's objections block.
         ineligible: What could not win, apart from vetoes and abstentions.
         best_attended: If no time suits everybody, what the organiser may accept, best first.
         accepted: Set if the winner is such an option.
@@ -178,6 +180,7 @@ class RoundResult(Value):
     questions: tuple[Question, ...] = ()
     blind_questions: tuple[Question, ...] | None = None
     members: tuple[Member, ...] = ()
+    blockers: tuple[Blocker, ...] = ()
     ineligible: tuple[Ineligible, ...] = ()
     best_attended: tuple[Attendance, ...] = ()
     accepted: Attendance | None = None

@@ -18,6 +18,7 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.likings import find_ruled_out
 from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.evidence import exclude_room_votes, find_knowledge
+from actors.voting.plans import list_quotes
 from actors.voting.position import build_position, propose_candidates
 from actors.voting.views import Views
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition, SealedStance
@@ -99,6 +100,9 @@ class Voter:
         named = collect_named(list_stances(position)) | {
             each.evidence_id for each in position.objections if each.reason
         }
+        if proposal.plan:
+            position = position.replace(quotes=list_quotes(material, proposal.plan, policy.profile))
+            named |= {each.evidence_id for each in position.quotes}
         return position, _build_record(position, proposal, named, _list_checked(evaluation, policy))
 
     def get_explanations(self, proposal: Proposal) -> dict[str, dict[str, str]]:
@@ -174,7 +178,12 @@ class Voter:
             predictions = await predictor.predict_votes(profile, proposal.project, proposal.room)
         previous = self._find_previous_version(policy, proposal)
         views = await self._load_views(proposal.room) if self._load_views else self.get_views(proposal)
-        evaluation = await self._evaluator.restrict(policy).evaluate(profile, proposal, predictions, previous, views)
+        if not views and self._load_views and proposal.plan and proposal.plan.revises:
+            views = await self._load_views(proposal.plan.revises)
+        evaluator = self._evaluator.restrict(policy)
+        if proposal.plan:
+            evaluator = replace(evaluator, nameable=policy.list_nameable())
+        evaluation = await evaluator.evaluate(profile, proposal, predictions, previous, views)
         self._evaluations = dict([*self._evaluations.items(), (proposal.id, evaluation)][-_CACHED_ROOMS:])
         return evaluation
 

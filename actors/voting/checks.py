@@ -3,7 +3,7 @@
 The matcher sees one subject at a time. This adds what depends on the room and on the person's earlier answers.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import time, timedelta
 from functools import partial
 from itertools import chain, product
@@ -11,6 +11,7 @@ from itertools import chain, product
 from actors.voting import plans
 from actors.voting.evidence import GatheredEvidence, Subject, assess_by_arithmetic, find_knowledge
 from actors.voting.reasons import apply_shifts
+from actors.voting.workload import check_workload
 from parley.attributes import ConstraintCheck, OptionAttributes
 from parley.ballots import Veto
 from parley.estimates import Estimate, add_up, cite
@@ -40,12 +41,18 @@ type CheckedSubjects = Mapping[str, Mapping[Candidate, Assessment]]
 
 
 def check_constraints(
-    profile: Profile, proposal: Proposal, evidence: GatheredEvidence, *, for_owner: bool
+    profile: Profile,
+    proposal: Proposal,
+    evidence: GatheredEvidence,
+    *,
+    for_owner: bool,
+    disclosed: Collection[str] = (),
 ) -> CheckedSubjects:
     """Settle the checks of every subject.
 
     Args:
         for_owner: The person chose the options themselves, so no night is assumed.
+        disclosed: The IDs of the entries that others may know.
     """
     assessments = dict[str, dict[Candidate, Assessment]]()
     for issue in proposal.issues:
@@ -61,6 +68,10 @@ def check_constraints(
             candidate: _settle(issue, candidate, checks[candidate], each, profile, proposal)
             for candidate, each in matched.items()
         }
+        if isinstance(issue, PlanIssue):  # An earlier answer about one item says nothing about their sum.
+            items = assessments[issue.name]
+            for item, check in dict.fromkeys(check_workload(issue.plan, profile, proposal, disclosed)):
+                items[item] = items[item].replace(checks=(*items[item].checks, check))
     return assessments
 
 

@@ -19,6 +19,7 @@ from actors.voting.evidence import (
     gather_evidence,
     hide_withheld_words,
     list_match_options,
+    list_writings,
     retrieve_passages,
 )
 from actors.voting.reasons import list_news
@@ -28,6 +29,7 @@ from parley.arguments import Source
 from parley.ballots import BASE_IMPORTANCE, Stance
 from parley.disclosure import collect_evidence
 from parley.matching import (
+    PLAN_EVIDENCE_SCALE,
     MatchOption,
     MatchRequest,
     MatchResult,
@@ -128,7 +130,7 @@ class Evaluator:
         predictor: Adjusts stances by earlier choices and votes. None means that those do not count.
         timeout_s: The time after which an LLM matcher gives way to the offline one.
         for_owner: Nobody else sees the result, so it may use and name what is private.
-        nameable: The IDs of the entries that a suggestion for a room may draw on.
+        nameable: The IDs of the entries that a room may learn of.
         sources: The person's words that it may repeat.
         unused: Entries whose sentences must not count through passages either.
         is_guest: The person may not read the project's context, which an explanation could repeat.
@@ -169,9 +171,7 @@ class Evaluator:
         """
         known = previous.evidence.matches if previous else {}
         news = list_news(profile, proposal)
-        switched_off = [self.load_namespace is None, *(entry.id for entry in self.unused)]
-        context = (proposal.question, _list_project_notes(proposal), profile.timezone, switched_off)
-        keeper = ViewKeeper(profile, proposal, news, views or {}, context)
+        keeper = await self._build_keeper(profile, proposal, news, views or {})
         if keeper.views:
             known = {**await self._recall(profile, proposal, keeper), **known}
         evidence = await gather_evidence(
@@ -184,15 +184,28 @@ class Evaluator:
         unmoved = await self._score(scorer, evidence._replace(shifts={}), keeper.views)
         return replace(evaluation, changes=tuple(_list_changes(unmoved, evaluation)))
 
+    async def _build_keeper(
+        self, profile: Profile, proposal: Proposal, news: Sequence[News], views: Views
+    ) -> ViewKeeper:
+        """Views of a plan's items outlast its title and notes, which differ between its versions."""
+        switched_off = [self.load_namespace is None, *(entry.id for entry in self.unused)]
+        if proposal.plan is None:
+            context = (proposal.question, _list_project_notes(proposal), profile.timezone, switched_off)
+            return ViewKeeper(profile, proposal, news, views, context)
+        writings = await list_writings(self.load_namespace, self.fold, self.unused) if self.load_namespace else ()
+        return ViewKeeper(profile, proposal, news, views, (profile.timezone, switched_off), writings)
+
     async def _recall(self, profile: Profile, proposal: Proposal, keeper: ViewKeeper) -> dict[MatchOption, Assessment]:
         options = [option for issue in proposal.issues for option in list_match_options(issue)]
-        request = await self.build_request(profile, proposal, options)
         informed = [add_own_knowledge(option, profile, proposal) for option in options]
+        if proposal.plan:
+            return keeper.recall_items([*options, *informed])
+        request = await self.build_request(profile, proposal, options)
         return keeper.recall([*options, *informed], [each.evidence.id for each in request.passages])
 
     async def _score(self, scorer: Scorer, evidence: GatheredEvidence, views: Views) -> Evaluation:
         profile, proposal = scorer.profile, scorer.proposal
-        checks = check_constraints(profile, proposal, evidence, for_owner=self.for_owner)
+        checks = check_constraints(profile, proposal, evidence, for_owner=self.for_owner, disclosed=self.nameable)
         scores = dict[str, IssueScores]()
         for issue in proposal.issues:
             if issue.concerns(profile.person):
@@ -235,6 +248,7 @@ class Evaluator:
                 for_owner=self.for_owner,
                 unused=self.unused,
                 project=proposal.project,
+                scale=PLAN_EVIDENCE_SCALE if proposal.plan else 1,
             )
         time_factor = max((issue.time_factor for issue in proposal.issues), default=1)
         return MatchRequest(

@@ -201,6 +201,7 @@ async def retrieve_passages(
     for_owner: bool,
     unused: Sequence[ProfileEntry] = (),
     project: str = "",
+    scale: int = 1,
 ) -> tuple[Passage, ...]:
     """Return the pieces of the person's own text that are most relevant to the queries, best first.
 
@@ -212,27 +213,39 @@ async def retrieve_passages(
         for_owner: The result is for the person alone, so private text is included.
         unused: Entries that must not count. Paragraphs that state one are left out.
         project: The latest answers in interviews about it are returned whatever the queries.
+        scale: Multiplies the limits on searches, passages and characters.
     """
+    max_passages, max_chars = scale * MAX_PASSAGES, scale * MAX_CHARS
     visible = _VisibleText(fold, unused, for_owner=for_owner)
     try:
         namespace = await load_namespace()
-        memories = list(islice(filter(visible.is_own, namespace.known.values()), MAX_PASSAGES + 1))
+        memories = list(islice(filter(visible.is_own, namespace.known.values()), max_passages + 1))
         memories.sort(key=lambda each: (each.metadata["created_at"], each.metadata.get("start", 0), each.id))
-        if len(memories) > MAX_PASSAGES or sum(len(each.text) for each in memories) > MAX_CHARS:
+        if len(memories) > max_passages or sum(len(each.text) for each in memories) > max_chars:
             answers = _list_interview_answers(namespace, project)
-            found = await _search(namespace, MemoryQuery("", [fold.name], now, visible.is_searchable), queries)
+            found = await _search(namespace, MemoryQuery("", [fold.name], now, visible.is_searchable), queries, scale)
             memories = list({each.id: each for each in (*answers, *found)}.values())
     except RetrievalError:
         log.warning("Memory store unavailable; matching from the profile only")
         return ()
     passages, size = list[Passage](), 0
-    for memory in islice(filter(visible.is_own, memories), MAX_PASSAGES):
-        if size < MAX_CHARS and (quote := visible.read(memory)):
+    for memory in islice(filter(visible.is_own, memories), max_passages):
+        if size < max_chars and (quote := visible.read(memory)):
             previous = namespace.find_question(memory, visible.is_searchable)
             question = visible.read(previous) if previous else visible.read_question(memory)
             passages.append(Passage(evidence=cite_memory(memory).replace(quote=quote), question=question))
             size += len(quote) + len(question)
     return tuple(passages)
+
+
+async def list_writings(load_namespace: LoadNamespace, fold: ProfileFold, unused: Sequence[ProfileEntry]) -> list[str]:
+    """Return the sorted IDs of all that `retrieve_passages` could find for a room."""
+    visible = _VisibleText(fold, unused, for_owner=False)
+    try:
+        namespace = await load_namespace()
+    except RetrievalError:
+        return []
+    return sorted(each.id for each in namespace.known.values() if visible.is_own(each))
 
 
 def _list_interview_answers(namespace: Namespace, project: str) -> list[Memory]:
@@ -241,9 +254,9 @@ def _list_interview_answers(namespace: Namespace, project: str) -> list[Memory]:
     return sorted(answers, key=lambda each: -each.metadata["turn"])[:_MAX_INTERVIEW_ANSWERS]
 
 
-async def _search(namespace: Namespace, search: MemoryQuery, queries: Sequence[str]) -> list[Memory]:
+async def _search(namespace: Namespace, search: MemoryQuery, queries: Sequence[str], scale: int) -> list[Memory]:
     """Interleave the results of the queries, so that no option crowds out the others."""
-    groups = batched(queries, ceil(len(queries) / MAX_SEARCHES))
+    groups = batched(queries, ceil(len(queries) / (scale * MAX_SEARCHES)))
     rankings = [await namespace.search(search._replace(text=", ".join(group))) for group in groups]
     return list({each.id: each for each in chain(*zip_longest(*rankings)) if each is not None}.values())
 

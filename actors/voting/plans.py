@@ -6,10 +6,12 @@ from textwrap import shorten
 
 from actors.matching.offline.checks import MEALS, TRIPS, categorise_terms
 from actors.matching.offline.labels import read_label
+from actors.moves.sources import Material
 from parley.attributes import ConstraintCheck
 from parley.ballots import Objection, ObjectionKind
 from parley.estimates import MIN_CLEAR_CONFIDENCE, NOTHING_KNOWN, Estimate, add_up
 from parley.options import Candidate
+from parley.plan_findings import Quote
 from parley.pricing import MAX_FIXED_PERIOD
 from parley.profile.agenda import check_interval
 from parley.profile.assessment import MAX_REASON_CHARS, Assessment, build_check
@@ -18,12 +20,17 @@ from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile
 from parley.profile.facts import Knowledge
 from parley.profile.money import PriceLimit
+from parley.profile.tastes import Leaning
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
+from parley.profile.work import Capacity
 from parley.questions.plan import PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Plan
 from parley.schedule import Interval, load_zone
+from parley.text.words import collect_stems
 
 _MAX_SHIFT_DAYS = 60
+_OPPOSED_BELOW = 2.0
+"""An LLM's rating from here to 2.5 is a slight preference, for which nobody would ask to change a plan."""
 
 
 def assess_total(plan: Plan, total: Candidate, profile: Profile, group_size: int) -> Assessment:
@@ -89,14 +96,18 @@ def _excludes_only_travel(value: ProfileValue) -> bool:
 
 
 def merge_assessments(assessments: Mapping[Candidate, Assessment]) -> Assessment:
-    """Assess the whole plan. Items that are judged by the same evidence count once."""
+    """Assess the whole plan. It is as bad as its most disliked item. Likes from the same evidence count once."""
     checks = [check for each in assessments.values() for check in each.checks]
     certain = {each.evidence_id: each for each in checks if each.status == "violated" and not each.question}
     estimates = [each.estimate for each in assessments.values() if each.estimate and each.estimate.basis != "unknown"]
     strongest = {frozenset(each.evidence): each for each in sorted(estimates, key=lambda each: abs(each.lean))}
+    whole = add_up(each for each in strongest.values() if each.lean > 0)
+    worst = min(filter(_list_dislikes, estimates), key=lambda each: each.score, default=None)
+    if worst:
+        whole = worst._replace(score=min(worst.score, _OPPOSED_BELOW))
     return Assessment(
         checks=tuple(dict.fromkeys(certain.get(each.evidence_id, each) for each in checks)),
-        estimate=add_up(strongest.values()),
+        estimate=whole,
     )
 
 
@@ -118,6 +129,8 @@ def list_objections(
             suggestion = _suggest_change(item, evidence_id, value, profile)
         elif isinstance(value, PriceLimit) and not item.attributes.prices:
             suggestion = "State its price, or the plan's total."
+        elif isinstance(value, Capacity):
+            suggestion = "State its owner, its hours and the plan's period."
         reason = shorten(value.describe(profile.timezone) if value else reason, MAX_REASON_CHARS)
         return Objection(candidate=item.id, evidence_id=evidence_id, kind=kind, reason=reason, suggestion=suggestion)
 
@@ -126,10 +139,11 @@ def list_objections(
         if isinstance(values.get(check.evidence_id), Knowledge):
             yield build("unavailable", check.evidence_id, check.reason)
         elif is_vetoed and check.status == "violated":
-            yield build("violated", check.evidence_id, check.reason)
+            is_overload = item.owner == profile.person and isinstance(values.get(check.evidence_id), Capacity)
+            yield build("hours" if is_overload else "violated", check.evidence_id, check.reason)
         else:
             yield build("unknown", check.evidence_id, check.reason)
-    cited = {check.evidence_id for check in failed}
+    cited = {check.evidence_id for check in failed if check.evidence_id in values}
     estimate = assessment.estimate or NOTHING_KNOWN
     reasons = {ground.evidence_id: ground.text for ground in estimate.grounds}
     for evidence_id in _list_dislikes(estimate):
@@ -137,10 +151,24 @@ def list_objections(
             yield build("dislike", evidence_id, reasons.get(evidence_id, "would prefer something else"))
 
 
+def list_quotes(material: Material, plan: Plan, profile: Profile) -> list[Quote]:
+    """Return what a review may repeat of the person, with the wishes of which no item has a word."""
+    covered = collect_stems(" ".join([*(each.words for each in plan.items), *plan.unread]))
+    unmet = set[str]()
+    for entry in profile.current:
+        edge = entry.value.to_edge()
+        if isinstance(entry.value, Leaning) and edge.polarity > 0 and covered.isdisjoint(collect_stems(edge.object)):
+            unmet.add(entry.id)
+    return [
+        Quote(evidence_id=each.id, text=each.text, is_unmet_wish=each.id in unmet and each in material.relevant)
+        for each in material.selected
+    ]
+
+
 def _list_dislikes(estimate: Estimate) -> tuple[str, ...]:
     """An LLM also cites what it found outweighed, or only guesses from."""
     is_clear = estimate.basis == "stated" or estimate.confidence >= MIN_CLEAR_CONFIDENCE
-    if estimate.by_llm and (estimate.basis == "unknown" or estimate.lean >= 0 or not is_clear):
+    if estimate.by_llm and (estimate.basis == "unknown" or estimate.score >= _OPPOSED_BELOW or not is_clear):
         return ()
     return estimate.opposing
 
@@ -149,6 +177,8 @@ def _suggest_change(item: Candidate, evidence_id: str, value: ProfileValue | Non
     match value:
         case PriceLimit() if item.id in (PLAN_TOTAL, PLAN_SUM):
             return f"Lower the total to {value.describe_amount()}."
+        case Capacity() if item.owner == profile.person:
+            return f"Give some of {profile.name}'s work to somebody else, reduce it, or allow more time."
         case Availability():
             entries = tuple(each for each in profile.entries if each.id == evidence_id)
             return _suggest_time(item, profile.replace(entries=entries, busy=()))

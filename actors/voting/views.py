@@ -8,7 +8,7 @@ from functools import cached_property
 
 from parley.attributes import ConstraintCheck
 from parley.identity import derive_id
-from parley.matching import MatchOption, MatchResult, News
+from parley.matching import MatchOption, MatchResult, News, is_only_a_time
 from parley.profile.assessment import Assessment, HeldView, Shift
 from parley.profile.entries import Profile
 from parley.proposals import Proposal
@@ -23,11 +23,19 @@ class ViewKeeper:
     Args:
         news: The facts and offers that stand.
         context: If any of this has changed, all earlier views lapse.
+        writings: For a plan, the IDs of all passages that could be found.
     """
 
     def __init__(
-        self, profile: Profile, proposal: Proposal, news: Sequence[News], views: Views, context: Sequence[object]
+        self,
+        profile: Profile,
+        proposal: Proposal,
+        news: Sequence[News],
+        views: Views,
+        context: Sequence[object],
+        writings: Sequence[str] = (),
     ) -> None:
+        self._writings = writings
         self._profile, self._proposal, self._context = profile, proposal, _digest(*context)
         self.news, self._standing = news, {each.key for each in news}
         self.views = {key: view for key, view in views.items() if view.context == self._context}
@@ -43,6 +51,19 @@ class ViewKeeper:
                 continue
             cited = view.assessment.evidence.union(*(each.reasons for each in view.shifts))
             if cited <= available and _has_read(view, passages):
+                recalled[option] = view.assessment
+        return recalled
+
+    def recall_items(self, options: Sequence[MatchOption]) -> dict[MatchOption, Assessment]:
+        """Like `recall` for a plan's items, which stand even if a revision's other items turn up further passages."""
+        recalled = dict[MatchOption, Assessment]()
+        for option in options:
+            view = self._find(option)
+            if (
+                view
+                and view.circumstances == self._circumstances
+                and (view.assessment.estimate or is_only_a_time(option))
+            ):
                 recalled[option] = view.assessment
         return recalled
 
@@ -87,7 +108,7 @@ class ViewKeeper:
     def _circumstances(self) -> str:
         own = [each.id for each in self._proposal.list_comments(self._profile.person) if not each.is_unedited]
         known = self._profile.model_dump_json(include={"entries", "busy", "calendars", "decisions", "account"})
-        return _digest(known, own, len(self._proposal.participants))
+        return _digest(known, own, len(self._proposal.participants), *self._writings)
 
     def _find(self, option: MatchOption) -> HeldView | None:
         return self.views.get(_identify(option)) if self.views else None

@@ -9,7 +9,13 @@ from zoneinfo import ZoneInfo
 from negotiation.context.precedents import find_precedents, judge_answers
 from negotiation.context.scope import binds_everything, find_issues
 from negotiation.context.verification import list_judgements, list_options, verify_rule
-from negotiation.parsing.context_draft import CONTEXT_PROMPT, ContextDraft, DraftRule, write_sources
+from negotiation.parsing.context_draft import (
+    CONTEXT_PROMPT,
+    PLAN_CONTEXT_PROMPT,
+    ContextDraft,
+    DraftRule,
+    write_sources,
+)
 from parley.context import (
     UNCHECKED_DECISIONS,
     ContextCitation,
@@ -25,7 +31,7 @@ from parley.identity import derive_id
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.proposals import Proposal
-from parley.text.words import collect_name_stems
+from parley.text.words import collect_name_stems, collect_stems
 
 MAX_PROMPT_CHARACTERS = 24_000
 """The most context that the LLM is given. Notes beyond it are treated as they are offline."""
@@ -70,8 +76,9 @@ class ContextReader:
 async def _draft_rules(
     model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource]
 ) -> Sequence[DraftRule] | None:
+    prompt = f"A group will vote on the issues of a question. {CONTEXT_PROMPT}"
     messages = [
-        ChatMessage(role="system", content=f"A group will vote on the issues of a question. {CONTEXT_PROMPT}"),
+        ChatMessage(role="system", content=PLAN_CONTEXT_PROMPT if proposal.plan else prompt),
         ChatMessage(role="user", content=_write_input(proposal, sources)),
     ]
     return ContextDraft.model_validate_json(await model.complete(messages, schema=ContextDraft)).context
@@ -169,6 +176,9 @@ def _is_worth_showing(source: ContextSource, proposal: Proposal) -> bool:
     decision = source.entry.decision
     result = collect_name_stems(decision.result if source.item is None else decision.items[source.item])
     labels = [*map(collect_name_stems, _hash_labels(proposal))]
+    if proposal.plan:  # An item that shares a word may contradict it, unless it is just what was decided.
+        items = [each.description for each in proposal.plan.contents if collect_name_stems(each.description) != result]
+        return bool(collect_stems(source.quote) & collect_stems(" ".join(items)))
     return result not in labels and any(result < label for label in labels)
 
 
@@ -195,7 +205,9 @@ def _write_input(proposal: Proposal, sources: Sequence[ContextSource]) -> str:
         {
             "name": issue.name,
             "options": [
-                each.model_dump(mode="json", exclude={"id"}, exclude_defaults=True)
+                each.replace(owner=each.owner and proposal.get_name(each.owner)).model_dump(
+                    mode="json", exclude={"id"}, exclude_defaults=True
+                )
                 for each in list_options(proposal, issue)
             ],
         }

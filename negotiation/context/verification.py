@@ -30,6 +30,9 @@ def verify_rule(draft: DraftRule, source: ContextSource, proposal: Proposal) -> 
     """
     if not all(1 <= number <= len(proposal.issues) for number in draft.issues):
         raise ValueError("there is no such issue")
+    labels = [split_words(each.label) for each in proposal.plan.items] if proposal.plan else []
+    if labels and any(split_words(each) not in labels for each in draft.violated):
+        raise ValueError("there is no such item")
     if source.value is None:
         quote = " ".join(draft.quote.split())
         if not quote or fold_text(quote) not in fold_text(" ".join(source.quote.split())):
@@ -42,7 +45,9 @@ def verify_rule(draft: DraftRule, source: ContextSource, proposal: Proposal) -> 
 
 
 def list_options(proposal: Proposal, issue: Issue) -> tuple[Candidate, ...]:
-    """Return what the LLM judges of an issue: its candidates, or the plan of a yes/no issue."""
+    """Return what the LLM judges of an issue: its candidates, a plan's items, or the subject of a yes/no issue."""
+    if proposal.plan:
+        return proposal.plan.items
     return tuple(dict.fromkeys(map(issue.find_outcome, issue.candidates)))
 
 

@@ -57,6 +57,8 @@ def needs_recount(history: RoomHistory, record: RoundRecord, now: SealedPosition
     before, issues = record.positions[now.person], history.get_config(record).proposal.issues
     if (before.hours, before.max_tasks) != (now.hours, now.max_tasks):
         return True
+    if _list_objections(before) != _list_objections(now):
+        return True
     has_more_to_say = (now.has_news and not before.has_news) or (now.has_argument and not before.has_argument)
     if history.get_config(record).has_debate and has_more_to_say:
         return True
@@ -69,6 +71,10 @@ def needs_recount(history: RoomHistory, record: RoundRecord, now: SealedPosition
     ballot = record.sealed_ballots.get(now.person)  # only it shows a time that was booked after the position
     booked = {each.veto.evidence_id for each in ballot.stances if each.veto and each.veto.booked} if ballot else set()
     return bool(booked.difference(*(each.obstacles for each in stances.values())))
+
+
+def _list_objections(position: SealedPosition) -> set[tuple[str, str]]:
+    return {(each.candidate, each.evidence_id) for each in position.objections}
 
 
 def _has_moved(old: SealedStance, new: SealedStance) -> bool:

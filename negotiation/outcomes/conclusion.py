@@ -23,6 +23,7 @@ from negotiation.state import RoundRecord
 from negotiation.tally.certificate import build_certificate, tally_ballots
 from negotiation.tally.explanation import explain_verdict
 from negotiation.tally.inputs import TallyInput
+from negotiation.tally.plans import list_blockers
 from parley.ballots import ProposalVersion
 from parley.context import UNCHECKED_DECISIONS, ContextCheck
 from parley.context_checks import check_choices, list_joint_violations
@@ -96,6 +97,7 @@ def build_verdict(inputs: TallyInput, submissions: Submissions, report: RoundRep
         questions=tuple(questions),
         blind_questions=confirmations.list_blind_questions() if inputs.config.is_secret else None,
         members=members,
+        blockers=tuple(list_blockers(inputs)) if ending.winner else (),
         ineligible=tuple(inputs.eligibility.ineligible),
         best_attended=list_best_attended(inputs) if is_blocked else (),
         accepted=accepted if ending.winner else None,

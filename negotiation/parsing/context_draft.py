@@ -30,6 +30,12 @@ Leave out what concerns other matters, what a later statement replaces, suggesti
 limits. Return a rule for every item that \
 has a `value`, with no `issues` if it concerns none."""
 
+PLAN_CONTEXT_PROMPT = f"""A group reviews a plan. The options of its one issue are items of the plan, which would all \
+be carried out. {CONTEXT_PROMPT}
+For a plan, a verdict is a "requirement" or a "budget", never "revisited". Read each item to its end: it is `violated` \
+if any detail goes against the statement, in whatever words. An item about something else breaks nothing, and need not \
+be listed as `met`. Also return, without judging any item, each requirement that a plan like this should provide for."""
+
 
 class DraftRule(Value):
     """One statement of the context. Options are named by their exact labels; a plan is its issue's only option."""

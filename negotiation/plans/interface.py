@@ -3,10 +3,11 @@
 from pydantic import AwareDatetime, Field
 
 from parley.attributes import Price
+from parley.identity import derive_id
 from parley.options import Candidate
 from parley.questions.request import OptionRequest
 from parley.records import Value
-from parley.schedule import Interval
+from parley.schedule import Period
 
 
 class ItemRequest(OptionRequest):
@@ -15,6 +16,15 @@ class ItemRequest(OptionRequest):
     owner: str | None = Field(default=None, max_length=200, description="The ID or name of who does the work.")
     hours: float | None = Field(default=None, gt=0, le=10_000, description="How long the work takes in all.")
     weekly_hours: float | None = Field(default=None, gt=0, le=168, description="Instead of `hours`: a rate.")
+
+    @property
+    def digest(self) -> str:
+        """A hash of all of its fields."""
+        return derive_id("item", self.model_dump_json()).hex[:12]
+
+    def to_option(self, id: str) -> OptionRequest:
+        """Return what the parser gets of it, under this ID."""
+        return OptionRequest(**self.model_dump(include=set(OptionRequest.model_fields))).replace(id=id)
 
 
 class PlanRequest(Value):
@@ -25,7 +35,7 @@ class PlanRequest(Value):
     items: tuple[ItemRequest, ...] = ()
     start: AwareDatetime | None = None
     end: AwareDatetime | None = None
-    period: Interval | None = None
+    period: Period | None = None
     price: Price | None = None
 
 
@@ -36,6 +46,8 @@ class PlanReading(Value):
         items: What people would do, eat, use or pay for.
         dates: When the whole plan takes place.
         total: What the whole plan costs.
+        period: When its work is done.
+        sentences: The numbers of the sentences that describe each item, the dates and the total, by ID.
         unread: The sentences that none of these covers.
         rejected: The number of LLM results that code refused or corrected, by reason.
     """
@@ -43,5 +55,7 @@ class PlanReading(Value):
     items: tuple[Candidate, ...] = ()
     dates: Candidate | None = None
     total: Candidate | None = None
+    period: Period | None = None
+    sentences: dict[str, tuple[int, ...]] = Field(default_factory=dict)
     unread: tuple[str, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)

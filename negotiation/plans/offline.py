@@ -10,6 +10,7 @@ from negotiation.plans.interface import PlanReading
 from parley.attributes import OptionAttributes
 from parley.options import Candidate
 from parley.questions.plan import Plan
+from parley.text.durations import parse_minutes, remove_durations
 from parley.text.prices import parse_prices, remove_prices
 from parley.text.stop_words import STOP_WORDS
 from parley.text.words import split_words
@@ -63,7 +64,9 @@ def _amend(previous: Plan, request: ParseRequest) -> PlanReading:
     phrases = (" ".join(words[start:end]) for start in range(len(words)) for end in range(len(words), start, -1))
     if phrase := next((each for each in phrases if is_time(each, request.today)), None):
         dates = _make_item(_trim(phrase), "", request)
-    return PlanReading(items=previous.contents, dates=dates, total=total, unread=(*previous.unread, text))
+    return PlanReading(
+        items=previous.contents, dates=dates, total=total, period=previous.period, unread=(*previous.unread, text)
+    )
 
 
 def _split_off_time(text: str, request: ParseRequest) -> Iterator[str]:
@@ -96,7 +99,17 @@ def _make_item(text: str, context: str, request: ParseRequest) -> Candidate:
         categories = ("time",)
     elif when is None and read_time(text, request.today).has_days:
         categories = ("time", "other")
-    return make_candidate(text, (), when, OptionAttributes(categories=categories, prices=prices))
+    return _add_work(make_candidate(text, (), when, OptionAttributes(categories=categories, prices=prices)), request)
+
+
+def _add_work(item: Candidate, request: ParseRequest) -> Candidate:
+    """Read the forms "Backend (Ana)" and "Backend (Ana, 20 h)". Anything else in brackets stays mere text."""
+    label, _, brackets = item.label.rpartition(" (")
+    name, _, effort = brackets.removesuffix(")").partition(",")
+    owner, minutes = request.find_participant(name), parse_minutes(effort)
+    if not (label and owner) or remove_durations(effort).strip():
+        return item
+    return item.replace(label=label, owner=owner, hours=minutes and minutes / 60)
 
 
 def _is_only_a_price(text: str) -> bool:

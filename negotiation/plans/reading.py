@@ -3,25 +3,37 @@
 import asyncio
 from collections import Counter
 from collections.abc import Sequence
+from datetime import timedelta
 from decimal import Decimal
 
 from negotiation.parsing.given import check_time
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.issues import derive_subject_id
 from negotiation.parsing.job import build_parser
-from negotiation.parsing.verification import Verifier
-from negotiation.plans.interface import PlanReading, PlanRequest
+from negotiation.plans.interface import ItemRequest, PlanReading, PlanRequest
 from negotiation.plans.llm import read_with_llm
 from negotiation.plans.offline import read_offline
+from negotiation.plans.revision import identify_items
 from parley.attributes import OptionAttributes, Price
 from parley.errors import RequestError
 from parley.llm.job import Job
 from parley.options import Candidate
 from parley.ports import ChatModel
+from parley.pricing import MAX_FIXED_PERIOD
 from parley.profile.time import Availability
 from parley.proposals import Proposal
 from parley.questions import Issue
-from parley.questions.plan import MAX_PLAN_ITEMS, PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Plan, PlanIssue
+from parley.questions.plan import (
+    MAX_PLAN_ITEMS,
+    MAX_SHIFT,
+    PLAN_DATES,
+    PLAN_SUM,
+    PLAN_TOTAL,
+    ItemOrigin,
+    Plan,
+    PlanIssue,
+    find_days,
+)
 from parley.questions.request import IssueRequest
 from parley.schedule import Interval
 
@@ -38,25 +50,26 @@ async def parse_plan(
         previous: The proposal of the room whose plan this one revises.
 
     Raises:
-        RequestError: A time is invalid, or there are too many items (400).
+        RequestError: A time or an owner is invalid, or there are too many items (400).
     """
     check_time(given.title, given.start, given.end)
     request = request.about(given.text)
     earlier, dates = previous.plan if previous else None, _make_dates(given, request.timezone)
     result = await READ_PLAN.run(model, request, earlier, dates.label if dates else "")
     reading, fallback = result.value, result.fallback
-    items, rejected = list(reading.items), Counter(reading.rejected)
-    if given.items:
-        listed = IssueRequest(name="plan", options=given.items)
-        typed = await build_parser(model).parse(request.about("", listed))
-        items += typed.issues[0].candidates
-        fallback, rejected = fallback or typed.fallback, rejected + Counter(typed.rejected)
+    typed, parsed = await _type_items(given.items, request, model, earlier or Plan())
+    rejected = Counter(reading.rejected)
+    if parsed:
+        fallback, rejected = fallback or parsed.fallback, rejected + Counter(parsed.rejected)
+    items = identify_items([*reading.items, *typed], earlier or Plan())
     if len(items) > MAX_PLAN_ITEMS:
         raise RequestError(
             f"The plan has {len(items)} items.", 400, f"Split it into plans of {MAX_PLAN_ITEMS} or fewer."
         )
-    parts = [each.replace(id=f"item-{number}") for number, each in enumerate(items, 1)]
-    if dates := dates or reading.dates:
+    parts, dates, period = list(items), dates or reading.dates, given.period or reading.period
+    if dates and dates.start and dates.end and _is_working_period(dates.end - dates.start, items):
+        period = given.period or find_days(dates, request.zone)
+    elif dates:
         attributes = OptionAttributes(categories=("time",), recurrence=dates.attributes.recurrence)
         parts.append(dates.replace(id=PLAN_DATES, attributes=attributes))
     stated = (given.price,) if given.price else reading.total.attributes.prices if reading.total else ()
@@ -65,7 +78,15 @@ async def parse_plan(
     if previous and earlier:
         revises, version = previous.room, earlier.version + 1
     unread = reading.unread if parts else (given.text,)
-    plan = Plan(text=given.text, items=tuple(parts), unread=unread, revises=revises, version=version)
+    plan = Plan(
+        text=given.text,
+        items=tuple(parts),
+        unread=unread,
+        revises=revises,
+        version=version,
+        period=period,
+        origins=_trace_origins(items, reading, given),
+    )
     return ParsedQuestion(
         issues=(_make_issue(given.title, plan),),
         timezone=request.timezone,
@@ -78,8 +99,7 @@ async def parse_plan(
 async def _read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan | None, dates: str) -> PlanReading:
     if not request.question:
         return await _read_offline(request, previous, dates)
-    reading = await read_with_llm(model, request, previous)
-    return await asyncio.to_thread(_verify, reading, request, previous or Plan())
+    return await read_with_llm(model, request, previous or Plan())
 
 
 async def _read_offline(request: ParseRequest, previous: Plan | None, dates: str) -> PlanReading:
@@ -89,14 +109,44 @@ async def _read_offline(request: ParseRequest, previous: Plan | None, dates: str
 READ_PLAN = Job("parse", llm=_read_with_llm, offline=_read_offline)
 
 
-def _verify(reading: PlanReading, request: ParseRequest, previous: Plan) -> PlanReading:
-    """Restore the prices and dates that are plainly written in an item. A revision need not repeat a stay's length."""
-    stays = (f"{x.nights} nights" for item in previous.items for x in item.attributes.prices if x.nights)
-    verifier = Verifier(request.about("\n".join([request.question, *stays])), reading.rejected)
-    items = tuple(map(verifier.restore, reading.items))
-    dates = reading.dates and verifier.restore(reading.dates)
-    total = reading.total and verifier.restore(reading.total)
-    return PlanReading(items=items, dates=dates, total=total, unread=reading.unread, rejected=verifier.rejected)
+async def _type_items(
+    given: Sequence[ItemRequest], request: ParseRequest, model: ChatModel | None, previous: Plan
+) -> tuple[list[Candidate], ParsedQuestion | None]:
+    """Return the items, and the parser's result for those that `previous` does not have."""
+    known = {previous.origins.get(each.id, ItemOrigin()).digest: each for each in previous.contents}
+    new = {each.digest: each for each in given if each.digest not in known}
+    owners = {digest: _find_owner(each, request) for digest, each in new.items()}
+    parsed = None
+    if new:
+        options = tuple(each.to_option(str(number)) for number, each in enumerate(new.values(), 1))
+        parsed = await build_parser(model).parse(request.about("", IssueRequest(name="plan", options=options)))
+        for (digest, asked), item in zip(new.items(), parsed.issues[0].candidates, strict=True):
+            known[digest] = item.replace(owner=owners[digest], hours=asked.hours, weekly_hours=asked.weekly_hours)
+    return [known[each.digest] for each in given], parsed
+
+
+def _find_owner(item: ItemRequest, request: ParseRequest) -> str | None:
+    if not item.owner:
+        return None
+    owner = request.find_participant(item.owner)
+    if owner is None:
+        raise RequestError(f"{item.owner!r} is not a participant.", 400, f"Give {item.label!r} a participant's ID.")
+    return owner
+
+
+def _trace_origins(items: Sequence[Candidate], reading: PlanReading, given: PlanRequest) -> dict[str, ItemOrigin]:
+    """`items` are those of the reading and then the typed ones, with their final IDs."""
+    found = [ItemOrigin(sentences=reading.sentences.get(each.id, ())) for each in reading.items]
+    found += [ItemOrigin(digest=each.digest) for each in given.items]
+    origins = {item.id: origin for item, origin in zip(items, found, strict=True)}
+    origins |= {id: ItemOrigin(sentences=reading.sentences.get(id, ())) for id in (PLAN_DATES, PLAN_TOTAL)}
+    return {id: each for id, each in origins.items() if each != ItemOrigin()}
+
+
+def _is_working_period(length: timedelta, items: Sequence[Candidate]) -> bool:
+    """Whether a plan's dates cannot be an occasion for everybody: there is only work, or it goes on for weeks."""
+    is_work = [bool(each.owner) for each in items]
+    return any(is_work) and (length > MAX_FIXED_PERIOD or (all(is_work) and length > MAX_SHIFT))
 
 
 def _make_dates(given: PlanRequest, timezone: str) -> Candidate | None:
@@ -145,7 +195,7 @@ def _make_issue(title: str, plan: Plan) -> Issue:
         label=title[:190],
         start=plan.dates.start if plan.dates else None,
         end=plan.dates.end if plan.dates else None,
-        facts=(*(each.description for each in plan.items), *plan.unread),
+        facts=(*(each.replace(text="").description for each in plan.items), *plan.unread),
         attributes=OptionAttributes(
             prices=plan.total.attributes.prices if plan.total else (),
             contains=tuple(each.label for each in plan.contents),

@@ -292,6 +292,8 @@ def _describe_vote(
     assert winner is not None
     if inputs.proposal.plan and is_refusal(inputs, winner):
         return "The plan is not possible for everybody as it stands." if ruled_out.parts else "The plan needs changes."
+    if inputs.proposal.plan:
+        return "No item is ruled out, or opposed by most who answered."
     rivals = [option for option in inputs.options if option.id != winner.id and option.is_choice]
     possible = [option for option in rivals if not ruled_out.covers(option)]
     if not possible and ruled_out.list_labels() and not config.veto_limit:

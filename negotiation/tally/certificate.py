@@ -8,6 +8,7 @@ import numpy as np
 from negotiation.options.compromises import keeps_supporters
 from negotiation.tally.bargain import build_table
 from negotiation.tally.inputs import TallyInput
+from negotiation.tally.plans import list_contenders
 from negotiation.tally.turn_taking import take_turns_on_tie
 from negotiation.voting.registry import select_winner
 from negotiation.voting.rules import (
@@ -53,7 +54,7 @@ class Tally:
 def tally_ballots(inputs: TallyInput) -> Tally:
     """Apply the room's voting rule to the eligible options. The order of the ballots does not matter."""
     ids = [option.id for option in inputs.options]
-    matrix = build_matrix(inputs.eligibility.ids, inputs.ballots)
+    matrix = build_matrix(list_contenders(inputs), inputs.ballots)
     tie_breaker = TieBreaker(ids, inputs.config.make_rng("lot"))
     outcome = _determine_outcome(inputs, matrix)
     result = _apply_rule(inputs, matrix, tie_breaker, inputs.moves) if outcome == "decided" else None

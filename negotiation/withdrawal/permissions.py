@@ -76,7 +76,7 @@ def _list_disclosing(history: RoomHistory) -> set[str]:
         people.update(
             each.person for each in record.candidates.values() if each.sources or each.read or not each.secret
         )
-        people.update(each.person for each in record.positions.values() if not each.secret)
+        people.update(each.person for each in record.positions.values() if each.quotes or not each.secret)
         people.update(each.person for each in record.sealed_ballots.values() if not each.secret)
     return {person for person in people if person != MEDIATOR and not is_pseudonym(person)}
 
@@ -95,4 +95,6 @@ def list_cited_evidence(history: RoomHistory, record: RoundRecord, person: str) 
             cited.update(answer.read, *(source.evidence for source in answer.sources))
         else:
             cited |= collect_evidence(list_stances(answer))
+    if person in record.positions:
+        cited.update(each.evidence_id for each in record.positions[person].quotes)
     return frozenset(cited)

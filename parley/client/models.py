@@ -976,6 +976,13 @@ class ItemFinding(Model):
     """What to write instead."""
 
 
+class ItemOrigin(Model):
+    """The numbers of an item's `sentences` in the text, from 1, or a `digest` of its typed form."""
+
+    sentences: list[int] = Field(default_factory=list)
+    digest: str = ""
+
+
 class ItemRequest(Model):
     """One item of a plan."""
 
@@ -1426,8 +1433,9 @@ class Plan(Model):
     """A whole proposal, which twins judge item by item.
 
     Attributes:     text: What the planner wrote.     items: What people would do, eat or use, then the plan's
-    dates and total price.     unread: The parts of the text that no twin can check.     revises: The room of
-    the previous version.
+    dates and total price.     unread: The parts of the text that no twin can check.     period: When its work
+    is done. Unlike during its dates, nobody has to be free throughout.     origins: By item ID. They tell which
+    items a revision leaves unchanged.     revises: The room of the previous version.
     """
 
     text: str = ""
@@ -1435,6 +1443,8 @@ class Plan(Model):
     unread: list[str] = Field(default_factory=list)
     revises: str | None = None
     version: int = 1
+    period: parley.schedule.Period | None = None
+    origins: dict[str, ItemOrigin] = Field(default_factory=dict)
 
 
 class PlanIssue(Model):
@@ -1457,6 +1467,8 @@ class PlanReview(Model):
     unread: list[str] = Field(default_factory=list)
     revises: str | None = None
     version: int = 1
+    period: parley.schedule.Period | None = None
+    origins: dict[str, ItemOrigin] = Field(default_factory=dict)
     room_id: str
     title: str
     status: Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"] = "in_review"
@@ -1770,7 +1782,7 @@ class PublicObjection(Model):
     item: str
     """The item's ID."""
     label: str
-    kind: Literal["violated", "unknown", "unavailable", "dislike"]
+    kind: Literal["violated", "hours", "unknown", "unavailable", "dislike"]
     person: str | None
     reason: str
     words: str
@@ -2392,6 +2404,8 @@ class Understanding(Model):
     """
     context: list[parley.context.ContextCheck] = Field(default_factory=list)
     """The project context that bears on the question."""
+    decisions: list[parley.decisions.DecisionWarning] = Field(default_factory=list)
+    """Standing ones that it may overturn."""
     fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
     rejected: dict[str, int] = Field(default_factory=dict)
     """LLM results that code refused, by reason"""

@@ -523,6 +523,7 @@ class Operations:
         expected: int | None = NOT_GIVEN,
         issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
         goal: Literal["take", "give_up"] | None = NOT_GIVEN,
+        supersedes: Sequence[str] = NOT_GIVEN,
         rule: str | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
         secret: bool = NOT_GIVEN,
@@ -557,6 +558,7 @@ class Operations:
         expected: int | None = NOT_GIVEN,
         issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
         goal: Literal["take", "give_up"] | None = NOT_GIVEN,
+        supersedes: Sequence[str] = NOT_GIVEN,
         rule: str | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
         secret: bool = NOT_GIVEN,
@@ -705,6 +707,12 @@ class Operations:
         stay.
         """
 
+    @operation("POST", "/rooms/{id}/supersessions")
+    def confirm_supersession(
+        self, id: str, *, decision: str, item: int | None = NOT_GIVEN, replaces: bool = NOT_GIVEN
+    ) -> None:
+        """Say whether a room's result replaces a decision that it warns of. It reopens nothing."""
+
     @operation("POST", "/rooms/{id}/close")
     def close_room(self, id: str, *, accept: str | None = NOT_GIVEN) -> models.SubmissionOut:
         """Stop waiting: those who have answered decide, and the time is booked.
@@ -790,7 +798,7 @@ class Operations:
         items: Sequence[models.ItemRequest] = NOT_GIVEN,
         start: datetime | None = NOT_GIVEN,
         end: datetime | None = NOT_GIVEN,
-        period: parley.schedule.Interval | None = NOT_GIVEN,
+        period: parley.schedule.Period | None = NOT_GIVEN,
         price: parley.attributes.Price | None = NOT_GIVEN,
         participants: Sequence[str] = NOT_GIVEN,
         vetoes: Literal["any", "share"] | None = NOT_GIVEN,

@@ -12,6 +12,7 @@ from parley.events.base import Event
 from parley.fallback import Fallback
 from parley.minutes import Minutes
 from parley.options import Candidate
+from parley.plan_findings import Advice
 from parley.questions import Issue
 from parley.rooms.config import RoomConfig
 from parley.rooms.groups import Grouping
@@ -182,6 +183,14 @@ class VerdictReached(Event):
     awaits_record: bool = False
 
 
+class PlanAdvised(Event):
+    """An LLM's changes and additions to a plan. Without `advice`, the review has quotes and templates."""
+
+    kind: Literal["plan_advice"] = "plan_advice"
+    advice: Advice | None = None
+    fallback: Fallback | None = None
+
+
 class RecordWritten(Event):
     """An LLM's part of the decision record. Without `minutes`, the record quotes the conversation."""
 
@@ -256,6 +265,7 @@ RoomEvent = (
     | VotesTallied
     | RoundFailed
     | VerdictReached
+    | PlanAdvised
     | RecordWritten
     | ActionRecorded
     | SupersessionConfirmed

@@ -91,7 +91,7 @@ class OpenAIEndpoint:
 
     async def complete(self, messages: Sequence[ChatMessage], schema: type[Value] | None) -> str:
         """Return the whole answer without reasoning. Raises LlmTruncated if structured output was cut short."""
-        limit = self._config.tokens_per_answer * (_STRUCTURED_OUTPUT_FACTOR if schema else 1)
+        limit = self._config.tokens_per_answer * (_STRUCTURED_OUTPUT_FACTOR * schema.answer_scale if schema else 1)
         trial = _Trial()
         while True:
             dialect = trial.dialect or self._dialect

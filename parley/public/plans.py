@@ -1,5 +1,6 @@
 """The review of a plan, as one reader gets it."""
 
+from collections.abc import Mapping
 from typing import Literal
 
 from pydantic import Field
@@ -12,6 +13,14 @@ from parley.questions.plan import Plan
 ResponseKind = Literal["accept", "accept_if", "reject", "no_opinion", "unknown", "secret"]
 PlanStatus = Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"]
 BlockCause = Literal["opposed", "constraint", "hours", "unavailable", "decision", "context"]
+
+_OBJECTIONS: dict[ObjectionKind, str] = {
+    "violated": "Not possible for {}",
+    "hours": "Too much work for {}",
+    "unknown": "May not be possible for {}",
+    "unavailable": "{} knows that it is not available",
+    "dislike": "{} is against it",
+}
 
 
 class PublicObjection(Public):
@@ -44,6 +53,15 @@ class ItemFinding(Public):
     objections: tuple[PublicObjection, ...] = Field(default=(), description="Those of the ballots that you may see.")
     citations: tuple[ContextCheck, ...] = Field(default=(), description="The context that it breaks, or may break.")
     change: str = Field(default="", description="What to write instead.")
+
+    def list_reasons(self, names: Mapping[str, str]) -> list[str]:
+        """Put all that speaks against the item into sentences, given people's names by ID."""
+        reasons = [self.summary, *(f"From the project: “{each.quote}”" for each in self.citations)]
+        for each in self.objections:
+            opening = _OBJECTIONS[each.kind].format(names.get(each.person or "", "somebody"))
+            reason = f"“{each.words}”" if each.words else each.reason
+            reasons.append(f"{opening}: {reason}" if reason else f"{opening}.")
+        return list(filter(None, dict.fromkeys(reasons)))
 
 
 class Omission(Public):

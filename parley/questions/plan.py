@@ -1,18 +1,48 @@
 """Is this plan acceptable? A question whose subjects are the items of a whole proposal."""
 
 from collections.abc import Callable
+from datetime import timedelta
 from typing import Literal, Self, override
 from zoneinfo import ZoneInfo
+
+from pydantic import Field
 
 from parley.identity import RoomId
 from parley.options import Candidate, Choice
 from parley.questions.wording import describe_candidates
 from parley.questions.yes_no import Motion
 from parley.records import Value
+from parley.schedule import SERIES_HORIZON, Period
 
 MAX_PLAN_ITEMS = 48
+MAX_SHIFT = timedelta(days=4)
+"""The owner of work that is dated for no longer than this has to be free then. Longer work only has to fit."""
+
 PLAN_DATES, PLAN_TOTAL, PLAN_SUM = "dates", "total", "sum"
 """The IDs of the items for a whole plan's time, its stated price, or else the sum of its items' prices."""
+
+
+def needs_presence(item: Candidate, person: str) -> bool:
+    """Return whether the person must be free at an item's time: not for others' work, or hours that they can spread."""
+    if item.owner != person:
+        return item.owner is None
+    is_long = item.start and item.end and item.end - item.start > MAX_SHIFT
+    return not (is_long and item.has_hours)
+
+
+def find_days(item: Candidate, zone: ZoneInfo) -> Period | None:
+    """Return the days that an item's time touches, if it has one of less than a year."""
+    if item.start is None or item.end is None or item.end - item.start >= SERIES_HORIZON:
+        return None
+    last = max(item.start, item.end - timedelta(seconds=1))
+    return Period(start=item.start.astimezone(zone).date(), end=last.astimezone(zone).date())
+
+
+class ItemOrigin(Value):
+    """The numbers of an item's `sentences` in the text, from 1, or a `digest` of its typed form."""
+
+    sentences: tuple[int, ...] = ()
+    digest: str = ""
 
 
 class Plan(Value):
@@ -22,6 +52,8 @@ class Plan(Value):
         text: What the planner wrote.
         items: What people would do, eat or use, then the plan's dates and total price.
         unread: The parts of the text that no twin can check.
+        period: When its work is done. Unlike during its dates, nobody has to be free throughout.
+        origins: By item ID. They tell which items a revision leaves unchanged.
         revises: The room of the previous version.
     """
 
@@ -30,6 +62,13 @@ class Plan(Value):
     unread: tuple[str, ...] = ()
     revises: RoomId | None = None
     version: int = 1
+    period: Period | None = Field(default=None, exclude_if=lambda period: period is None)
+    origins: dict[str, ItemOrigin] = Field(default_factory=dict, exclude_if=lambda origins: not origins)
+
+    @property
+    def labels(self) -> dict[str, str]:
+        """The items' labels by ID."""
+        return {each.id: each.label for each in self.items}
 
     @property
     def contents(self) -> tuple[Candidate, ...]:
@@ -90,9 +129,17 @@ class PlanIssue(Motion):
 
     @override
     def list_decided(self, choice: Choice, zone: ZoneInfo) -> list[str]:
-        return [": ".join(filter(None, (describe_candidates([each], zone), each.text))) for each in self.plan.items]
+        return [_describe_item(each, zone) for each in self.plan.items]
 
     @override
     def describe(self, zone: ZoneInfo) -> str:
         text = f"a plan of {describe_candidates(self.plan.items, zone, empty='no known items')}"
         return f"{text}, and text that was not read" if self.plan.unread else text
+
+
+def _describe_item(item: Candidate, zone: ZoneInfo) -> str:
+    """Its wording names its owner and hours. A typed item has none."""
+    name = describe_candidates([item], zone)
+    work = (item.owner, item.hours and f"{item.hours:g} h", item.weekly_hours and f"{item.weekly_hours:g} h a week")
+    details = item.text or ", ".join(str(each) for each in work if each)
+    return f"{name}: {details}" if details else name

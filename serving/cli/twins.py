@@ -433,6 +433,8 @@ def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Ta
             )
             yield build_table(("Person", "Tasks", "Hours"), rows)
         yield from filter(None, (summary.works_for, *summary.why, summary.next_step, summary.for_you))
+    if room.review:
+        yield from room.review.report
     if summary.assumption and room.may_manage and all(issue.candidates for issue in room.understanding.issues):
         yield f"{summary.assumption} To reverse that: parley rooms reverse ROOM"
     elif summary.assumption:

@@ -16,6 +16,7 @@ from parley.events.room import (
     BallotCast,
     CandidatesProposed,
     MoveMade,
+    PlanAdvised,
     PositionTaken,
     RecordWritten,
     RoomOpened,
@@ -101,6 +102,8 @@ class RoomRedaction:
 
     def redact(self, event: JournalEvent) -> JournalEvent:
         """Return a redacted copy of a room's event, or of a twin's event about the room."""
+        if isinstance(event, PlanAdvised) and not self.is_empty:
+            return PlanAdvised()
         payload = dump_event(remove_words(event, self._taken_back))
         parts = list(self._find_affected_parts(payload))
         for part in parts:
@@ -193,9 +196,9 @@ class RoomRedaction:
 
 
 def remove_prose(event: JournalEvent) -> JournalEvent:
-    """Return a room's event without the arguments and the record that an LLM wrote. Quotes and options stay."""
-    if isinstance(event, RecordWritten):
-        return RecordWritten()
+    """Return a room's event without the arguments, advice and record that an LLM wrote. Quotes and options stay."""
+    if isinstance(event, RecordWritten | PlanAdvised):
+        return type(event)()
     payload = dump_event(event)
     for part in walk_objects(payload):
         if part.get("argument"):

@@ -357,7 +357,7 @@ async def submit_plan(arguments: _PlanArguments, call: OperationCall) -> PlanRev
 
 @register("reads")
 async def get_plan(arguments: _WaitArguments, call: OperationCall) -> PlanReview:
-    """Get each twin's response to a plan, its objections and the changes that it asks for. Also check `blocked`."""
+    """Get a plan's review: which items block it and why, a change for each, and what it omits."""
     return await plans.get_plan(call.replica, call.access, arguments.room_id, arguments.wait_s)
 
 

@@ -8,7 +8,7 @@ from negotiation.plans.interface import ItemRequest
 from parley.attributes import Price
 from parley.identity import MAX_MEMBERS, PersonId, ProjectId, RoomId, Title
 from parley.questions.plan import MAX_PLAN_ITEMS
-from parley.schedule import Interval, Timestamp
+from parley.schedule import Period, Timestamp
 from serving.schemas.base import FreeText, Schema
 
 
@@ -28,7 +28,7 @@ class PlanIn(Schema):
     )
     start: Timestamp | None = None
     end: Timestamp | None = None
-    period: Interval | None = Field(
+    period: Period | None = Field(
         None, description="When its work is done. Unlike from `start` to `end`, nobody has to be free throughout."
     )
     price: Price | None = Field(None, description="The total. By default, the items' prices are added up.")

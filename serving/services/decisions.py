@@ -52,7 +52,7 @@ async def list_decisions(
 
 @operation(manages_room("id"), limit="rooms")
 async def confirm_supersession(replica: Replica, access: Access, id: Uid, body: SupersessionIn) -> None:
-    """Say whether a room's result replaces a decision that it warns of. This reopens nothing, and is safe to repeat."""
+    """Say whether a room's result replaces a decision that it warns of. It reopens nothing."""
     history = await load_history(id, replica)
     context = history.get_context()
     if all((each.decision, each.item) != (body.decision, body.item) for each in context.precedents):

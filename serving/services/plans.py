@@ -44,7 +44,7 @@ async def _configure(body: PlanIn, replica: Replica, room: str) -> RoomConfig:
 
 @operation(in_room("id"))
 async def get_plan(replica: Replica, access: Access, id: Uid, wait_s: WaitSeconds = 0) -> PlanReview:
-    """Get each twin's response to a plan, its objections and the changes that it asks for."""
+    """Get a plan's review: which items block it and why, a change for each, and what it omits."""
     await wait_for_room(replica, access, id, wait_s)
     if (review := (await load_room(id, replica, access)).build_state().review) is None:
         raise RequestError(f"The room {id!r} is not about a plan.", 404, f"Read it with GET /rooms/{id}.")

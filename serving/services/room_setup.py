@@ -4,12 +4,14 @@ from statistics import mode
 
 from memory.journal.listings import Listings
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
+from negotiation.context.plans import inherit_context
 from negotiation.context.reader import build_context, fit_prompt, list_decision_ids
 from negotiation.journal import find_opening
 from negotiation.parsing.interface import ParsedQuestion
 from negotiation.parsing.offline.parser import split_proposal
 from negotiation.plans.interface import PlanRequest
 from negotiation.plans.reading import parse_plan
+from negotiation.state import RoomHistory
 from parley.context import UNCHECKED_DECISIONS, ContextSource
 from parley.errors import RequestError
 from parley.identity import room_address
@@ -17,6 +19,7 @@ from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
 from serving.decision_log import find_first_version
 from serving.decision_sources import DecisionQuery
+from serving.projection.recounts import read_stream
 from serving.replica import Replica
 
 _MAX_CONTEXT_NOTES = 50
@@ -50,6 +53,9 @@ async def configure_plan(
     environment = await _load_environment(room, request, replica)
     parsed = await parse_plan(plan, make_parse_request(request, environment), replica.adapters.model, previous)
     config = _build_review_config(request, environment, parsed)
+    if previous:
+        history = RoomHistory(await read_stream(replica.adapters.journal, room_address(previous.room)))
+        config = config.replace(proposal=inherit_context(config.proposal, history.get_config().proposal))
     await _require_earlier_voters(config, environment, replica)
     return config
 

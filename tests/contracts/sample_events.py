@@ -68,6 +68,7 @@ async def list_room_events() -> list[JournalEvent]:
         room.GroupsFormed(grouping={"clusters": [], "representatives": ["ana"]}),
         room.ProposalAmended(version={"number": 2, "changes": moves}),
         room.RoundFailed(code="INTERNAL", error="KeyError"),
+        room.PlanAdvised(),
         room.RecordWritten(),
         room.SupersessionConfirmed(decision="earlier", replaces=True),
         room.ActionRecorded(status="accepted", person="ana"),

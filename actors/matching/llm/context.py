@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from parley.matching import MatchOption, MatchRequest, Passage
+from parley.matching import PLAN_EVIDENCE_SCALE, MatchOption, MatchRequest, Passage
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.claims import list_outdated, restore_reasons
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision
@@ -57,7 +57,7 @@ def select_evidence(request: MatchRequest, options: Sequence[MatchOption]) -> li
     return [
         *entries,
         *_present_account(profile),
-        *_take_within(_present_passages(request, entries), PASSAGE_CHARS),
+        *_take_within(_present_passages(request, entries), PASSAGE_CHARS * _get_scale(request)),
         *_take_closest(choices, topic, CHOICE_CHARS),
         *_take_within(_present_calendar(request, options), CALENDAR_CHARS),
         *_select_comments(request),
@@ -81,7 +81,7 @@ def select_entries(
         else:
             soft.append(shown)
     retrieved = "\n".join(passage.evidence.quote for passage in request.passages) if with_quotes else ""
-    return [*hard, *_take_closest(soft, topic, ENTRY_CHARS, retrieved)]
+    return [*hard, *_take_closest(soft, topic, ENTRY_CHARS * _get_scale(request), retrieved)]
 
 
 def select_project_notes(request: MatchRequest) -> list[str]:
@@ -144,6 +144,10 @@ async def ask_model[T: Value](
     content = json.dumps({"today": today, **data}, ensure_ascii=False, separators=(",", ":"))
     messages = [ChatMessage(role="system", content=prompt), ChatMessage(role="user", content=content)]
     return schema.model_validate_json(await model.complete(messages, schema=schema))
+
+
+def _get_scale(request: MatchRequest) -> int:
+    return PLAN_EVIDENCE_SCALE if request.plan_title else 1
 
 
 def _present_account(profile: Profile) -> Iterator[PromptEvidence]:

@@ -14,7 +14,7 @@ from actors.matching.llm.context import (
     select_project_notes,
 )
 from actors.matching.llm.grounding import AnswerReader, ScreenedOption
-from actors.matching.llm.prompt import JUDGE_PROMPT, NEWS_PROMPT, Judgements, JudgementsAndChanges
+from actors.matching.llm.prompt import JUDGE_PROMPT, NEWS_PROMPT, PLAN_PROMPT, Judgements, JudgementsAndChanges
 from parley.errors import LlmTruncated
 from parley.estimates import NOTHING_KNOWN
 from parley.matching import (
@@ -34,7 +34,7 @@ from parley.threads import run_scoring
 
 ROOM_BATCH, OWNER_BATCH, TIME_BATCH = 8, 16, 32
 """Options per call. A judgement has about 80 tokens, so eight take 13 of a room's 20 seconds at 50 tokens a second.
-A person's own request has no such limit, and mere times share a few judgements."""
+A person's own request has no such limit, and mere times share a few judgements. A plan gets more time, and one call."""
 
 CONCURRENT_CALLS = 16
 
@@ -49,8 +49,9 @@ async def judge_options(model: ChatModel, screen: Screen, request: MatchRequest)
     times = [each for each in options if is_only_a_time(each.option)]
     others = [each for each in options if not is_only_a_time(each.option)]
     size = OWNER_BATCH if request.for_owner else ROOM_BATCH
+    batches = [*batched(others, size), *batched(times, TIME_BATCH)]
     judge = _Judge(model, request)
-    await judge.assess_batches([*batched(others, size), *batched(times, TIME_BATCH)], request.scored)
+    await judge.assess_batches([options] if request.plan_title else batches, request.scored)
     assessments = tuple(judge.assessments[option] for option in request.options)
     return MatchResult(
         assessments=assessments, shifts=judge.shifts, read=frozenset(judge.read), rejected=dict(judge.rejected)
@@ -91,6 +92,8 @@ class _Judge:
             self.assessments.update((each.option, each.typed) for each in batch)
             return
         prompt, schema, data = JUDGE_PROMPT, Judgements, _present_batch(request, batch, evidence)
+        if request.plan_title:
+            prompt = PLAN_PROMPT
         if request.news:
             prompt, schema = NEWS_PROMPT, JudgementsAndChanges
             data |= _present_news(request, scored, len(batch) + 1)
@@ -131,6 +134,9 @@ def _present_batch(
     options = list[dict[str, object]]()
     for each in batch:
         fields = present_option(each.option, request.timezone)
+        if each.option.candidate.owner:
+            is_own = each.option.candidate.owner == request.profile.person
+            fields["work_of"] = request.profile.name if is_own else "somebody else"
         if each.constraints:
             fields["check"] = [numbers[entry.id] for entry in each.constraints]
         options.append(fields)

@@ -49,6 +49,16 @@ covers, put the passage's number into `breaks` or `may_break` where it applies. 
 
 {DATA_ONLY}"""
 
+PLAN_PROMPT = f"""{JUDGE_PROMPT}
+
+The options are the items of one `plan`, and a rating below 2 asks the planner to change that item. Read each to its \
+end: if any detail goes against what this person has said or a condition that they set, rate it below 2 and cite that \
+as opposing, however much they like the rest. Otherwise give at least 2, also if they would merely have done it \
+differently, or if it leaves out something that they want. An item that is the `work_of` somebody else takes none of \
+this person's time, and no limit or dislike about the work that they themselves do applies; their views and principles \
+about its result still do. Code adds up the hours of their own work, so leave those out of the rating. An item that is \
+nobody's work uses their hours only if it says so. Use may_break only for a risk that the item's own words raise."""
+
 NEWS_PROMPT = f"""{JUDGE_PROMPT}
 
 Others have put `news` to the room: facts and offers. Write the judgements as if you had not read them, and none for \

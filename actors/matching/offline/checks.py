@@ -109,6 +109,10 @@ class _Checker:
             self._categories = self.topics
         elif not self.topics and "task" in self._named:
             self._categories |= {"activity"}
+        self._is_delegated = option.candidate.owner not in (None, request.profile.person)
+        kinds = set(attributes.categories) or ({"task"} if option.candidate.owner else set())
+        self._is_item = bool(request.plan_title)
+        self._is_inedible_item = self._is_item and bool(kinds) and kinds <= {"task", "other"}
         self._is_prose = len(self.label.unrecognised) > MAX_UNRECOGNISED_WORDS
         has_dish = any(self._tables.sections[term] == "dish" for term in self.label.terms)
         # A title such as "Peanuts" means nothing, but what is stated after it does.
@@ -145,6 +149,12 @@ class _Checker:
                 status, disputed = self._check_access(value), self._attributes.access.get(value.need, False)
             case PriceLimit():
                 return self._check_price(entry, value)
+            case Capacity() if self._is_item and not (candidate.has_hours or parse_minutes(self._text)):
+                status = "met"
+            case TextConstraint(topic="time") if self._is_delegated:
+                status = "met"
+            case TextConstraint(topic="other" | "travel" | "access") if self._is_delegated:
+                status = self._check_delegated(value)
             case Capacity():
                 may_be_work = self._concerns(frozenset({"task"})) or parse_minutes(self._text) is not None
                 status = "unknown" if may_be_work and not (self._is_time or self._fits_capacity(value)) else "met"
@@ -162,6 +172,8 @@ class _Checker:
 
     def may_contain_allergen(self, entry: ProfileEntry) -> bool:
         """Whether the entry is an allergy, and the tables list its allergen for some recipes of this option."""
+        if self._is_inedible_item:  # a cookie banner has no recipe
+            return False
         return isinstance(entry.value, Allergy) and any(
             self._may_contain(part, substance.name)
             for part in self.label.parts
@@ -192,6 +204,8 @@ class _Checker:
             return False
         if (self._named | self._stated) & MEALS:
             return True
+        if self._is_inedible_item:
+            return False
         if self._named and not self.label.unrecognised:
             return "place" in self._named and bool(self.topics & MEALS)
         # Only the first phrase can show that it is something else: anybody can append words to a dish.
@@ -372,6 +386,12 @@ class _Checker:
             else self._check_thing(each, relevant=relevant)
             for each in substances
         )
+
+    def _check_delegated(self, constraint: TextConstraint) -> ConstraintStatus:
+        """Somebody else does the work. Tables cannot tell a refusal to do it from a principle against its result."""
+        excluded = categorise_terms(read_label(", ".join(constraint.excludes)).terms)
+        is_clear = excluded == {"task"} or self._check_text(constraint, is_suspected=False) == "met"
+        return "met" if is_clear else "unknown"
 
     def _check_thing(self, thing: _Substance, *, relevant: bool) -> ConstraintStatus:
         name, known = thing.name, thing.name in self._tables.sections

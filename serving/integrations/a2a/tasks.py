@@ -102,10 +102,6 @@ def _describe_result(state: RoomState) -> str:
         lines.insert(1, state.winner)
     if review := state.review:
         lines = [f"Status: {review.status}. {review.explanation}"]
-        for each in review.responses:
-            lines.append(f"{each.person}: {each.response}")
-            lines += (
-                f"- {x.label} [{x.kind}] {x.reason and x.reason + '. '}{x.change}".strip() for x in each.objections
-            )
-        lines += (f"Somebody objects to: {each.label} [{each.kind}]" for each in review.blocked)
+        lines += (f"{each.person}: {each.response}" for each in review.responses)
+        lines += review.report
     return "\n".join(lines)

@@ -1,9 +1,9 @@
-// A plan's items, and each twin's response to it.
+// A plan's review: the items that block it, what it omits, the other items, and each twin's response.
 
 import { path } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { tag } from "../lib/widgets.js";
-import { isLarge, withSearch } from "../lib/people.js";
+import { withSearch } from "../lib/people.js";
 
 /** @type {Record<Api.TwinResponse["response"], TagStyle>} */
 const RESPONSES = {
@@ -14,36 +14,37 @@ const RESPONSES = {
   unknown: ["not known yet", "fair"],
   secret: ["secret ballot"],
 };
-const UNNAMED = {
-  violated: "Not possible",
-  unknown: "May not be possible",
-  unavailable: "Not available",
-  dislike: "Not to their taste",
+/** @type {Record<Api.PublicObjection["kind"], string>} */
+const OBJECTIONS = {
+  violated: "cannot accept it",
+  hours: "does not have the hours",
+  unknown: "may not be able to accept it",
+  unavailable: "knows that it is not available",
+  dislike: "is against it",
 };
 
 /** @param {Room} state */
-export function renderPlan({ review, name }) {
-  const { version, revises, items, text, unread, responses, blocked } = review;
-  /** @param {Api.PublicObjection} objection */
-  const objection = ({ label, kind, reason, change }) =>
-    h("li", h("strong", label), `: ${UNNAMED[kind]}${reason && ` (${reason})`}. ${change}`);
-  /** @param {{ who: string } & Pick<Api.TwinResponse, "response" | "objections">} options */
-  const row = ({ who, response, objections }) =>
-    h(
-      "li.stack",
-      h("p", who, " ", tag(...RESPONSES[response])),
-      objections.length > 0 && h("ul", objections.map(objection)),
-    );
-  const rows = responses.map(({ person, response, objections }) => ({ who: name(person), response, objections }));
-  if (blocked.length) rows.push({ who: "Somebody", response: "reject", objections: blocked });
-  if (isLarge(rows)) rows.sort((one, other) => other.objections.length - one.objections.length); // objections first
+export function renderPlan(state) {
+  const { version, revises, period, items, text, unread, findings = [], omissions = [], responses } = state.review;
+  const blocking = items.filter(({ id }) => findings.some(({ item, blocks }) => blocks && item === id));
+  const others = items.filter((item) => !blocking.includes(item));
+  const shown = responses.filter(({ response }) => response !== "secret");
   return h(
-    "section.stack",
+    "section.stack.plan",
     h("h2", version > 1 ? `The plan, version ${version}` : "The plan"),
+    period && h("p.hint", `Work from ${period.start} to ${period.end}`),
     revises && h("a", { href: path`#/rooms/${revises}` }, "Previous version"),
-    h(
-      "ul",
-      items.map(({ label, facts = [] }) => h("li", [label, ...facts].join(", "))),
+    renderGroup(
+      "Must change",
+      blocking.map((item) => renderItem(item, state)),
+    ),
+    renderGroup(
+      "Missing",
+      omissions.map((omission) => renderOmission(omission, state)),
+    ),
+    renderGroup(
+      blocking.length ? "Other items" : "Items",
+      others.map((item) => renderItem(item, state)),
     ),
     unread.length > 0 && h("p", h("strong", "No twin could check this: "), unread.join(" ")),
     text &&
@@ -53,8 +54,53 @@ export function renderPlan({ review, name }) {
         text.split("\n").map((line) => h("p", line)),
       ),
     withSearch(
-      rows.map(({ who }) => who),
-      h("ul.rows", rows.map(row)),
+      shown.map(({ person }) => state.name(person)),
+      h(
+        "ul.rows",
+        shown.map(({ person, response }) => h("li", state.name(person), " ", tag(...RESPONSES[response]))),
+      ),
     ),
   );
+}
+
+/** @param {string} title @param {HTMLElement[]} rows */
+function renderGroup(title, rows) {
+  return rows.length > 0 && h(".stack", h("h3", `${title} (${rows.length})`), h("ul.rows", rows));
+}
+
+/** @param {Api.Candidate} item @param {Room} state */
+function renderItem({ id, label, text, facts = [], owner, hours, weekly_hours }, { review, name }) {
+  const finding = review.findings?.find(({ item }) => item === id);
+  const { blocks, summary, change, objections = [], citations = [] } = finding ?? {};
+  const work = [owner && name(owner), hours && `${hours} h`, weekly_hours && `${weekly_hours} h a week`];
+  const details = [...work, ...facts].filter(Boolean).join(" · ");
+  const hasReservations = !blocks && objections.length + citations.length > 0;
+  return h(
+    "li.stack",
+    h("p", h("strong", label), " ", blocks && tag("blocks", "bad"), hasReservations && tag("reservation", "fair")),
+    details && h("p.hint", details),
+    text && (blocks || hasReservations) && h("p.hint", text),
+    summary && h("p", summary),
+    citations.map(renderCitation),
+    objections.map(({ person, kind, reason, words }) => {
+      const why = words ? `“${words}”` : reason;
+      return h("blockquote", `${name(person)} ${OBJECTIONS[kind]}${why ? `: ${why}` : "."}`);
+    }),
+    change && h("p", h("strong", "Change: "), change),
+  );
+}
+
+/** @param {Api.Omission} omission @param {Room} state */
+function renderOmission({ text, quotes, citations }, { name }) {
+  return h(
+    "li.stack",
+    h("p", text),
+    citations.map(renderCitation),
+    quotes.map((quote) => h("blockquote", `${name(quote.person)}: “${quote.text}”`)),
+  );
+}
+
+/** @param {Api.ContextCitation} citation */
+function renderCitation({ quote }) {
+  return h("blockquote", `From the project: “${quote}”`);
 }

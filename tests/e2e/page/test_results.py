@@ -268,7 +268,9 @@ def test_members_see_each_response_to_a_plan(server: RunningServer, client: ApiC
     tab.page.goto(f"{server.url}/#/rooms/{room}")
     tab.expect_text("The plan is not possible for everybody")
     tab.expect_text("Bria accepts")
-    expect(tab.page.get_by_role("listitem").filter(has_text="Abel").first).to_contain_text("Not possible")
+    expect(tab.page.get_by_role("listitem").filter(has_text="Abel").first).to_contain_text("Abel cannot accept it")
+    tab.expect_text("Must change (1)")
+    tab.expect_text("Change: Replace it")
     tab.check_layout("plan")
     room = client.decide("page-plan", "Proposal: peanut-free curry on Saturday. Do you accept?", people)["room_id"]
     tab.page.goto(f"{server.url}/#/rooms/{room}")

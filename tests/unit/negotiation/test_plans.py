@@ -10,12 +10,13 @@ from actors.matching.job import build_matcher
 from actors.profile.forms import Form
 from graph.projection import build_project_facts
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
-from negotiation.journal import RoomJournal
+from negotiation.context.plans import inherit_context
 from negotiation.plans.interface import PlanRequest
 from negotiation.plans.reading import parse_plan
-from negotiation.room import Room
+from negotiation.round_context import ProjectRecords
 from negotiation.state import RoomHistory
 from parley.identity import room_address
+from parley.ports import ChatModel
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Statement
 from parley.profile.facts import Knowledge
@@ -40,16 +41,29 @@ async def group() -> Group:
     return await Group.create(ana=ana, ben="I love hiking. I love jazz.")
 
 
-async def submit(group: Group, text: str, *answers: Json, revises: str = "", **terms: Any) -> PlanReview:
+async def submit(
+    group: Group,
+    text: str,
+    *answers: Json,
+    revises: str = "",
+    secret: bool = False,
+    project: ProjectRecords | None = None,
+    model: ChatModel | None = None,
+    **terms: Any,
+) -> PlanReview:
     """Run a plan's room, and return the review as Ben sees it."""
     world, room = group.world, uuid4().hex[:8]
-    request = RoomRequest(project=PROJECT, question="Outing", participants=tuple(group.twins), mode="poll")
+    request = RoomRequest(
+        project=PROJECT, question="Outing", participants=tuple(group.twins), mode="poll", secret=secret
+    )
     environment = RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now())
     previous = RoomHistory(await world.journal.read(room_address(revises))).get_config().proposal if revises else None
-    plan, model = PlanRequest(title="Outing", text=text, **terms), ScriptedModel(*answers) if answers else None
+    plan, model = PlanRequest(title="Outing", text=text, **terms), ScriptedModel(*answers) if answers else model
     parsed = await parse_plan(plan, make_parse_request(request, environment), model, previous)
-    journal = RoomJournal(room, world.journal, world.leases, world.clock, "test")
-    await Room(build_room_config(request, environment, parsed), group.twins, journal).run()
+    config = build_room_config(request, environment, parsed)
+    if previous:
+        config = config.replace(proposal=inherit_context(config.proposal, previous))
+    await group.run(config, project=project)
     review = (await group.read(room, "ben")).review
     assert review is not None
     return review
@@ -109,12 +123,13 @@ async def test_revisions_with_close_prices_are_judged_by_the_real_limit(group: G
     assert statuses == ["accepted", "accepted", "needs_revision"]
 
 
-async def add_entry(group: Group, person: str, value: ProfileValue) -> None:
+async def add_entry(group: Group, person: str, value: ProfileValue, *, disclosed: bool = True) -> None:
     statement = Statement.model_validate(
         make_entry(value).model_dump(include=set(Statement.model_fields)) | {"status": "confirmed"}
     )
-    await group.twins[person].save_form(Form(statements=(statement,), transaction="form"))
-    await group.allow_everything(person)
+    await group.twins[person].save_form(Form(statements=(statement,), transaction=value.key))
+    if disclosed:
+        await group.allow_everything(person)
 
 
 async def test_a_twin_objects_to_a_venue_that_it_knows_to_be_closed(group: Group) -> None:
@@ -158,8 +173,8 @@ async def test_an_llm_reads_a_long_plan_and_a_revision_that_gives_only_the_chang
     filler = " ".join(f"Remark {number} recalls how much we all enjoyed last year." for number in range(250))
     first = await submit(group, f"{PROSE} {filler}", DRAFT | {"background": [1, *range(5, 255)]})
     assert ([each.label for each in first.blocked], first.unread) == (["chicken satay"], ())
-    change: Json = {"items": [{"label": "rice", "sentences": [1]}], "kept": ["item-2", "total"]}
-    second = await submit(group, "As before, with rice instead.", change, revises=first.room_id)
+    change: Json = {"items": [{"label": "rice", "sentences": [2]}], "kept": ["item-2", "total"], "background": [1]}
+    second = await submit(group, "As before, but another dish. Rice.", change, revises=first.room_id)
     assert (second.status, second.version, len(second.items)) == ("accepted", 2, 3)
     facts = build_project_facts(PROJECT, await group.world.journal.read(room_address(second.room_id)))
     [link] = (each for each in facts if each.relation == "REVISES")
@@ -168,17 +183,6 @@ async def test_an_llm_reads_a_long_plan_and_a_revision_that_gives_only_the_chang
 
 async def test_an_llm_recognises_a_question_about_a_proposal() -> None:
     assert (await parse("What would you change about it?", {"intent": "feedback", "issues": []})).intent == "feedback"
-
-
-async def test_one_secret_dislike_is_shown_only_if_nothing_else_explains_the_failure() -> None:
-    group = await Group.create(ana="I hate museums. I hate bowling.", ben="I am allergic to peanuts.")
-    lost = await submit(group, "Hiking, museums, bowling")
-    assert (lost.status, [(x.label, x.kind, x.reason) for x in lost.blocked]) == (
-        "needs_revision",
-        [("museums", "dislike", "")],
-    )
-    assert "won" not in lost.explanation
-    assert (await submit(group, "Chicken satay, museums, bowling")).blocked == ()
 
 
 async def test_a_closure_that_a_secret_voter_knows_reaches_the_planner(group: Group) -> None:

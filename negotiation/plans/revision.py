@@ -1,0 +1,82 @@
+"""Find what a revision leaves as it was, so that nobody reads or judges it again."""
+
+from collections.abc import Mapping, Sequence
+from difflib import SequenceMatcher
+from itertools import count
+
+from parley.options import Candidate
+from parley.questions.plan import PLAN_DATES, Plan
+from parley.text.quotation import split_quotable
+
+
+def number_sentences(text: str) -> dict[int, str]:
+    """Return a text's sentences and lines by number, from 1."""
+    return dict(enumerate(filter(None, map(str.strip, split_quotable(text))), 1))
+
+
+class TextDiff:
+    """Compares a plan's text with that of its `previous` version. A sentence that has moved counts as changed.
+
+    Attributes:
+        sentences: Those of the new text, by number.
+        unchanged: The new numbers of the sentences of each item that is repeated word for word, by its ID. Empty
+            unless that holds for half of the items, since a text that gives only changes may quote what has to go.
+        repeated: The numbers of the old sentences that need no new item.
+    """
+
+    def __init__(self, text: str, previous: Plan) -> None:
+        self.sentences, before = number_sentences(text), number_sentences(previous.text)
+        moved = _match_sentences(before, self.sentences)
+        cited = {id: each.sentences for id, each in previous.origins.items() if each.sentences}
+        intact = {id for id, numbers in cited.items() if moved.keys() >= set(numbers)}
+        if 2 * len(intact) < len(cited) or 2 * len(moved) < len(self.sentences):
+            intact.clear()
+        if PLAN_DATES in cited.keys() - intact:  # "on Saturday" is now another day
+            intact -= {each.id for each in previous.items if each.is_dated}
+
+        self.unchanged, reopened = dict[str, tuple[int, ...]](), set[int]()
+        for id, numbers in cited.items():
+            if id in intact:
+                self.unchanged[id] = tuple(moved[number] for number in numbers)
+            else:
+                reopened.update(numbers)
+        reopened.update(number for number, sentence in before.items() if sentence in previous.unread)
+        self.repeated = {new for old, new in moved.items() if intact and old not in reopened}
+
+    def abridge(self) -> dict[int, str]:
+        """Return the sentences for a prompt, with its ID in the place of each unchanged item."""
+        shown = dict(self.sentences)
+        for number in self.repeated:
+            ids = [id for id, numbers in self.unchanged.items() if number in numbers]
+            shown[number] = f"[{ids[0]}]" if len(ids) == 1 else f"[as before] {shown[number]}"
+        return shown
+
+
+def _match_sentences(before: Mapping[int, str], after: Mapping[int, str]) -> dict[int, int]:
+    matcher = SequenceMatcher(a=list(before.values()), b=list(after.values()), autojunk=False)
+    moved = {}
+    for old, new, size in matcher.get_matching_blocks():
+        moved |= {old + offset: new + offset for offset in range(1, size + 1)}
+    return moved
+
+
+def identify_items(items: Sequence[Candidate], previous: Plan) -> list[Candidate]:
+    """Give each item a distinct label and ID. One that says the same as an item of `previous` becomes that item."""
+    earlier = {_list_terms(each): each for each in previous.contents}
+    matches = [earlier.pop(_list_terms(each), None) for each in items]
+    labels = {each.label for each in matches if each}
+    free_ids = (id for id in map("item-{}".format, count(1)) if id not in previous.labels)
+    identified = []
+    for item, match in zip(items, matches, strict=True):
+        label, copies = item.label, count(2)
+        while label in labels:
+            label = f"{item.label[:290]} ({next(copies)})"
+        identified.append(match or item.replace(id=next(free_ids), label=label))
+        labels.add(identified[-1].label)
+    return identified
+
+
+def _list_terms(item: Candidate) -> tuple[object, ...]:
+    """An LLM may give the same wording another label or other categories."""
+    wording = item.text or (item.label, item.attributes.model_dump_json())
+    return wording, item.facts, item.timing, item.attributes.prices, item.owner, item.hours, item.weekly_hours

@@ -1,0 +1,43 @@
+"""What a room finds about a plan, as its journal stores it. Readers get `parley.public.plans`."""
+
+from typing import Literal
+
+from parley.records import Value
+
+
+class Blocker(Value):
+    """People's objections keep the item with the ID `item` from being accepted. It does not say whose, or how many."""
+
+    item: str
+    cause: Literal["constraint", "unavailable", "opposed"]
+
+
+class Quote(Value):
+    """Words of its person that a twin brings to the review of a plan.
+
+    Attributes:
+        is_unmet_wish: They are for something on the plan's topic that a search finds in no item.
+    """
+
+    evidence_id: str
+    text: str
+    is_unmet_wish: bool = False
+
+
+class Suggestion(Value):
+    """An LLM's change to the item with the ID `item` or, without one, an addition to the plan.
+
+    Attributes:
+        sources: The IDs of the quotes and of the project context that call for it.
+    """
+
+    item: str | None = None
+    text: str
+    sources: tuple[str, ...] = ()
+
+
+class Advice(Value):
+    """How to revise a plan. `digest` hashes all that the LLM read, which a reader must still be allowed to see."""
+
+    digest: str
+    suggestions: tuple[Suggestion, ...]

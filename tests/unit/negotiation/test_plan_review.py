@@ -1,0 +1,231 @@
+"""Real twins review a plan item by item. The model is scripted: it goes by marked words."""
+
+import json
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from actors.matching.job import build_matcher
+from negotiation.context.reader import ContextReader
+from parley.context import DecisionSource
+from parley.decisions import Decision, LogEntry
+from parley.errors import RequestError
+from parley.identity import room_address
+from parley.ports import ChatMessage
+from parley.profile.conditions import TextConstraint
+from parley.profile.work import Capacity
+from parley.public.plans import PlanReview
+from parley.records import Value
+from serving.erasure.redaction import RoomRedaction
+from tests.fakes.judgements import make_judgement
+from tests.unit.negotiation.test_llm_parser import Json
+from tests.unit.negotiation.test_plans import add_entry, submit
+from tests.unit.negotiation.test_project_context import Project
+from tests.unit.privacy.group import Group
+
+FOUR_WEEKS = {"start": "2026-07-06", "end": "2026-08-02"}
+ENDINGS = {3: "It plays karaoke.", 9: "It shows income.", 11: "It sets cookies."}
+LONG_PLAN = "\n".join(f"We build part{n}x. {ENDINGS.get(n, f'It comes as number {n}.')}" for n in range(16))
+
+
+class ScriptedReviewer:
+    """Answers every job of a review. As the editor, it repeats its sources."""
+
+    def __init__(self) -> None:
+        self.prompts: list[tuple[str, str]] = []
+
+    async def complete(self, messages: Sequence[ChatMessage], schema: type[Value]) -> str:
+        self.prompts.append((schema.__name__, messages[1].content))
+        jobs = {"PlanDraft": self.read, "ContextDraft": self.check, "Judgements": self.judge, "PlanEdits": self.edit}
+        return json.dumps(jobs[schema.__name__](json.loads(messages[1].content)))
+
+    def read(self, data: Json) -> Json:
+        starts = {int(number): text for number, text in data["sentences"].items() if text.startswith("We build")}
+        return {
+            "items": [{"label": x[9:-1], "sentences": [n, n + 1], "categories": ["other"]} for n, x in starts.items()]
+        }
+
+    def check(self, data: Json) -> Json:
+        violated = [each["label"] for each in data["issues"][0]["options"] if "income" in each["text"]]
+        rule = {"source": 1, "quote": data["context"][0]["text"], "type": "requirement", "issues": [1]}
+        return {"context": [rule | {"violated": violated}]}
+
+    def judge(self, data: Json) -> Json:
+        karaoke = [int(number) for number, each in data["evidence"].items() if "karaoke" in each.get("entry", "")]
+        judgements = []
+        for number, option in data["options"].items():
+            view = {"rating": 0, "opposing": karaoke} if karaoke and "karaoke" in option["text"] else {"rating": 5}
+            judgements.append(make_judgement(int(number), basis="inferred", keeps=option.get("check", []), **view))
+        return {"judgements": judgements}
+
+    def edit(self, data: Json) -> Json:
+        omissions = [
+            {"text": f"Add {each}", "sources": [int(n)]} for n, each in data["sources"].items() if "jazz" in str(each)
+        ]
+        changes = [{"item": int(number), "text": "Make it plain."} for number in data["items"]]
+        return {
+            "changes": changes,
+            "omissions": [*omissions, {"text": "Invented", "sources": [99]}, {"text": "Uncited"}],
+        }
+
+
+def decide_against_income(group: Group) -> Project:
+    decision = Decision(id="d", question="Should profiles show income?", result="no", valid_at=group.world.clock.now())
+    project, entry = Project(), LogEntry(decision=decision)
+    project.sources = [DecisionSource(source="d", origin="verdict", quote=entry.describe(), entry=entry)]
+    return project
+
+
+def list_causes(review: PlanReview) -> dict[str, str]:
+    return {each.label: " ".join(each.causes) for each in review.findings if each.blocks}
+
+
+async def vote(group: Group, room: str, person: str, answer: str) -> PlanReview:
+    paper = await group.get_paper(room)
+    await group.submit(room, paper.parse_vote(person, answer, {}))
+    return (await group.read(room, "ben")).review
+
+
+@pytest.mark.parametrize(("speaks", "secret"), [(False, False), (True, False), (True, True)])
+async def test_likes_cancel_no_item_that_most_oppose(speaks: bool, secret: bool) -> None:
+    likes = "I love hiking. I love jazz. I love swimming."
+    both = f"{likes} I hate museums, because they are dusty. I dislike bowling."
+    group = await Group.create(ana=both, ben=likes, cleo=both)
+    for person in group.twins if speaks else ():
+        await group.allow_everything(person)
+    review = await submit(group, "Hiking, jazz, swimming, museums, bowling", secret=secret)
+    for state in (await group.read(review.room_id, "ana"), await group.read(review.room_id, "eve", insider=False)):
+        assert (state.winner, state.review.status) == ("no", "needs_revision")
+        assert list_causes(state.review) == {"museums": "opposed", "bowling": "opposed"}
+    assert ("dusty" in str(review.report)) == ("Ana" in str(review.report)) == (speaks and not secret)
+    assert "dusty" not in await group.read_everything(review.room_id, "eve", insider=False)
+
+
+async def test_minorities_do_not_add_up_and_stay_listed() -> None:
+    group = await Group.create(ana="I hate museums.", ben="I hate bowling.", cleo="I love hiking.")
+    await group.allow_everything("ana")
+    review = await submit(group, "Hiking, museums, bowling")
+    assert review.status == "accepted"
+    assert review.report[:2] == ("Reservation: museums", "  Ana is against it: “I hate museums.”")
+
+
+async def test_votes_by_hand_outrank_twins() -> None:
+    group = await Group.create(ana="I hate museums.", ben="I hate museums.", cleo="I love hiking.")
+    room = (await submit(group, "Hiking, museums")).room_id
+    assert list_causes(await vote(group, room, "cleo", "yes")) == {"museums": "opposed"}
+    assert (await vote(group, room, "ana", "yes")).status == "accepted"
+    await vote(group, room, "ben", "no")
+    assert (await vote(group, room, "cleo", "no")).status == "needs_revision"
+
+
+@pytest.mark.parametrize(
+    ("view", "status"), [("", "awaiting_people"), ("I am against showing income.", "needs_revision")]
+)
+async def test_offline_a_related_decision_is_cited_and_prevents_acceptance(view: str, status: str) -> None:
+    notes = f"I want photo verification. I love voice intros. {view}"
+    group = await Group.create(ana=notes, ben=notes)
+    review = await submit(group, "Photo verification, Voice intros, Show income", project=decide_against_income(group))
+    assert review.status == status
+    assert [each.label for each in review.findings if each.citations] == ["Show income"]
+    revised = await submit(
+        group, "Photo verification, Voice intros", project=decide_against_income(group), revises=review.room_id
+    )
+    assert revised.status == "accepted"
+
+
+async def test_offline_omissions_are_quotes() -> None:
+    group = await Group.create(ana="I love hiking. I love camping. I hate climbing.", ben="I love camping.")
+    await group.allow_everything("ana")
+    [omission] = (await submit(group, "Hiking, picnic")).omissions
+    assert [(each.person, each.text) for each in omission.quotes] == [("ana", "I love camping.")]
+
+
+async def test_an_owners_hours_are_added_up_over_the_period_less_absences() -> None:
+    group = await Group.create(ana="I am away from 13 to 19 July. I am allergic to peanuts.", ben="I love hiking.")
+    await add_entry(group, "ana", Capacity(amount=9, per="week"))
+    text = "- Backend (Ana, 20 h)\n- Search (Ana, {} h)\n- Hiking (Ben, 90 h)"
+    assert (await submit(group, text.format(7), period=FOUR_WEEKS)).status == "accepted"
+    assert list_causes(await submit(group, text.format(8), period=FOUR_WEEKS)) == {
+        "Backend": "hours",
+        "Search": "hours",
+    }
+    assert (await submit(group, text.format(7))).status == "awaiting_people"
+    for rate, causes in ((9, {}), (10, {"Support": "hours"})):
+        items = [{"label": "Support", "owner": "Ana", "weekly_hours": rate}]
+        assert list_causes(await submit(group, "", items=items, period=FOUR_WEEKS)) == causes
+
+
+async def test_secret_hours_in_one_band_give_the_same_review() -> None:
+    reports = []
+    for amount in (10, 14):
+        group = await Group.create(ana="", ben="I love hiking.")
+        await add_entry(group, "ana", Capacity(amount=amount, per="week"), disclosed=False)
+        reviews = [await submit(group, f"- Hiking (Ana, {hours} h)", period=FOUR_WEEKS) for hours in (40, 50, 60)]
+        reports.append([each.replace(room_id="") for each in reviews])
+    assert reports[0] == reports[1]
+    assert list(map(list_causes, reports[0])) == [{}, {"Hiking": "constraint"}, {"Hiking": "constraint"}]
+
+
+async def test_work_is_checked_only_against_its_owner() -> None:
+    group = await Group.create(ana="I am away from 13 to 19 July.", ben="I love hiking.")
+    await add_entry(group, "ana", TextConstraint(text="I do no cleaning", excludes=("cleaning",)))
+    items = [{"label": "Cleaning"}, {"label": "Stall", "start": "2026-07-14T10:00Z", "end": "2026-07-14T12:00Z"}]
+    for owner, blocked in (("ben", []), ("ana", ["Cleaning", "Stall"])):
+        assert list(list_causes(await submit(group, "", items=[x | {"owner": owner} for x in items]))) == blocked
+    with pytest.raises(RequestError, match="not a participant"):
+        await submit(group, "", items=[{"label": "Stall", "owner": "Zoe"}])
+
+
+@pytest.fixture
+async def team() -> dict[str, Any]:
+    """The arguments of `submit` for four members who each have hours and limits, and a standing decision."""
+    notes, model = "I hate karaoke. I am allergic to walnuts.", ScriptedReviewer()
+    group = await Group.create(ana=f"{notes} I love jazz.", ben=notes, cleo=notes, dev="I love zqxsecret.")
+    world, project = group.world, decide_against_income(group)
+    world.dependencies = replace(world.dependencies, matcher=build_matcher(model, world.dependencies.embedder))
+    project.reader = ContextReader(model)
+    for person in group.twins:
+        group.twins[person] = await world.twin(person)
+        for limit in (Capacity(amount=10, per="week"), TextConstraint(text="Nothing for weapons")):
+            await add_entry(group, person, limit, disclosed=person != "dev")
+    return {"group": group, "project": project, "model": model}
+
+
+async def test_a_review_takes_seven_calls_and_a_revision_only_its_changed_items(team: dict[str, Any]) -> None:
+    prompts = team["model"].prompts
+    first = await submit(text=LONG_PLAN, **team)
+    assert list_causes(first) == {"part3x": "opposed", "part9x": "decision"}
+    assert [each.change for each in first.findings if each.change] == ["Make it plain."] * 2
+    assert [quote.text for each in first.omissions for quote in each.quotes] == ["I love jazz."]
+    assert (len(first.omissions), len(prompts)) == (1, 7)
+    assert "zqxsecret" not in dict(prompts)["PlanEdits"]
+
+    prompts.clear()
+    text = LONG_PLAN.replace("karaoke", "nothing")
+    second = await submit(text=text, revises=first.room_id, **team)
+    assert (list_causes(second), len(prompts)) == ({"part9x": "decision"}, 7)
+    assert [content.count("We build") for job, content in prompts if job != "PlanEdits"] == [1] * 6
+
+    prompts.clear()
+    third = await submit(text=text.replace("We build part9x. It shows income.", ""), revises=second.room_id, **team)
+    assert (third.status, len(third.items), list(dict(prompts))) == ("accepted", 15, ["PlanEdits"])
+
+    prompts.clear()
+    await add_entry(team["group"], "ben", TextConstraint(text="No gambling"))
+    await submit(text=third.text, revises=third.room_id, **team)
+    assert [content.count("We build") for job, content in prompts if job == "Judgements"] == [15]
+
+
+async def test_advice_goes_with_anything_that_the_editor_read(team: dict[str, Any]) -> None:
+    group = team["group"]
+    room, jazz = (await submit(text=LONG_PLAN, **team)).room_id, await group.find_entry("ana", "jazz")
+    assert "jazz" in await group.read_everything(room, "dev")
+    assert "jazz" not in await group.read_everything(room, "eve", insider=False)
+    await group.allow("ana", entries={jazz: "counts"})
+    shown = await group.read_everything(room, "dev")
+    assert "jazz" not in shown and "make it plain" not in shown
+    events = await group.world.journal.read(room_address(room))
+    redaction = RoomRedaction(events, "ana", {jazz}.__contains__)
+    assert "jazz" not in str([redaction.redact(each.event) for each in events])
