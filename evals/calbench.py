@@ -17,8 +17,7 @@ from typing import Any
 from evals.bench import Bench, compute_ratio
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
-from negotiation.options.opinions import Opinions
-from negotiation.options.schedule import build_cost_table, schedule_greedily
+from negotiation.options.opinions import Opinions, overlaps, share_attendee
 from negotiation.room import Room
 from parley.ballots import IssueStance, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
 from parley.clock import FixedClock
@@ -215,9 +214,15 @@ async def schedule_one_at_a_time(task: CalendarTask, seed: int) -> Schedule | No
         for n, calendar in enumerate(task.calendars)
     }
     opinions = Opinions(proposal, positions)
-    choices = [[Choice(issue=issue.name, candidates=(each,)) for each in issue.candidates] for issue in proposal.issues]
-    solution = schedule_greedily(build_cost_table(opinions, choices))
-    return None if solution is None else _build_schedule(task, solution)
+    chosen = list[Choice]()
+    for issue in proposal.issues:
+        earlier = zip(chosen, proposal.issues, strict=False)
+        taken = [choice for choice, other in earlier if share_attendee(issue, other, proposal.participants)]
+        free = [each for each in map(issue.choose, issue.candidates) if not any(overlaps(each, x) for x in taken)]
+        if not free:
+            return None
+        chosen.append(min(free, key=opinions.sum_costs))
+    return _build_schedule(task, chosen)
 
 
 async def schedule_randomly(task: CalendarTask, seed: int) -> Schedule | None:

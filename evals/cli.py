@@ -305,6 +305,14 @@ def polis(data: Data, plots: Plots = _PLOTS) -> Benchmark:
 
 
 @register
+def task_plans() -> Benchmark:
+    """Compare task plans with brute force, and measure the solver on 60 tasks for 12 people."""
+    from evals import task_plans
+
+    return Benchmark(task_plans.run)
+
+
+@register
 def opinion_groups(data: Data) -> Benchmark:
     """Compare the opinion groups of large rooms with Polis's own."""
     from evals import opinion_groups

@@ -12,9 +12,10 @@ from pydantic import Field
 from negotiation.goals import apply_goal
 from negotiation.names import distinguish_names
 from negotiation.parsing.budget import apply_budget
-from negotiation.parsing.given import check_issues
+from negotiation.parsing.given import MAX_ISSUES, check_issues
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.offline.parser import parse_question
+from negotiation.parsing.tasks import link_tasks
 from negotiation.voting.registry import get_rule
 from parley.attributes import RoomRules
 from parley.context import ProjectContext
@@ -28,6 +29,7 @@ from parley.questions.yes_no import type_standard_answers
 from parley.records import Value
 from parley.rooms.config import CONCURRENT_TWINS, DEBATE_TOKENS, MAX_PARTICIPANTS, WEEK_S, RoomConfig, RoomTerms
 from parley.rooms.lifecycle import check_deadline
+from parley.schedule import Period
 from parley.text.words import find_duplicate
 from parley.verdicts import Rule
 
@@ -50,6 +52,7 @@ class RoomRequest(RoomTerms):
     supersedes: tuple[str, ...] = ()
     rule: Rule | None = None  # default: least cost for a schedule, else STAR
     hours: Mapping[str, float] = Field(default_factory=dict)
+    period: Period | None = None
     rules: RoomRules | None = None  # each rule that is set replaces the one in the question
     seed: int | None = None
     quorum: int | None = None
@@ -93,6 +96,7 @@ def build_room_config(
         parsed or parse_question(parse_request), max(len(request.participants), request.expected or 0)
     )
     _check_issues(parsed.issues, parse_request, request)
+    parsed = parsed.replace(issues=link_tasks(parsed.issues, request.period, parsed.period, parse_request))
     request = request.replace(optional=tuple(sorted({*request.optional, *parsed.optional})))
     check_deadline(request.closes_at, environment.asked_at)
     request = request.replace(wait_for_people=request.asks_to_wait)
@@ -101,7 +105,7 @@ def build_room_config(
         **request.model_dump(include=set(RoomTerms.model_fields)),
         rule=_choose_rule(request),
         quorum=_resolve_quorum(request),
-        answer_s=environment.answer_s * max(issue.time_factor for issue in parsed.issues),
+        answer_s=environment.answer_s * _compute_time_factor(parsed.issues),
         deadline_s=_resolve_deadline(request, environment),
         seed=0 if request.seed is None else request.seed,
         speeches=environment.speeches,
@@ -120,6 +124,11 @@ def build_room_config(
     if request.seed is not None:
         return config
     return config.replace(seed=int(config.hash[:12], 16))
+
+
+def _compute_time_factor(issues: Sequence[Issue]) -> int:
+    """Only tasks can be more than `MAX_ISSUES`, and a twin has to judge each of them."""
+    return max(ceil(len(issues) / (2 * MAX_ISSUES)), *(issue.time_factor for issue in issues))
 
 
 def _make_proposal(
@@ -191,6 +200,7 @@ async def parse_correction(
     group_size = max(len(config.proposal.participants), config.expected or 0)
     parsed = apply_budget(await parser.parse(parse_request), group_size)
     _check_issues(parsed.issues, parse_request, config)
+    parsed = parsed.replace(issues=link_tasks(parsed.issues, None, config.proposal.period, parse_request))
     typed = [type_standard_answers(issue, config.proposal.question) for issue in parsed.issues]
     return parsed.replace(issues=apply_goal(typed, None))
 

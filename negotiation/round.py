@@ -11,6 +11,7 @@ import asyncio
 from collections import Counter
 from collections.abc import Callable, Container, Coroutine, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from itertools import chain
 from typing import Any
 
@@ -138,6 +139,7 @@ class VotingRound:
             pool.options,
             [*sealed.values()],
             exact=pool.exact,
+            tasks=pool.tasks,
             overruled=overruled,
             now=self._journal.clock.now(),
         )
@@ -282,7 +284,10 @@ class VotingRound:
         if proposal.issues:
             packages = [make_option(move.choices) for move in self._record.changes if move.choices]
             rng, now = self._config.make_rng("pool"), self._journal.clock.now()
-            pool = build_pool(proposal, positions, self._config.rule, rng, packages, now)
+            previous = next((each.pool for each in reversed(self._journal.history.rounds) if each.options), None)
+            build = partial(build_pool, proposal, positions, self._config.rule, rng, packages, now, previous)
+            needs_solver = proposal.tasks or self._config.rule == "least_cost"
+            pool = await asyncio.to_thread(build) if needs_solver else build()
         await self._journal.write(PoolBuilt(pool=pool))
         return pool
 

@@ -50,6 +50,8 @@ def describe_understanding(config: RoomConfig) -> Understanding:
     terms = _describe_terms(proposal)
     warnings = [f"check: {each}" for issue in proposal.issues for each in _find_warnings(issue, proposal)]
     warnings += describe_ignored_dates(config)
+    if proposal.lacks_period:
+        warnings.append("check: over which period? Without one, the tasks get no dates")
     assumption = describe_assumption(proposal.issues, is_guessed=config.is_read_offline)
     binding = (ContextCheck.cite(rule, "met") for rule in proposal.project_context.rules if rule.issues)
     context = (*list_violations(proposal), *check_choices(proposal, ()))

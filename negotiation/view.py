@@ -15,6 +15,7 @@ from negotiation.conversation import Conversation
 from negotiation.goals import describe_assumption
 from negotiation.groups.opinion_map import OpinionMap, build_opinion_map
 from negotiation.outcomes.changes import describe_recount
+from negotiation.outcomes.infeasible import describe_shortfall
 from negotiation.outcomes.open_questions import word_open_questions
 from negotiation.results.details import (
     publish_certificate,
@@ -35,10 +36,10 @@ from negotiation.results.summary import (
     Explanation,
     cite_views,
     explain_count,
-    list_task_shares,
     suggest_next_step,
 )
 from negotiation.results.support import describe_reach
+from negotiation.results.tasks import build_timeline, list_task_shares
 from negotiation.results.votes import PublicVotes
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.tally.explanation import explain_published, name_doubts, state_outcome
@@ -74,6 +75,7 @@ from parley.public.verdicts import (
     VerdictSummary,
 )
 from parley.questions import Issue
+from parley.rooms.pool import Pool
 from parley.terms import Claim, Commitment
 from parley.verdicts import Verdict
 
@@ -435,7 +437,8 @@ class RoundView:
             assumption=self._describe_assumption(result, explanation.ruled_out),
             next_step=next_step,
             for_you=for_you,
-            tasks=list_task_shares(inputs, verdict.winner) if verdict.winner else (),
+            tasks=tuple(list_task_shares(inputs.proposal, verdict.winner)) if verdict.winner else (),
+            timeline=build_timeline(inputs.proposal, verdict.winner) if verdict.winner else (),
         )
 
     def list_presenters(self, verdict: Verdict) -> Iterator[Presenter[Issue]]:
@@ -460,7 +463,10 @@ class RoundView:
                 ballots.append(SealedBallot(person=person, stances=seal_stances(ballot.stances, permissions)))
         named = (each for each in verdict.certificate.absences if self.visibility.names(each.person))
         absences = [each for each in named if each.person not in record.sealed_ballots]
-        return TallyInput(self._config, self._proposal, positions, record.options, ballots, absences)
+        pool = record.pool or Pool(options=())
+        return TallyInput(
+            self._config, self._proposal, positions, pool.options, ballots, absences, pool.exact, tasks=pool.tasks
+        )
 
     def _publish_result(self, verdict: Verdict, ruled_out: RuledOut) -> PublicResult:
         visibility, hidden, is_insider = self.visibility, self.visibility.hidden, self._reader.insider
@@ -477,7 +483,7 @@ class RoundView:
             without_opinion=tuple(person for person in verdict.without_opinion if person not in hidden),
             questions=tuple(filter(None, (publish_question(visibility, each) for each in verdict.questions))),
             members=tuple(publish_member(visibility, each) for each in verdict.members),
-            remedy=PublicRemedy.pick(verdict.remedy) if verdict.remedy and self.visibility.shows_everything else None,
+            remedy=self._publish_remedy(verdict),
             subgroups=tuple(publish_subgroup(visibility, each) for each in subgroups),
             ineligible=PublicIneligible.pick_each(filter(self._is_impersonal, verdict.ineligible)),
             best_attended=tuple(map(self._publish_attendance, verdict.best_attended)),
@@ -494,6 +500,14 @@ class RoundView:
             commitments=tuple(map(self._publish_commitment, verdict.commitments)) if is_insider else (),
             before_debate=None if self._config.is_secret else verdict.before_debate,
         )
+
+    def _publish_remedy(self, verdict: Verdict) -> PublicRemedy | None:
+        visibility, pool = self.visibility, self.record.pool
+        remedy = verdict.remedy if visibility.shows_everything else None
+        shortfall = pool.tasks.shortfall if pool and verdict.outcome == "all_vetoed" else None
+        if shortfall and visibility.shows_limits:
+            remedy = describe_shortfall(shortfall, self._config, visibility.shows)
+        return PublicRemedy.pick(remedy) if remedy else None
 
     def _is_impersonal(self, refused: Ineligible) -> bool:
         """The candidates of a task are people."""

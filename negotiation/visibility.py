@@ -147,6 +147,15 @@ class Visibility:
         return tuple(id for id in ids if id in self._named)
 
     @property
+    def shows_limits(self) -> bool:
+        """Whether the reader may still know every limit on work that was named when the round was counted."""
+        for person, position in self.record.positions.items():
+            is_named = self.is_open(person) and self.get_permissions(person).named.issuperset(position.named_limits)
+            if position.named_limits and not is_named and person != self.reader.person:
+                return False
+        return True
+
+    @property
     def shows_votes(self) -> bool:
         """Whether the reader sees the votes that were cast by hand."""
         return self.reader.insider and not self.config.is_secret

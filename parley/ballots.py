@@ -14,6 +14,7 @@ from parley.fallback import Fallback
 from parley.identity import PersonId
 from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Choice, Option, derive_option_id
 from parley.plan_findings import Quote
+from parley.profile.hours import WorkingHours
 from parley.records import Value
 from parley.terms import ChangeOfMind, Claim, Commitment, Need
 
@@ -291,6 +292,10 @@ class SealedPosition(Value):
         proposals: Up to three complete options.
         importance: Weights by issue name that sum to 1.
         hours: The most hours of tasks that the person can take on.
+        working_hours: Their hours on each day, if the tasks have a period.
+        coarse_hours: The same with each limit rounded down, for what the room publishes.
+        needs_period: `hours` is only one week's or month's, because they have none.
+        named_limits: The evidence IDs of their limits on work, if all of those may be named.
         importing: The person's files are still being imported.
         quotes: What the review of a plan may repeat. Their choice says nothing about a secret ballot.
         rejected: The number of discarded LLM judgements, by reason.
@@ -310,6 +315,10 @@ class SealedPosition(Value):
     proposals: tuple[Option, ...] = Field(default=(), max_length=3)
     importance: dict[str, float] = Field(default_factory=dict)
     hours: float | None = Field(default=None, ge=0)
+    working_hours: WorkingHours | None = None
+    coarse_hours: WorkingHours | None = None
+    needs_period: bool = False
+    named_limits: tuple[str, ...] = ()
     reservation: Reservation | None = None
     objections: tuple[Objection, ...] = ()
     quotes: tuple[Quote, ...] = ()

@@ -10,7 +10,7 @@ from pydantic import AwareDatetime, Field
 from parley.attributes import OptionAttributes
 from parley.identity import derive_id
 from parley.records import Value
-from parley.schedule import Interval, Recurrence, list_occurrences
+from parley.schedule import Interval, Period, Recurrence, list_occurrences
 
 NO_OPINION = 2.5
 """The middle of the scale from 0 to 5 on which candidates and options are scored."""
@@ -140,10 +140,15 @@ class Candidate(Value):
 
 
 class Choice(Value):
-    """The candidates chosen for one issue. Most kinds of issue choose exactly one."""
+    """The candidates chosen for one issue. Most kinds of issue choose exactly one.
+
+    Attributes:
+        dates: The days within which a task is done. They book no time, and are no part of an option's ID.
+    """
 
     issue: str
     candidates: tuple[Candidate, ...]
+    dates: Period | None = Field(default=None, exclude_if=lambda dates: dates is None)
 
     @property
     def label(self) -> str:

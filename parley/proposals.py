@@ -15,6 +15,7 @@ from parley.questions.assignment import AssignmentIssue
 from parley.questions.base import ListIssue
 from parley.questions.plan import Plan, PlanIssue
 from parley.records import Value
+from parley.schedule import Period
 from parley.terms import ChangeOfMind, Claim, Commitment, Term
 
 DisclosureTier = Literal["reasons", "scores", "totals"]
@@ -23,6 +24,8 @@ DisclosureTier = Literal["reasons", "scores", "totals"]
 
 MAX_SMALL_ROOM = 24
 """A room with more participants is large. See docs/reference/large-rooms.md."""
+
+_MAX_COMPARED_TASKS = 8
 
 
 class Proposal(Value):
@@ -145,6 +148,24 @@ class Proposal(Value):
     def tasks(self) -> tuple[AssignmentIssue, ...]:
         """The issues that give work to one person. They are solved together."""
         return tuple(issue for issue in self.issues if isinstance(issue, AssignmentIssue))
+
+    @property
+    def period(self) -> Period | None:
+        """The days over which its tasks are planned, if they get dates."""
+        periods = [task.period for task in self.tasks if task.period]
+        if not periods:
+            return None
+        return Period(start=min(each.start for each in periods), end=max(each.end for each in periods))
+
+    @property
+    def is_left_to_solver(self) -> bool:
+        """Whether its tasks get one plan and no vote between splits, because they have dates or are too many."""
+        return self.period is not None or len(self.tasks) > _MAX_COMPARED_TASKS
+
+    @property
+    def lacks_period(self) -> bool:
+        """Whether its tasks have an order, which it takes dates to show."""
+        return any(task.after and not (task.period or task.is_fixed) for task in self.tasks)
 
     @property
     def shared_issues(self) -> tuple[Issue, ...]:

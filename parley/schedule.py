@@ -69,6 +69,11 @@ class Period(Value):
             raise ValueError("`start` must be between 1900 and 2199")
         return self
 
+    def describe(self) -> str:
+        """Write "4 Jan to 12 Feb 2027", or one day."""
+        end = f"{self.end.day} {self.end:%b %Y}"
+        return end if self.start == self.end else f"{self.start.day} {self.start:%b} to {end}"
+
     def list_days(self, extra_days: int = 0) -> list[date]:
         """Return its days in order, and then `extra_days` more."""
         return [self.start + offset * _DAY for offset in range((self.end - self.start).days + 1 + extra_days)]

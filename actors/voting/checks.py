@@ -201,6 +201,8 @@ def check_together(profile: Profile, proposal: Proposal, parts: Sequence[tuple[I
         unknown.update(check.evidence_id for check in clashes)
 
     task_hours = [issue.hours or 0 for issue, _ in parts if isinstance(issue, AssignmentIssue)]
+    if proposal.period:  # The plan's dates keep a daily limit on hours.
+        task_hours = [0.0 for _ in task_hours]
     context = CheckContext(len(proposal.participants), task_hours)
     for entry in profile.constraints:
         if entry.constraint.check_together(subjects, context) != "met":

@@ -5,8 +5,8 @@ from dataclasses import replace
 from typing import Literal
 
 from actors.profile.citations import cite_appointment, cite_entries, format_period
-from actors.voting.checks import list_capacities
 from actors.voting.evaluation import Evaluation, Evaluator
+from actors.voting.task_limits import list_exceeded
 from parley.conflicts import ConflictCause, ConflictQuery
 from parley.identity import derive_id, sanitize_title
 from parley.options import Candidate, make_option
@@ -109,11 +109,8 @@ def _check_together(evaluation: Evaluation, query: ConflictQuery) -> _Findings:
     parts = (stance for issue in evaluation.issues.values() for stance in evaluation.list_stances(issue))
     if whole.veto and not any(stance.veto for stance in parts):
         findings.setdefault(whole.veto.evidence_id, "violated")
-    hours = [task.hours or 0 for task in evaluation.proposal.tasks]
-    for id, capacity in list_capacities(evaluation.profile):
-        load = sum(hours) if capacity.unit == "hours" else len(hours)
-        if load > capacity.amount:
-            findings.setdefault(id, "violated")
+    for id in list_exceeded(evaluation.profile, query.proposal, query.choices):
+        findings.setdefault(id, "violated")
     return findings
 
 

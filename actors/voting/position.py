@@ -6,11 +6,11 @@ from datetime import timedelta
 from itertools import islice, product
 
 from actors.moves.sources import find_echoed
-from actors.voting.checks import list_capacities
 from actors.voting.conflicts import digest_limits
 from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.evidence import assess_by_arithmetic
 from actors.voting.scores import StanceBuilder
+from actors.voting.task_limits import add_limits
 from parley.arguments import Source
 from parley.ballots import CandidateSource, IssueStance, Objection, SealedCandidates, SealedPosition, Stance
 from parley.disclosure import Permissions, seal_objection, seal_stance
@@ -98,34 +98,25 @@ def build_position(evaluation: Evaluation, permissions: Permissions, *, has_news
         sealed = tuple(seal_stance(each, permissions) for each in evaluation.list_stances(issue))
         stances.append(IssueStance(issue=name, stances=sealed))
         objections += [seal_objection(each, permissions) for each in evaluation.scores[name].objections]
-    hours = _find_capacity(evaluation, "hours")
-    tasks = 0 if hours == 0 else _find_capacity(evaluation, "tasks")
-    return SealedPosition(
+    position = SealedPosition(
         person=evaluation.profile.person,
         stances=tuple(stances),
         proposals=_propose_options(evaluation),
         importance=evaluation.weights,
-        hours=hours,
         objections=tuple(objections),
         has_news=has_news,
         changes=evaluation.changes,
         limits_digest=digest_limits(evaluation.profile),
         secret=not permissions.open_ballot,
-        max_tasks=None if tasks is None else int(tasks),
         fallback=evaluation.evidence.fallback,
         rejected=dict(evaluation.evidence.rejected),
     )
-
-
-def _find_capacity(evaluation: Evaluation, unit: str) -> float | None:
-    """A room does not say how long its work lasts, so a weekly or monthly limit bounds all of it."""
-    if not evaluation.proposal.tasks:
-        return None
-    limits = (each for _, each in list_capacities(evaluation.profile))
-    return min((each.amount for each in limits if each.unit == unit and each.per != "day"), default=None)
+    return add_limits(position, evaluation.profile, evaluation.proposal, permissions)
 
 
 def _propose_options(evaluation: Evaluation) -> tuple[Option, ...]:
+    if evaluation.proposal.is_left_to_solver:
+        return ()
     combinations = product(*(_list_choices(evaluation, issue) for issue in evaluation.proposal.issues))
     options = {option.id: option for option in map(make_option, islice(combinations, _MAX_COMBINATIONS))}
     ranked = _rank_allowed(evaluation.judge_options(options.values()))

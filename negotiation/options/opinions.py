@@ -3,7 +3,6 @@
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from functools import cached_property
-from math import inf
 
 from parley.ballots import SealedPosition, SealedStance, Veto
 from parley.options import NO_OPINION, Choice
@@ -97,15 +96,9 @@ class Opinions:
         total = sum(stated.values())
         return stated[issue.name] / total if total > 0 else 1 / len(own_issues)
 
-    def get_max_hours(self, person: str) -> float:
-        """Return the lower of the planner's and the person's limit on hours; infinity without either."""
-        own = self._positions[person].hours if person in self._positions else None
-        return min(self.proposal.hours.get(person, inf), inf if own is None else own)
-
-    def get_max_tasks(self, person: str) -> float:
-        """Return the lower of the room's and the person's limit on tasks; infinity without either."""
-        own = self._positions[person].max_tasks if person in self._positions else None
-        return min(self.proposal.rules.max_tasks_each or inf, inf if own is None else own)
+    def get_position(self, person: str) -> SealedPosition:
+        """Return the person's position, or an empty one if their twin has sent none."""
+        return self._positions.get(person) or SealedPosition(person=person)
 
     def get_reservation(self, person: str) -> float:
         """Return the lowest option score that the person accepts, or 0 if they stated none."""

@@ -8,12 +8,12 @@ from math import prod
 from random import Random
 
 from negotiation.options.amendments import is_available
-from negotiation.options.assignment import keeps_limits, solve_assignment
 from negotiation.options.composition import MAX_COMPOSED, combine_choices, compose_options, shortlist_choices
 from negotiation.options.compromises import keep_compromises
 from negotiation.options.opinions import Opinions, exceeds_ceiling, overlaps, share_attendee
-from negotiation.options.schedule import build_cost_table, solve_schedule
+from negotiation.options.schedule import solve_schedule
 from negotiation.options.solvers import build_solver
+from negotiation.options.tasks.planning import admits_split, plan_tasks
 from parley.ballots import SealedPosition
 from parley.options import Choice, Option, make_option
 from parley.proposals import Proposal
@@ -32,12 +32,13 @@ def build_pool(
     rng: Random,
     packages: Sequence[Option] = (),
     now: datetime | None = None,
+    previous: Pool | None = None,
 ) -> Pool:
     """Build the options for a vote: up to 3 proposed by each twin and up to 16 composed ones.
 
     If there are at most 16 combinations, all are included. Otherwise composed options avoid vetoes. A twin's proposal
     stays even if vetoed, so that the verdict can say why it lost. No option breaks a limit on hours or
-    tasks.
+    tasks. A solver may block for seconds.
 
     Args:
         proposal: The issues, all with candidates.
@@ -46,17 +47,18 @@ def build_pool(
         rng: Shuffles the display order.
         packages: Options that were put forward in the debate.
         now: Composed options avoid the times that have passed by then.
+        previous: The last pool that had options, whose task plan is kept where possible.
     """
     proposal = keep_compromises(Opinions(proposal, positions, now))
     opinions = Opinions(proposal, positions, now)
-    composed, exact = _compose_with_tasks(opinions, positions, rule) if proposal.tasks else _compose(opinions, rule)
-    allowed = (option for option in _collect_proposals(proposal, positions) if keeps_limits(opinions, option.choices))
+    composed = _compose_with_tasks(opinions, positions, rule, previous) if proposal.tasks else _compose(opinions, rule)
+    allowed = (option for option in _collect_proposals(proposal, positions) if admits_split(opinions, option.choices))
     proposed = _adapt_proposals(allowed, opinions)
     drafted = filter(None, (resolve_package(each, opinions) for each in packages))
-    available = {each.id: each for each in [*drafted, *proposed, *composed] if is_available(each, proposal)}
+    available = {each.id: each for each in [*drafted, *proposed, *composed.options] if is_available(each, proposal)}
     options = sorted(available.values(), key=lambda each: each.id)
     rng.shuffle(options)
-    return Pool(options=tuple(options), exact=exact)
+    return composed.replace(options=options)
 
 
 def resolve_package(option: Option, opinions: Opinions) -> Option | None:
@@ -64,7 +66,7 @@ def resolve_package(option: Option, opinions: Opinions) -> Option | None:
     proposal = keep_compromises(opinions)
     issues = {issue.name: issue for issue in proposal.issues}
     choices = _resolve_choices(option, issues)
-    if choices is None or not (_is_feasible(choices, issues, proposal) and keeps_limits(opinions, choices)):
+    if choices is None or not (_is_feasible(choices, issues, proposal) and admits_split(opinions, choices)):
         return None
     admitted: list[Choice] = []
     for drafted, issue in zip(choices, proposal.issues, strict=True):
@@ -77,35 +79,35 @@ def resolve_package(option: Option, opinions: Opinions) -> Option | None:
 
 
 def _compose_with_tasks(
-    opinions: Opinions, positions: Mapping[str, SealedPosition], rule: Rule
-) -> tuple[list[Option], bool]:
+    opinions: Opinions, positions: Mapping[str, SealedPosition], rule: Rule, previous: Pool | None
+) -> Pool:
     """Combine the best task assignments with the options for the other issues."""
     issues = opinions.proposal.issues
-    rests, exact = [make_option(())], True
+    rests = Pool(options=(make_option(()),))
     others = opinions.proposal.shared_issues
     if others:
-        rests, exact = _compose(Opinions(opinions.proposal.with_issues(others), positions, opinions.now), rule)
-    assignments = solve_assignment(opinions, keep=min(_MAX_ASSIGNMENTS, MAX_COMPOSED // max(1, len(rests))))
+        rests = _compose(Opinions(opinions.proposal.with_issues(others), positions, opinions.now), rule)
+    splits = plan_tasks(opinions, min(_MAX_ASSIGNMENTS, MAX_COMPOSED // max(1, len(rests.options))), previous)
     place = {issue.name: at for at, issue in enumerate(issues)}
-    resolved = ((*assignment, *rest.choices) for assignment in assignments.found for rest in rests)
-    return [
-        make_option(sorted(each, key=lambda choice: place[choice.issue])) for each in resolved
-    ], exact and assignments.exact
+    resolved = ((*split, *rest.choices) for split in splits.found for rest in rests.options)
+    options = tuple(make_option(sorted(each, key=lambda choice: place[choice.issue])) for each in resolved)
+    return Pool(options=options, exact=rests.exact and splits.exact, tasks=splits.report)
 
 
-def _compose(opinions: Opinions, rule: Rule) -> tuple[list[Option], bool]:
+def _compose(opinions: Opinions, rule: Rule) -> Pool:
     solvers = [build_solver(issue, opinions) for issue in opinions.proposal.issues]
     all_choices = [solver.list_votable() for solver in solvers]
     if prod(len(issue_choices) for issue_choices in all_choices) <= MAX_COMPOSED:
         combined = combine_choices(opinions, all_choices)
-        return [combined.build_option(m) for m in range(len(combined))], True
+        return Pool(options=tuple(map(combined.build_option, range(len(combined)))))
     if not opinions.people:  # no positions to compose from
-        return [], True
+        return Pool(options=())
     choices = [solver.solve() for solver in solvers]
     if rule == "least_cost":
-        schedules = solve_schedule(build_cost_table(opinions, choices), keep=MAX_COMPOSED)
-        return [make_option(resolved) for resolved in schedules.found], schedules.exact
-    return compose_options(opinions, combine_choices(opinions, shortlist_choices(opinions, choices))), True
+        schedules = solve_schedule(opinions, choices, keep=MAX_COMPOSED)
+        return Pool(options=tuple(map(make_option, schedules.found)), exact=schedules.exact)
+    shortlisted = combine_choices(opinions, shortlist_choices(opinions, choices))
+    return Pool(options=tuple(compose_options(opinions, shortlisted)))
 
 
 def _collect_proposals(proposal: Proposal, positions: Mapping[str, SealedPosition]) -> list[Option]:

@@ -21,7 +21,7 @@ def build_solver(issue: Issue, opinions: Opinions) -> Solver[Issue]:
             return Solver(issue, opinions)
         case SubsetIssue():
             return SubsetSolver(issue, opinions)
-        case AssignmentIssue():  # only checks drafts: `solve_assignment` searches all tasks of a room together
+        case AssignmentIssue():  # only checks drafts: `plan_tasks` searches all tasks of a room together
             return Solver(issue, opinions)
         case _:
             assert_never(issue)

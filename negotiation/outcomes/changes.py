@@ -55,7 +55,7 @@ _MAX_INCREMENTAL_SHARE = 0.5  # More changes than this share of the room deserve
 def needs_recount(history: RoomHistory, record: RoundRecord, now: SealedPosition) -> bool:
     """Return whether the position that a twin would take `now` differs enough from the one that a round counted."""
     before, issues = record.positions[now.person], history.get_config(record).proposal.issues
-    if (before.hours, before.max_tasks) != (now.hours, now.max_tasks):
+    if (before.hours, before.max_tasks, before.working_hours) != (now.hours, now.max_tasks, now.working_hours):
         return True
     if _list_objections(before) != _list_objections(now):
         return True

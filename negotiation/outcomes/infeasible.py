@@ -1,16 +1,18 @@
 """Remedies and subgroups for rooms in which no option suits everybody."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from itertools import combinations
 
-from negotiation.options.assignment import AssignmentResult
 from negotiation.options.eligibility import has_passed
 from negotiation.options.opinions import Opinions
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import Veto
-from parley.options import NO_OPINION, REFUSED_BELOW, Option, make_option
+from parley.options import NO_OPINION, REFUSED_BELOW, Option
 from parley.outcomes import Remedy, Subgroup
 from parley.proposals import format_option
+from parley.questions.assignment import PERIOD_QUESTION
+from parley.rooms.config import RoomConfig
+from parley.rooms.pool import Shortfall
 
 MAX_SUBGROUPS = 3
 _MAX_OPTIONS = 24  # options: 2,024 triples
@@ -27,10 +29,12 @@ def find_remedy(inputs: TallyInput) -> Remedy | None:
     """Find the smallest change that makes an option feasible, or None if there is nothing to suggest.
 
     Options whose vetoes can be waived come first, then fewer vetoes, appointments before dealbreakers, a lower price
-    and a higher score. For tasks, the remedy is the least overtime.
+    and a higher score.
     """
-    if inputs.overrun:
-        return _suggest_overtime(inputs, inputs.overrun) if inputs.overrun.overtime else None
+    shortfall = inputs.tasks.shortfall
+    if shortfall:  # A figure that somebody can take back is only put into words when it is read.
+        has_named_limit = any(each.named_limits for each in inputs.positions.values())
+        return None if has_named_limit else describe_shortfall(shortfall, inputs.config, lambda _: True)
     opinions, format_names = inputs.opinions, inputs.config.format_names
 
     def distance(option: Option) -> tuple[bool, int, int, float, float, str]:
@@ -84,14 +88,19 @@ def _collect_vetoes(inputs: TallyInput, opinions: Opinions, option: Option) -> d
     return found
 
 
-def _suggest_overtime(inputs: TallyInput, splits: AssignmentResult) -> Remedy:
-    label = format_option(make_option(splits.nearest), inputs.proposal.issues)
-    stated = {person for person, position in inputs.positions.items() if position.hours is not None}
-    needed = " and ".join(  # the amount would give away a limit that the person told only their twin
-        f"{inputs.get_name(person)} had {'more time' if person in stated else f'{hours:g} h more'}"
-        for person, hours in splits.overtime.items()
-    )
-    return Remedy(label=label, people=tuple(splits.overtime), text=f"They would fit if {needed}: {label}.")
+def describe_shortfall(shortfall: Shortfall, config: RoomConfig, may_name: Callable[[str], bool]) -> Remedy | None:
+    """Say what would make tasks fit, or return None if no single change was found."""
+    if shortfall.lacks_period:
+        return Remedy(label="The tasks", people=(), text=PERIOD_QUESTION)
+    changes, people, who = list(shortfall.changes), (), "everybody"
+    if len(shortfall.helpers) == 1:
+        people = tuple(filter(may_name, shortfall.helpers))
+        who = config.format_names(people) if people else "one particular person"
+    if shortfall.extra_hours:
+        changes.insert(0, f"{who} had {shortfall.extra_hours} h more in all")
+    if not changes:
+        return None
+    return Remedy(label="The tasks", people=people, text=f"The tasks would fit if {'; or if '.join(changes)}.")
 
 
 def find_subgroups(inputs: TallyInput, *, has_winner: bool) -> tuple[Subgroup, ...]:

@@ -10,6 +10,7 @@ from parley.attributes import OptionAttributes
 from parley.errors import RequestError
 from parley.options import Candidate
 from parley.questions import Issue, IssueKind
+from parley.questions.assignment import MAX_TASKS
 from parley.questions.base import ListIssue
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.questions.yes_no import MOTION_ANSWERS
@@ -26,10 +27,12 @@ _ISSUE = TypeAdapter[Issue](Issue)
 def get_given_kind(given: IssueRequest, request: ParseRequest) -> IssueKind | None:
     """Return the kind that an issue's fields state or imply, or None if it depends on the words.
 
-    Seats imply a subset, options that are all participants of `request` a task, and options with a start a day.
+    Seats imply a subset, a task's fields or options that are all participants a task, and options with a start a day.
     """
     if given.kind or given.seats:
         return given.kind or "subset"
+    if given.after or given.not_same_person or given.due or given.period or (given.hours and not given.options):
+        return "assignment"
     if given.options and all(option.candidate_id in request.participants for option in given.options):
         return "assignment"
     return "day" if given.options and all(option.start for option in given.options) else None
@@ -58,6 +61,7 @@ def merge_issue(given: IssueRequest, parsed: Issue, request: ParseRequest) -> Is
         if candidates:
             candidates = [merge_candidate(*pair) for pair in zip(candidates, parsed.candidates, strict=True)]
     fields = dict(parsed) | given.model_dump(exclude={"options"}, exclude_defaults=True)
+    fields |= given.model_dump(include={"after", "not_same_person", "due"}, exclude_unset=True)  # even if empty
     fields |= {"kind": kind, "candidates": candidates or parsed.candidates}
     if fields.get("occasion"):
         fields["occasion"] = _find_shared_time(given.options) or fields["occasion"]
@@ -123,9 +127,11 @@ def check_time(label: str, start: datetime | None, end: datetime | None) -> None
 
 def check_issues(issues: Sequence[Issue], participants: Collection[str]) -> None:
     """Raise RequestError (400) unless these issues fit in one room."""
-    if len(issues) > MAX_ISSUES:
+    tasks = sum(issue.subject_kind == "task" for issue in issues)
+    if len(issues) - tasks > MAX_ISSUES or tasks > MAX_TASKS:
         raise RequestError(
-            f"{len(issues)} issues are too many for one room", what_to_do=f"split it up: at most {MAX_ISSUES} a room"
+            f"{len(issues)} issues are too many for one room",
+            what_to_do=f"split it up: at most {MAX_ISSUES} a room, and {MAX_TASKS} tasks",
         )
     if duplicate := find_duplicate([issue.name for issue in issues]):
         raise RequestError(f"two issues are called {duplicate!r}", what_to_do="give every issue its own name")

@@ -14,6 +14,7 @@ from parley.fallback import Fallback
 from parley.questions import Issue
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Value
+from parley.schedule import Period
 
 
 class ParseRequest(Value):
@@ -86,6 +87,7 @@ class ParsedQuestion(Value):
         title: A short name for the occasion, such as "Dinner". Empty if the question gives none.
         rules: Rules that the result must keep.
         hours: The most hours of tasks, by person ID.
+        period: The days over which the tasks are to be done.
         optional: The IDs of the participants who need not attend.
         budget: The group's spending limit.
         unused: Parts of the question that may matter but are in none of the other fields.
@@ -101,6 +103,7 @@ class ParsedQuestion(Value):
     title: str = ""
     rules: RoomRules = RoomRules()
     hours: dict[str, float] = Field(default_factory=dict)
+    period: Period | None = None
     optional: tuple[str, ...] = ()
     budget: Budget | None = None
     unused: tuple[str, ...] = ()

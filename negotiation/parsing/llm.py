@@ -33,6 +33,7 @@ from negotiation.parsing.issues import (
     make_yes_no,
     number_duplicates,
 )
+from negotiation.parsing.tasks import link_tasks
 from parley.attributes import (
     AccessFeature,
     Category,
@@ -51,7 +52,7 @@ from parley.proposals import MAX_SMALL_ROOM
 from parley.questions import Issue
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Value
-from parley.schedule import DEFAULT_MINUTES, WEEKDAY_CODES, Interval, Recurrence, span_days, span_hours, to_time
+from parley.schedule import DEFAULT_MINUTES, WEEKDAY_CODES, Interval, Period, Recurrence, span_days, span_hours, to_time
 from parley.text.words import fold_text, split_words
 from parley.text.zone_names import look_up_zone
 
@@ -207,6 +208,9 @@ class DraftTask(Value):
     task: DraftOption
     hours: float | None = Field(default=None, gt=0, le=10_000, description="the stated effort")
     people: list[str] = Field(default=[], description="IDs of those who may do it, if the question restricts that")
+    after: list[str] = Field(default=[], description="labels of the tasks that must be finished first")
+    not_same_person: list[str] = Field(default=[], description="labels of the tasks that somebody else must do")
+    due: date | None = Field(default=None, description="only if this task has its own deadline")
 
 
 class DraftYesNo(Value):
@@ -253,7 +257,11 @@ class QuestionDraft(Value):
         default=None, description='the occasion as a calendar title, without a date: "Team dinner"'
     )
     rules: RoomRules = RoomRules()
-    max_hours: list[DraftHours] = Field(default=[], description="limits on one person's hours of tasks")
+    max_hours: list[DraftHours] = Field(default=[], description="limits on one person's hours of tasks, in all")
+    period: Period | None = Field(
+        default=None,
+        description="the stated days over which tasks are spread, by default from tomorrow; not their `time`",
+    )
     optional: list[DraftOptional] = Field(default=[], description="all other participants are required")
     budget: DraftBudget | None = Field(default=None, description="the most that the group will spend")
     timezone: str | None = Field(
@@ -381,12 +389,14 @@ class _Converter:
             issues = tuple(map(self._convert_given, draft.issues, given))
         else:
             issues = number_duplicates(map(self._convert_issue, draft.issues))
+            link_tasks(issues, None, draft.period, self._request)  # so that the model can correct a name
         return ParsedQuestion(
             issues=issues,
             timezone=self._request.timezone,
             parsed_by="model",
             title=draft.title or "",
             rules=draft.rules,
+            period=draft.period,
             optional=tuple(self._find_person(each.person) for each in draft.optional if self._quote(each.quote)),
             hours=self._convert_hours(draft.max_hours),
             budget=Budget(limit=_convert_price(budget), quote=self._quote(budget.quote)) if budget else None,
@@ -411,7 +421,8 @@ class _Converter:
                 return make_open_time(draft.name, _convert_window(draft), self._request)
             case DraftTask():
                 people = map(self._find_person, draft.people)
-                return make_task(self._convert_option(draft.task, self._source), draft.hours, people, self._request)
+                task = make_task(self._convert_option(draft.task, self._source), draft.hours, people, self._request)
+                return task.replace(after=draft.after, not_same_person=draft.not_same_person, due=draft.due)
             case DraftYesNo():
                 return make_yes_no(self._convert_option(draft.plan, self._source)).replace(goal=draft.goal)
 

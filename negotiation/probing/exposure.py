@@ -45,8 +45,8 @@ def add_ideas(proposal: Proposal, submissions: Iterable[Submission]) -> Proposal
 
 def hash_subject(issue: Issue, subject: Candidate) -> str:
     """Hash all that a twin checks of a subject. Asking about the same again reveals nothing new."""
-    hours = issue.hours if isinstance(issue, AssignmentIssue) else None
-    return derive_id("subject", subject.model_dump_json(exclude={"id"}), str(hours), issue.goal).hex[:16]
+    demands = issue.demands if isinstance(issue, AssignmentIssue) else None
+    return derive_id("subject", subject.model_dump_json(exclude={"id"}), str(demands), issue.goal).hex[:16]
 
 
 def hash_subjects(proposal: Proposal) -> set[str]:

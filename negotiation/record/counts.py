@@ -10,6 +10,7 @@ from negotiation.tally.explanation import describe_pending
 from parley.context import describe_checks
 from parley.public.record import RecordPoint
 from parley.questions.yes_no import Motion
+from parley.schedule import Period
 
 _MORE_DISSENT = "so there may be more dissent than is shown"
 _AWAITS_CONFIRMATION = "The result is provisional until those who were asked confirm that it is possible for them."
@@ -29,8 +30,9 @@ def state_decision(proceedings: Proceedings) -> Iterator[RecordPoint]:
         )
     if plan:
         yield RecordPoint(subject="The plan", text="; ".join(each.label for each in plan.items))
+    dated = {x.task: f"{x.task} ({Period(start=x.start, end=x.end).describe()})" for x in verdict.summary.timeline}
     for share in verdict.summary.tasks:
-        yield RecordPoint(subject=share.name, text=", ".join(share.tasks))
+        yield RecordPoint(subject=share.name, text=", ".join(dated.get(task, task) for task in share.tasks))
     yield RecordPoint(text=" ".join(proceedings.explanation.notes))
     yield RecordPoint(text=proceedings.explanation.promises)
 

@@ -1,17 +1,17 @@
 """Say why a count came out as it did, and what to do next. Every argument holds only what the reader may see."""
 
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import islice
 
-from negotiation.options.assignment import sum_hours
 from negotiation.results.ruled_out import RuledOut
 from negotiation.results.sides import Reason, Sides
 from negotiation.results.support import compare_support, is_refusal
+from negotiation.results.tasks import describe_assumptions
 from negotiation.results.votes import PublicVotes
 from negotiation.results.wording import format_by_issue, join_all, join_some, quote_briefly
 from negotiation.tally.explanation import (
+    SEARCH_STOPPED,
     TURN_TAKING,
     describe_bargain,
     describe_pending,
@@ -23,13 +23,13 @@ from negotiation.vetoes import describe_veto_rule
 from negotiation.voting.registry import describe_win
 from parley.context import ContextStatus, describe_checks
 from parley.debate import MEDIATOR
-from parley.options import REFUSED_BELOW, Choice, Option, make_option
+from parley.options import REFUSED_BELOW, Option, make_option
 from parley.outcomes import IneligibleReason, Outcome
 from parley.profile.facts import Knowledge
 from parley.proposals import format_option
 from parley.public.conversation import Remark
 from parley.public.moves import PublicMove
-from parley.public.verdicts import PublicAttendance, PublicResult, TaskShare
+from parley.public.verdicts import PublicAttendance, PublicResult
 from parley.rooms.config import RoomConfig
 from parley.terms import COUNTED_CLAIMS
 from parley.text.quotation import quote_text
@@ -94,7 +94,7 @@ def explain_count(
     notes = [*verdict.earlier_decisions, *_describe_removals(config)]
     if vetoes and (vetoes.overruled or verdict.outcome == "all_vetoed"):
         notes.append(describe_veto_rule(vetoes))
-    notes += [*describe_ignored_dates(config), *_describe_optional(verdict)]
+    notes += [*describe_ignored_dates(config), *_describe_optional(verdict), *describe_assumptions(inputs)]
     vote, grounds = "", _explain_no_winner(inputs, verdict)
     if winner:
         vote = _describe_procedure(inputs, verdict) or _describe_vote(inputs, verdict, moves, votes, ruled_out)
@@ -169,6 +169,8 @@ def suggest_next_step(config: RoomConfig, verdict: PublicResult, *, is_open: boo
         return "Anybody in the room can suggest an option."
     if verdict.outcome == "no_candidates" and config.proposal.open_issues:
         return "Suggest an option on your ballot, send your twin's draft, or let your twin speak for you."
+    if verdict.outcome == "no_candidates" and config.proposal.is_left_to_solver:
+        return "The organiser can allow more time, or plan fewer tasks at once."
     if verdict.outcome == "all_vetoed" and config.proposal.tasks:
         return "The organiser can drop a task, or add somebody."
     return _NEXT_STEPS.get(verdict.outcome, "")
@@ -192,6 +194,10 @@ def _explain_no_winner(inputs: TallyInput, verdict: PublicResult) -> Iterator[st
         yield f"Best attended: {'; '.join(_format_attendance(inputs, each) for each in verdict.best_attended)}."
     elif verdict.outcome == "split":
         yield "Each group takes an option that works for all of its members."
+    elif inputs.tasks.shortfall:
+        yield inputs.tasks.shortfall.bottleneck
+    elif verdict.outcome == "no_candidates" and not inputs.exact:
+        yield SEARCH_STOPPED
     elif verdict.outcome == "all_vetoed" and inputs.proposal.tasks and inputs.proposal.counting_note:
         yield "The tasks do not fit into what people can take on."
     elif verdict.outcome == "no_quorum" and inputs.absences:
@@ -323,26 +329,3 @@ def _describe_favourites(inputs: TallyInput, verdict: PublicResult) -> str:
     if len(satisfied) == len(config.electors):
         return "Nobody prefers another of the possible options."
     return f"It is the favourite of {join_some([*map(inputs.get_name, satisfied)])}."
-
-
-def _list_assignments(inputs: TallyInput, winner: Option) -> list[Choice]:
-    tasks = {task.name for task in inputs.proposal.tasks}
-    return [choice for choice in winner.choices if choice.issue in tasks]
-
-
-def list_task_shares(inputs: TallyInput, winner: Option) -> tuple[TaskShare, ...]:
-    """Return a row for everybody who could have got a task."""
-    tasks, assigned = inputs.proposal.tasks, defaultdict[str, list[str]](list)
-    for choice in _list_assignments(inputs, winner):
-        for assignee in choice.candidates:
-            assigned[assignee.id].append(choice.issue)
-    hours, measured = sum_hours(inputs.proposal, winner.choices), {task.name for task in tasks if task.hours}
-    return tuple(
-        TaskShare(
-            person=id,
-            name=name,
-            tasks=tuple(assigned[id]),
-            hours=hours.get(id) if measured.issuperset(assigned[id]) else None,
-        )
-        for id, name in {each.id: each.label for task in tasks for each in task.candidates}.items()
-    )

@@ -124,7 +124,7 @@ def build_blank_certificate(config: RoomConfig, absences: Sequence[Absence], pre
 
 
 def _determine_outcome(inputs: TallyInput, matrix: BallotMatrix) -> Outcome:
-    if inputs.overrun:
+    if inputs.tasks.shortfall:
         return "all_vetoed"
     if not inputs.options:
         return "no_quorum" if inputs.absences and len(inputs.positions) < inputs.config.quorum else "no_candidates"

@@ -3,8 +3,8 @@
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
-from negotiation.options.assignment import sum_hours
 from negotiation.options.opinions import Opinions
+from negotiation.options.tasks.planning import sum_hours
 from negotiation.tally.inputs import TallyInput
 from negotiation.vetoes import describe_veto_rule
 from negotiation.voting.registry import describe_win
@@ -37,6 +37,7 @@ HEADLINES: dict[Outcome, str] = {
     "cancelled": "The room was cancelled",
 }
 _CONTEXT_PENDING = "The project's context may rule it out; whoever asked can confirm it."
+SEARCH_STOPPED = "The search reached its limit before it found a plan. There may still be one."
 TURN_TAKING = "A tie was broken in favour of those who gave way in earlier rooms."
 PENDING_SENTENCES: dict[PendingReason, str] = {
     "constraint": "It may not be possible for {}.",
@@ -297,6 +298,8 @@ def _describe_other_winners(verdict: RoundResult, labels: dict[str, str]) -> str
 
 
 def _explain_no_candidates(inputs: TallyInput, verdict: RoundResult) -> list[str]:
+    if not inputs.exact:
+        return [SEARCH_STOPPED]
     if not any(issue.candidates for issue in inputs.proposal.issues):
         return ["Nothing was decided: nobody proposed anything to decide between."]
     return [
@@ -306,9 +309,8 @@ def _explain_no_candidates(inputs: TallyInput, verdict: RoundResult) -> list[str
 
 
 def _explain_all_vetoed(inputs: TallyInput, verdict: RoundResult) -> list[str]:
-    if inputs.overrun:
-        limits = "people's hours" if inputs.overrun.overtime else "the limits on tasks per person"
-        return [f"Nothing was decided: the tasks do not fit into {limits}.", *_describe_vetoes(inputs, verdict)]
+    if inputs.tasks.shortfall:
+        return ["Nothing was decided.", inputs.tasks.shortfall.bottleneck, *_describe_vetoes(inputs, verdict)]
     return [
         f"{HEADLINES['all_vetoed']}.",
         *_describe_vetoes(inputs, verdict),

@@ -4,9 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
-from math import isclose, isfinite
+from math import isclose
 
-from negotiation.options.assignment import AssignmentResult, solve_assignment
 from negotiation.options.eligibility import Eligibility, has_passed
 from negotiation.options.opinions import Opinions
 from parley.ballots import Absence, Move, SealedBallot, SealedPosition
@@ -15,6 +14,7 @@ from parley.options import Option
 from parley.proposals import Proposal, format_option
 from parley.questions import Issue
 from parley.rooms.config import RoomConfig
+from parley.rooms.pool import TaskReport
 
 
 @dataclass(frozen=True)
@@ -29,6 +29,7 @@ class TallyInput:
         concessions: In how many earlier rooms each person gave way.
         overruled: By option ID, the people whose vetoes were removed from `ballots`.
         now: The moment of the count. By default, when the question was asked.
+        tasks: What the search for a task plan assumed, or why there is none.
     """
 
     config: RoomConfig
@@ -43,6 +44,7 @@ class TallyInput:
     concessions: Mapping[str, int] = field(default_factory=dict[str, int])
     overruled: Mapping[str, set[str]] = field(default_factory=dict[str, set[str]])
     now: datetime | None = None
+    tasks: TaskReport = field(default_factory=TaskReport)
 
     @cached_property
     def opinions(self) -> Opinions:
@@ -65,18 +67,6 @@ class TallyInput:
                 elif stance.option in costs and self.config.rule == "least_cost":
                     costs[stance.option] += stance.cost or 0
         return {id for id, cost in costs.items() if isclose(cost, min(costs.values()))}
-
-    @cached_property
-    def overrun(self) -> AssignmentResult | None:
-        """The closest assignment if there are no options because tasks exceed people's limits, else None."""
-        if self.options or not self.proposal.tasks:
-            return None
-        opinions = self.opinions
-        result = solve_assignment(opinions, keep=1)
-        limited = self.proposal.rules.min_tasks_each or any(
-            isfinite(opinions.get_max_tasks(each)) for each in opinions.people
-        )
-        return result if result.overtime or (limited and not result.nearest) else None
 
     @cached_property
     def labels(self) -> dict[str, str]:

@@ -97,4 +97,6 @@ def list_cited_evidence(history: RoomHistory, record: RoundRecord, person: str) 
             cited |= collect_evidence(list_stances(answer))
     if person in record.positions:
         cited.update(each.evidence_id for each in record.positions[person].quotes)
+    if person in record.positions:
+        cited.update(record.positions[person].named_limits)
     return frozenset(cited)

@@ -3,7 +3,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any, Literal
 
 from pydantic import Field
@@ -105,7 +105,10 @@ class Allergy(Model):
 class AssignmentIssue(Model):
     """A task, which is its `subject`. Its candidates have the IDs and names of those who may do it.
 
-    Attributes:     hours: The effort of the task, if known.
+    Attributes:     hours: The effort of the task, if known.     period: The days on which it may be done. With
+    one, the result has dates.     due: The last day for it, if that is earlier.     after: The names of the
+    tasks that must be finished before it starts.     not_same_person: The names of the tasks that somebody else
+    must do.
     """
 
     name: str
@@ -115,6 +118,10 @@ class AssignmentIssue(Model):
     subject: parley.options.Candidate
     kind: Literal["assignment"] = "assignment"
     hours: float | None = None
+    period: parley.schedule.Period | None = None
+    due: date | None = None
+    after: list[str] = Field(default_factory=list)
+    not_same_person: list[str] = Field(default_factory=list)
 
 
 class AuthSettingsOut(Model):
@@ -951,6 +958,14 @@ class IssueRequest(Model):
     attendees: list[str] = Field(default_factory=list)
     hours: float | None = None
     """For a task: how long it takes."""
+    period: parley.schedule.Period | None = None
+    """For a task: when it may be done, if not in the whole period."""
+    due: date | None = None
+    """For a task: the last day for it."""
+    after: list[str] = Field(default_factory=list)
+    """For a task: the names of those that must be finished first."""
+    not_same_person: list[str] = Field(default_factory=list)
+    """For a task: the names of those that somebody else must do."""
     seats: int | None = None
     """For a subset: how many items to select."""
     personal: bool = False

@@ -23,12 +23,13 @@ class WorkingHours(Value):
     """A person's hours over a period. They are as secret as the entries and calendars that they come from.
 
     Attributes:
-        daily: The hours on each day of the period, in order. 0 on a day off.
+        daily: The hours on each day from the start of the period, which may go on beyond its end. 0 on a day off.
         limit: The most hours in all, if the person has stated that.
         assumed: No stated limit covers some of the days, so they count as `FULL_DAY_HOURS`.
         evidence: The journal IDs of the limits, routines and absences that were applied.
     """
 
+    period: Period
     daily: tuple[NonNegativeFloat, ...]
     limit: float | None = Field(default=None, ge=0)
     assumed: bool = False
@@ -37,7 +38,7 @@ class WorkingHours(Value):
     @property
     def total(self) -> float:
         """The hours in the whole period."""
-        return round(min(sum(self.daily), inf if self.limit is None else self.limit), 2)
+        return round(min(sum(self.daily[: len(self.period.list_days())]), inf if self.limit is None else self.limit), 2)
 
 
 def compute_working_hours(profile: Profile, period: Period, extra_days: int = 0) -> WorkingHours:
@@ -70,7 +71,9 @@ def compute_working_hours(profile: Profile, period: Period, extra_days: int = 0)
         evidence.update(rates)
         daily.append(min((_spread(each, day, working_days) for each in rates.values()), default=FULL_DAY_HOURS))
         assumed |= not rates and limit is None and day <= period.end
-    return WorkingHours(daily=tuple(daily), limit=limit, assumed=assumed, evidence=tuple(sorted(evidence)))
+    return WorkingHours(
+        period=period, daily=tuple(daily), limit=limit, assumed=assumed, evidence=tuple(sorted(evidence))
+    )
 
 
 def _find_limits(profile: Profile, span: Interval) -> dict[str, Capacity]:

@@ -1,5 +1,6 @@
 """A verdict as one reader sees it."""
 
+from datetime import date
 from typing import Literal
 
 from pydantic import Field
@@ -223,6 +224,18 @@ class TaskShare(Public):
     hours: float | None = None
 
 
+class DatedTask(Public):
+    """A task that `person` does from `start` to `end`, both included, once the tasks in `after` are finished."""
+
+    task: str
+    person: str
+    name: str
+    hours: float | None = None
+    start: date
+    end: date
+    after: tuple[str, ...] = ()
+
+
 class VerdictSummary(Public):
     """What to show of a verdict first.
 
@@ -235,6 +248,7 @@ class VerdictSummary(Public):
         next_step: What to do if there is no result.
         for_you: What the reader got and gave up. Nobody else sees it.
         tasks: Who does what, if tasks were assigned.
+        timeline: The tasks by date, if they have a period.
         pictures: The results of the issues whose kinds have a picture, such as a ranking.
     """
 
@@ -246,6 +260,7 @@ class VerdictSummary(Public):
     next_step: str = ""
     for_you: str = ""
     tasks: tuple[TaskShare, ...] = ()
+    timeline: tuple[DatedTask, ...] = ()
     pictures: tuple[Picture, ...] = ()
 
     @property

@@ -1,6 +1,7 @@
 """An issue as a planner gives it: over HTTP or MCP, on the command line or in a scenario file."""
 
 from collections.abc import Sequence
+from datetime import date
 from typing import Annotated, Self
 
 from pydantic import Field
@@ -9,9 +10,10 @@ from parley.attributes import OptionAttributes
 from parley.identity import PersonId, Title, fit_title
 from parley.options import Goal
 from parley.questions import IssueKind
+from parley.questions.assignment import MAX_TASKS
 from parley.questions.base import MAX_CANDIDATES
 from parley.records import Value
-from parley.schedule import Timestamp
+from parley.schedule import Period, Timestamp
 
 MAX_LABEL_LENGTH = 300
 _MAX_FACTS = 12
@@ -55,6 +57,16 @@ class IssueRequest(Value):
     goal: Goal | None = Field(default=None, description="`give_up` if the winner is to be dropped or cancelled.")
     attendees: tuple[PersonId, ...] = ()
     hours: float | None = Field(default=None, gt=0, le=10_000, description="For a task: how long it takes.")
+    period: Period | None = Field(
+        default=None, description="For a task: when it may be done, if not in the whole period."
+    )
+    due: date | None = Field(default=None, description="For a task: the last day for it.")
+    after: tuple[_Label, ...] = Field(
+        default=(), max_length=MAX_TASKS, description="For a task: the names of those that must be finished first."
+    )
+    not_same_person: tuple[_Label, ...] = Field(
+        default=(), max_length=MAX_TASKS, description="For a task: the names of those that somebody else must do."
+    )
     seats: int | None = Field(
         default=None, ge=1, le=MAX_CANDIDATES, description="For a subset: how many items to select."
     )

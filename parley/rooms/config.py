@@ -209,7 +209,8 @@ class RoomConfig(RoomTerms):
     @property
     def has_debate(self) -> bool:
         """Whether the mode includes a debate, and an issue can gain from one."""
-        return self.mode not in ("poll", "schedule") and any(issue.is_debatable for issue in self.proposal.issues)
+        issues = self.proposal.shared_issues if self.proposal.is_left_to_solver else self.proposal.issues
+        return self.mode not in ("poll", "schedule") and any(issue.is_debatable for issue in issues)
 
     @property
     def is_large(self) -> bool:

@@ -1,7 +1,40 @@
 """The options that are put to the vote."""
 
+from parley.identity import PersonId
 from parley.options import Option
 from parley.records import Value
+
+
+class Shortfall(Value):
+    """Why tasks do not fit, and changes of which each alone was found to make them fit.
+
+    Attributes:
+        bottleneck: A sentence without any person's name or limit.
+        lacks_period: They might fit if the room knew over how many weeks they are spread.
+        changes: Changes to the question, each of which follows "if": "the period ended 2 weeks later".
+        extra_hours: More hours that would do, or 0.
+        helpers: Who would need them: one person, or everybody.
+    """
+
+    bottleneck: str
+    lacks_period: bool = False
+    changes: tuple[str, ...] = ()
+    extra_hours: int = 0
+    helpers: tuple[PersonId, ...] = ()
+
+
+class TaskReport(Value):
+    """What the search for a task plan leaves beside its options, so that nothing has to be solved twice.
+
+    Attributes:
+        digest: A hash of the problem.
+        assumed: The people whose hours are not known.
+        shortfall: Set if it is proven that the tasks do not fit.
+    """
+
+    digest: str = ""
+    assumed: tuple[PersonId, ...] = ()
+    shortfall: Shortfall | None = None
 
 
 class Pool(Value):
@@ -9,3 +42,4 @@ class Pool(Value):
 
     options: tuple[Option, ...]
     exact: bool = True
+    tasks: TaskReport = TaskReport()

@@ -426,6 +426,9 @@ def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Ta
         yield from filter(None, (verdict.explanation, summary.wording))
     else:
         yield from filter(None, (summary.decision, summary.wording))
+        if summary.timeline:
+            dated = ((x.task, x.name, str(x.start), str(x.end), ", ".join(x.after)) for x in summary.timeline)
+            yield build_table(("Task", "Owner", "From", "To", "After"), dated)
         if summary.tasks:
             rows = (
                 (each.name, "\n".join(each.tasks) or "-", f"{each.hours:g}" if each.hours else "")

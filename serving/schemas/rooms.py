@@ -7,6 +7,7 @@ from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
 from negotiation.cards import CardAnswer
 from negotiation.groups.opinion_map import OpinionMap
+from negotiation.parsing.given import MAX_ISSUES
 from negotiation.people.ballot_form import BallotAnswer
 from negotiation.understanding import Understanding
 from parley.attributes import RoomRules
@@ -23,9 +24,11 @@ from parley.public.plans import PlanReview
 from parley.public.rooms import PublicConfig
 from parley.public.verdicts import PublicVerdict
 from parley.questions import Issue
+from parley.questions.assignment import MAX_TASKS
 from parley.questions.request import IssueRequest
 from parley.rooms.config import MAX_PARTICIPANTS, RoomTerms
 from parley.rooms.lifecycle import CloseReason, RoomStatus
+from parley.schedule import Period
 from parley.verdicts import Rule
 from serving.schemas.base import FreeText, Schema, Uid
 
@@ -48,7 +51,7 @@ class _RoomQuestion(RoomTerms):
     )
     question: FreeText = Field(min_length=3, max_length=2_000)
     participants: list[PersonId] = Field(min_length=1, max_length=MAX_PARTICIPANTS)
-    issues: list[IssueRequest] | None = Field(None, max_length=8)
+    issues: list[IssueRequest] | None = Field(None, max_length=MAX_ISSUES + MAX_TASKS)
     goal: Goal | None = Field(None, description=_GOAL)
     supersedes: list[Uid] = Field(
         [], max_length=8, description="The IDs of standing decisions that a firm result replaces, whichever it is."
@@ -71,6 +74,7 @@ class _RoomQuestion(RoomTerms):
     hours: dict[PersonId, Annotated[float, Field(ge=0, le=10_000)]] = Field(
         {}, description="The maximum hours that each person has for tasks."
     )
+    period: Period | None = Field(None, description="The days over which tasks are spread. With it, they get dates.")
     rules: RoomRules | None = Field(None, description="Take precedence over those in the question.")
     seed: int | None = Field(None, description="Seed for tie-breaks. By default derived from the room's config.")
     deadline_s: float | None = Field(
@@ -325,7 +329,9 @@ class RoomChangeIn(Schema):
     """One change to a room."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"expected": 4}, {"confirmed": True}]})
-    issues: list[IssueRequest] | None = Field(None, max_length=8, description="The complete corrected list.")
+    issues: list[IssueRequest] | None = Field(
+        None, max_length=MAX_ISSUES + MAX_TASKS, description="The complete corrected list."
+    )
     goal: Goal | None = Field(None, description=_GOAL)
     confirmed: Literal[True] | None = Field(None, description="The question was understood correctly.")
     expected: int | None = Field(
@@ -404,7 +410,9 @@ class UnderstandingIn(Schema):
             "examples": [{"issues": [{"name": "film", "options": [{"label": "Up"}, {"label": "Heat"}]}]}]
         }
     )
-    issues: list[IssueRequest] = Field([], max_length=8, description="The complete corrected list. Omit it to confirm.")
+    issues: list[IssueRequest] = Field(
+        [], max_length=MAX_ISSUES + MAX_TASKS, description="The complete corrected list. Omit it to confirm."
+    )
     goal: Goal | None = Field(None, description=_GOAL)
 
 

@@ -38,6 +38,7 @@ from negotiation.parsing.offline.outline import (
 )
 from negotiation.parsing.offline.rules import RuleReader
 from negotiation.parsing.offline.series import complete_positions
+from negotiation.parsing.offline.task_plan import read_period, read_task_plan
 from negotiation.parsing.offline.times import (
     find_occasion,
     find_window,
@@ -53,7 +54,9 @@ from parley.attributes import OptionAttributes
 from parley.errors import RequestError
 from parley.options import Candidate
 from parley.questions import Issue, IssueKind
+from parley.questions.assignment import AssignmentIssue
 from parley.questions.request import IssueRequest
+from parley.schedule import Period
 from parley.text.detect import detect_language
 from parley.text.durations import parse_minutes
 from parley.text.foods import find_foods
@@ -106,7 +109,18 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
         return make_proposal_question(intent, request, "rules")
     reader = RuleReader(request)
     sentences = [rest for sentence in split_sentences(request.question) if (rest := reader.take_rules(sentence))]
-    outline = build_outline(sentences, request.today)
+    plan = read_task_plan(sentences, request)
+    if plan and not request.issues:
+        return ParsedQuestion(
+            issues=number_duplicates(plan.tasks),
+            timezone=request.timezone,
+            parsed_by="rules",
+            rules=reader.rules,
+            hours=reader.hours,
+            period=plan.period,
+            unused=tuple(plan.unused),
+        )
+    outline = build_outline(plan.unused if plan else sentences, request.today)
     if request.issues:
         outline = _adopt_given(outline, request)
     elif not outline.topics:
@@ -124,6 +138,7 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
         title="" if search(_COURTESY, outline.title) else outline.title[:1].upper() + outline.title[1:],
         rules=reader.rules,
         hours=reader.hours,
+        period=plan.period if plan else builder.find_period(merged or issues),
         optional=tuple(reader.optional),
         budget=reader.budget,
         unused=tuple(dict.fromkeys([*builder.find_unused(merged or issues), *unread, *builder.find_unread(issues)])),
@@ -238,6 +253,12 @@ class _IssueBuilder:
         personal = bool(search(r"\b(?:profiles?|fields|directory)\b", f"{topic.name} {self._context}"))
         return make_subset(name, candidates, self._occasion, seats=topic.seats, personal=personal)
 
+    def find_period(self, issues: Sequence[Issue]) -> Period | None:
+        """Return the days that the question names, if it only shares out hours of work that have no fixed time."""
+        if all(isinstance(each, AssignmentIssue) and each.hours and not each.is_fixed for each in issues):
+            return read_period(self._context, self._request)
+        return None
+
     def find_unused(self, issues: Sequence[Issue]) -> Iterator[str]:
         """Yield what may restrict the result.
 
@@ -335,7 +356,7 @@ class _IssueBuilder:
                 what_to_do="list the tasks after a colon, as in: Who does what: website, budget, catering?",
             )
         common = parse_minutes(", ".join(x for x in (self._context, tasks[-1].text) if search(r"\beach\b", x)))
-        issues = []
+        issues = list[Issue]()
         for item, task in zip(tasks, self._make_candidates(tasks), strict=True):
             minutes = parse_minutes(item.text) or common
             allowed = people or self._find_people(", ".join(fact for fact in item.facts if not parse_minutes(fact)))

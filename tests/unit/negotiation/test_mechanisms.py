@@ -10,8 +10,8 @@ import pytest
 
 from evals.negotiation.attacks.liars import Persuader
 from negotiation.debate import run_group_chat
-from negotiation.options.assignment import solve_assignment
 from negotiation.options.opinions import Opinions
+from negotiation.options.tasks.planning import plan_tasks
 from parley.ballots import SealedStance
 from parley.events.twin import Corrected, Forgotten
 from parley.profile.calendars import Busy
@@ -210,7 +210,7 @@ async def test_assignment_matches_brute_force(seed: int) -> None:
 
     splits = (dict(zip(efforts, assignees, strict=True)) for assignees in product(people, repeat=5))
     feasible = [split for split in splits if all(load(split, each) <= hours[each] for each in people)]
-    found = solve_assignment(Opinions(proposal, positions), keep=3).found
+    found = plan_tasks(Opinions(proposal, positions), keep=3).found
     assert [{each.issue: each.candidates[0].id for each in one} for one in found] == sorted(feasible, key=objective)[
         :-4:-1
     ]

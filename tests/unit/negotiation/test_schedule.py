@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import build_pool
-from negotiation.options.schedule import build_cost_table, schedule_greedily, solve_schedule
+from negotiation.options.schedule import solve_schedule
 from parley.ballots import IssueStance, SealedPosition
 from parley.options import Choice
 from parley.proposals import Proposal
@@ -54,7 +54,7 @@ def test_matches_brute_force(attendees: list[set[str]], prices: list[list[int]])
         who: {f"h{n:02}": float(price) for n, price in enumerate(row)}
         for who, row in zip(("ana", "ben", "cara"), prices, strict=True)
     }
-    table = build_cost_table(make_opinions(question, cost), choices(question))
+    opinions = make_opinions(question, cost)
 
     def paid(hours: Sequence[str]) -> float:
         return sum(cost[who][hour] for people, hour in zip(attendees, hours, strict=True) for who in people)
@@ -64,7 +64,7 @@ def test_matches_brute_force(attendees: list[set[str]], prices: list[list[int]])
         return not any(hour == other and people & others for (people, hour), (others, other) in pairs)
 
     every = [hours for hours in product([f"h{n:02}" for n in range(4)], repeat=len(attendees)) if possible(hours)]
-    found = solve_schedule(table, keep=5)
+    found = solve_schedule(opinions, choices(question), keep=5)
     paid_for_found = [paid([choice.candidates[0].id for choice in chosen]) for chosen in found.found]
     assert found.exact
     assert paid_for_found == sorted(map(paid, every))[:5]
@@ -73,28 +73,17 @@ def test_matches_brute_force(attendees: list[set[str]], prices: list[list[int]])
 def test_joint_search_beats_greedy() -> None:
     question = meetings(("ana", "ben"), ("ana", "cara"), hours=2)
     costs = {"ana": {"h00": 0.0, "h01": 0.0}, "ben": {"h00": 0.0, "h01": 1.0}, "cara": {"h00": 0.0, "h01": 9.0}}
-    table = build_cost_table(make_opinions(question, costs), choices(question))
-    single = schedule_greedily(table)
-    assert single is not None
-    assert [choice.candidates[0].id for choice in single] == ["h00", "h01"]  # costs 9
-    assert [choice.candidates[0].id for choice in solve_schedule(table, keep=1).found[0]] == ["h01", "h00"]  # costs 1
-
-
-def test_node_limit_falls_back_to_greedy() -> None:
-    question = meetings(*[("ana",)] * 5, hours=6)
-    table = build_cost_table(
-        make_opinions(question, {"ana": {f"h{n:02}": float(n) for n in range(6)}}), choices(question)
-    )
-    result = solve_schedule(table, max_nodes=20)
-    assert not result.exact
-    assert result.found == (schedule_greedily(table),)
+    opinions = make_opinions(question, costs)
+    assert [choice.candidates[0].id for choice in solve_schedule(opinions, choices(question), keep=1).found[0]] == [
+        "h01",
+        "h00",
+    ]  # costs 1, not 9
 
 
 def test_conflicting_meetings_have_no_schedule() -> None:
     question = meetings(("ana",), ("ana",), hours=1)
-    table = build_cost_table(make_opinions(question, {"ana": {"h00": 0.0}}), choices(question))
-    assert schedule_greedily(table) is None
-    assert solve_schedule(table).found == ()
+    opinions = make_opinions(question, {"ana": {"h00": 0.0}})
+    assert solve_schedule(opinions, choices(question), keep=1).found == ()
 
 
 def test_least_cost_pool_has_cheapest_schedules() -> None:

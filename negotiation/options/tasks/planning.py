@@ -1,0 +1,111 @@
+"""Share out a room's tasks: the best splits, or with a period the one best plan with dates."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+
+from negotiation.options.opinions import Opinions
+from negotiation.options.tasks.building import build_problem, find_working_hours
+from negotiation.options.tasks.problem import Owners, Plan, Problem
+from negotiation.options.tasks.search import Search
+from negotiation.options.tasks.shortfall import Diagnosis
+from parley.identity import derive_id
+from parley.options import Choice
+from parley.proposals import Proposal
+from parley.rooms.pool import Pool, TaskReport
+from parley.schedule import Period, load_zone
+
+_STABILITY_BONUS = 0.1
+"""Points for leaving a task with its owner in a recount."""
+
+
+@dataclass(frozen=True)
+class Splits:
+    """Ways to share out the tasks, best first. `exact` means that no better one was missed."""
+
+    found: Sequence[tuple[Choice, ...]]
+    exact: bool
+    report: TaskReport
+
+
+def plan_tasks(opinions: Opinions, keep: int, previous: Pool | None = None) -> Splits:
+    """Find the `keep` best splits, or say why there is none. With many tasks, this blocks for seconds.
+
+    Args:
+        previous: The room's last pool. Where the solver decides, its plan is changed only for a reason.
+    """
+    proposal = opinions.proposal
+    problem = build_problem(opinions, proposal)
+    digest = derive_id("tasks", repr((problem, proposal.tasks))).hex
+    report = TaskReport(digest=digest, assumed=_list_assumed(problem, opinions))
+    if proposal.is_left_to_solver:
+        keep = 1
+        if previous and previous.options:
+            standing = tuple(each for each in previous.options[0].choices if each.issue in problem.tasks)
+            if previous.tasks.digest == digest:
+                return Splits([standing], previous.exact, report)
+            problem = _favour(problem, _read_owners(standing))
+
+    search, plans = Search(problem), list[Plan]()
+    best = search.run()
+    if best.is_impossible:
+        report = report.replace(shortfall=Diagnosis(opinions, problem).explain())
+    plan = best.plan
+    while plan:
+        plans.append(plan)
+        plan = Search(problem, excluded=plans).run().plan if len(plans) < keep else None
+    return Splits([_build_choices(each, proposal) for each in plans], search.is_settled(best), report)
+
+
+def admits_split(opinions: Opinions, choices: Sequence[Choice]) -> bool:
+    """Return whether the tasks of a twin's or the mediator's option may be put to the vote."""
+    proposal = opinions.proposal
+    if not proposal.tasks:
+        return True
+    names = {task.name for task in proposal.tasks}
+    if proposal.is_left_to_solver or any(len(each.candidates) != 1 for each in choices if each.issue in names):
+        return False
+    return build_problem(opinions, proposal).allows(_read_owners(choices))
+
+
+def sum_hours(proposal: Proposal, choices: Iterable[Choice]) -> dict[str, float]:
+    """Return the assigned hours by person ID. Tasks without stated hours are ignored."""
+    owners, taken = _read_owners(choices), dict[str, float]()
+    for task in proposal.tasks:
+        if task.hours and task.name in owners:
+            taken[owners[task.name]] = taken.get(owners[task.name], 0.0) + task.hours
+    return dict(sorted(taken.items()))
+
+
+def _read_owners(choices: Iterable[Choice]) -> Owners:
+    return {choice.issue: choice.candidates[0].id for choice in choices if choice.candidates}
+
+
+def _list_assumed(problem: Problem, opinions: Opinions) -> tuple[str, ...]:
+    period, given = opinions.proposal.period, opinions.proposal.hours
+    if period is None:
+        return ()
+    return tuple(x for x in problem.workers if x not in given and find_working_hours(x, opinions, period).assumed)
+
+
+def _favour(problem: Problem, owners: Owners) -> Problem:
+    tasks = dict(problem.tasks)
+    for name, owner in owners.items():
+        fit = tasks[name].fit
+        if owner in fit:
+            tasks[name] = replace(tasks[name], fit={**fit, owner: fit[owner] + _STABILITY_BONUS})
+    return replace(problem, tasks=tasks)
+
+
+def _build_choices(plan: Plan, proposal: Proposal) -> tuple[Choice, ...]:
+    period, choices = proposal.period, list[Choice]()
+    for task in proposal.tasks:
+        dates = None
+        if period and task.name in plan.dates:
+            start, end = (period.start + timedelta(days=day) for day in plan.dates[task.name])
+            dates = Period(start=start, end=end)
+        elif period:
+            dates = task.find_fixed_days(load_zone(proposal.timezone))
+        owner = next(each for each in task.candidates if each.id == plan.owners[task.name])
+        choices.append(Choice(issue=task.name, candidates=(owner,), dates=dates))
+    return tuple(choices)

@@ -1,0 +1,76 @@
+"""The fixed form of a task plan: "Split PERIOD: design (12 h), then build (20 h, due 5 March)"."""
+
+from datetime import timedelta
+from typing import NamedTuple
+
+from negotiation.parsing.interface import ParseRequest
+from negotiation.parsing.issues import make_candidate, make_task
+from negotiation.parsing.offline.lists import ListItem, split, split_items
+from negotiation.parsing.offline.times import find_window
+from negotiation.parsing.tasks import make_period
+from parley.attributes import OptionAttributes
+from parley.questions.assignment import AssignmentIssue
+from parley.schedule import Period
+from parley.text.durations import parse_minutes
+
+_THEN, _AFTER, _APART, _DUE = "then ", "after ", "not the same person as ", "due "
+
+
+class TaskPlan(NamedTuple):
+    """What the form states, and the words that it has no place for."""
+
+    tasks: list[AssignmentIssue]
+    period: Period | None
+    unused: list[str]
+
+
+def read_period(text: str, request: ParseRequest) -> Period | None:
+    """Return the days that a text such as "over the next six weeks" or "by 5 March" names, or None."""
+    window = find_window("", text, request.today)
+    if window.last is None or window.last < request.today:
+        return None
+    return make_period(window.first or min(window.last, request.today + timedelta(days=1)), window.last)
+
+
+def read_task_plan(sentences: list[str], request: ParseRequest) -> TaskPlan | None:
+    """Read the sentences of a question, or return None if they do not have the form."""
+    heading, _, listed = "".join(sentences[:1]).partition(":")
+    unused = sentences[1:]
+    if unused and not listed.strip():  # a bulleted list
+        listed = unused.pop(0)
+    if heading.casefold().split()[:1] != ["split"]:
+        return None
+    items = split_items(listed.strip(" .?"))
+    if not any(parse_minutes(fact) for item in items for fact in item.facts):
+        return None
+    tasks = list[AssignmentIssue]()
+    for item in items:
+        if tasks and item.label.casefold().startswith(_THEN):
+            item = ListItem(item.label[len(_THEN) :], (*item.facts, _AFTER + tasks[-1].name))
+        task, unread = _read_task(item, request)
+        tasks.append(task)
+        unused += unread
+    return TaskPlan(tasks, read_period(heading, request), unused)
+
+
+def _read_task(item: ListItem, request: ParseRequest) -> tuple[AssignmentIssue, list[str]]:
+    hours, due = None, None
+    after, apart, people, unread = list[str](), list[str](), list[str](), list[str]()
+    for fact in item.facts:
+        words, minutes = fact.casefold(), parse_minutes(fact)
+        deadline = read_period(f"by {fact[len(_DUE) :]}", request) if words.startswith(_DUE) else None
+        named = [request.find_participant(name) for name in split(" or ", fact)]
+        if words.startswith(_AFTER):
+            after.append(fact[len(_AFTER) :])
+        elif words.startswith(_APART):
+            apart.append(fact[len(_APART) :])
+        elif deadline:
+            due = deadline.end
+        elif minutes and hours is None:
+            hours = minutes / 60
+        elif all(named):
+            people += filter(None, named)
+        else:
+            unread.append(fact)
+    task = make_task(make_candidate(item.label, unread, None, OptionAttributes()), hours, people, request)
+    return task.replace(after=after, not_same_person=apart, due=due), unread

@@ -1,0 +1,229 @@
+"""Task plans with dates, from people's profiles to what each member reads."""
+
+from datetime import UTC, date, datetime, timedelta
+from typing import Any
+
+import pytest
+
+from actors.voting.task_limits import list_exceeded
+from evals.task_plans import generate_small, matches_brute_force
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request, parse_correction
+from negotiation.options import milp
+from negotiation.options.opinions import Opinions
+from negotiation.options.pool import resolve_package
+from negotiation.options.tasks.planning import plan_tasks
+from negotiation.parsing.llm import LlmQuestionParser
+from negotiation.parsing.offline.parser import OfflineQuestionParser
+from parley.errors import RequestError
+from parley.options import make_option
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.hours import compute_working_hours
+from parley.profile.time import Availability
+from parley.profile.work import Capacity
+from parley.public.verdicts import VerdictSummary
+from parley.questions.request import IssueRequest
+from parley.rooms.config import RoomConfig
+from parley.rooms.pool import Pool
+from parley.schedule import Period, Recurrence, load_zone, span_days
+from tests.unit.privacy.group import Group
+
+NOW = datetime(2030, 1, 6, tzinfo=UTC)
+MONDAY = date(2030, 1, 7)
+TWO_WEEKS = Period(start=MONDAY, end=date(2030, 1, 20))
+SPLIT = "Split over the next six weeks: design the screens (12 h), then build the backend (20 h)."
+ANA = "I am good at backend work. I can work at most 10 hours a week."
+BEN = "I am good at design. I can work at most 9 hours a week."
+ENVIRONMENT = RoomEnvironment(room="r", names={"ana": "Ana", "ben": "Ben"}, asked_at=NOW)
+WEEKLY = Capacity(amount=10, per="week")
+AWAY = Availability(intervals=[span_days(MONDAY, MONDAY + timedelta(days=2), load_zone("UTC"))])
+
+
+def task(name: str, hours: float, *people: str, **rules: Any) -> IssueRequest:
+    return IssueRequest(name=name, hours=hours, options=[{"label": each.title()} for each in people], **rules)
+
+
+def make_request(*tasks: IssueRequest, question: str = "Who does what?", **terms: Any) -> RoomRequest:
+    return RoomRequest(project="p", question=question, participants=("ana", "ben"), issues=tasks, **terms)
+
+
+def configure(*tasks: IssueRequest, **terms: Any) -> RoomConfig:
+    return build_room_config(make_request(*tasks, **terms), ENVIRONMENT)
+
+
+def make_profile(*values: Any) -> Profile:
+    stated = {"quote": "", "origin": "form", "stated_at": NOW, "valid_from": NOW}
+    return Profile(person="ana", name="Ana", entries=[ProfileEntry(id=x.type, value=x, **stated) for x in values])
+
+
+async def plan(group: Group, *tasks: IssueRequest, **terms: Any) -> VerdictSummary:
+    """Return what Ben reads."""
+    room = await group.decide(**{"question": "Who does what?", "issues": tasks, "period": TWO_WEEKS} | terms)
+    return (await group.read(room, "ben")).verdict.summary
+
+
+def list_rows(summary: VerdictSummary) -> list[tuple[str, str, int, int]]:
+    return [(each.task, each.person, each.start.day, each.end.day) for each in summary.timeline]
+
+
+def test_solver_equals_brute_force() -> None:
+    assert [seed for seed in range(150) if not matches_brute_force(generate_small(seed))] == []
+
+
+@pytest.mark.parametrize(
+    ("values", "total"),
+    [
+        ([], 80),
+        ([WEEKLY], 20),
+        ([WEEKLY, AWAY], 14),
+        ([WEEKLY, Capacity(amount=15)], 15),
+        ([Capacity(amount=3, per="day")], 30),
+        ([Capacity(amount=46, per="month")], 20),
+        ([WEEKLY, Availability(recurrences=[Recurrence(rrule="FREQ=WEEKLY;BYDAY=FR")])], 20),
+        ([WEEKLY, Availability(state="only", recurrences=[Recurrence(rrule="FREQ=WEEKLY;BYDAY=SA,SU")])], 20),
+    ],
+)
+def test_capacity_covers_the_period_less_absences(values: list[Any], total: float) -> None:
+    hours = compute_working_hours(make_profile(*values), TWO_WEEKS)
+    assert (hours.total, hours.assumed) == (total, not values)
+
+
+@pytest.mark.parametrize("secret", [False, True])
+async def test_weekly_hours_add_up_over_six_weeks(secret: bool) -> None:
+    group = await Group.create(ana=ANA, ben=BEN)
+    summary = await plan(group, question=SPLIT, period=None, secret=secret)
+    design, build = summary.timeline
+    assert summary.decision.startswith("Decided")
+    assert (design.person, build.person) == ("ben", "ana")
+    assert design.end < build.start
+    assert not (await group.twins["ana"].profile()).busy
+
+
+async def test_dates_keep_absences_order_due_dates_and_different_people() -> None:
+    group = await Group.create(ana=f"{ANA} I am away from 7 January 2030 to 9 January 2030.", ben="")
+    tasks = task("draft", 4, "ana"), task("permit", 2, "ana", due=date(2030, 1, 10))
+    summary = await plan(group, *tasks, task("backend check", 2, after=["Draft"], not_same_person=["draft"]))
+    assert list_rows(summary) == [("permit", "ana", 10, 10), ("draft", "ana", 11, 14), ("backend check", "ben", 15, 15)]
+    assert "No working hours are known for Ben, so 8 h a working day were assumed." in summary.why
+
+
+async def test_a_missing_period_is_asked_for() -> None:
+    summary = await plan(await Group.create(ana=ANA, ben=BEN), task("a", 12), task("b", 20), period=None)
+    assert summary.next_step.startswith("Over which period")
+    assert "do not fit" not in " ".join(summary.lines)
+
+
+async def test_the_smallest_changes_fit_and_go_when_the_limit_is_taken_back() -> None:
+    group = await Group.create(ana="I can work at most 12 hours a week.", ben=BEN)
+    await group.allow_everything("ana")
+    tasks = task("roof", 22, "ana"), task("fence", 5, "ana")
+    room = await group.decide(question="Who does what?", issues=tasks, period=TWO_WEEKS)
+    assert (await group.read(room, "ben")).verdict.summary.next_step == (
+        "The tasks would fit if Ana had 3 h more in all; or if the period ended 1 week later, on 27 January 2030; "
+        "or if “fence” were dropped."
+    )
+    assert (await plan(group, *tasks, period=TWO_WEEKS.replace(end=date(2030, 1, 27)))).timeline
+    await group.allow("ana", entries={await group.find_entry("ana", "12 hours"): "counts"})
+    assert "h more" not in await group.read_everything(room, "ben")
+
+
+@pytest.mark.parametrize("secret", [False, True])
+async def test_secret_limits_in_one_band_give_the_same_bottleneck(secret: bool) -> None:
+    summaries = []
+    for hours in (11, 14):
+        group = await Group.create(ana=f"I can work at most {hours} hours a week.", ben=BEN)
+        if secret:
+            await group.allow_everything("ana")
+        summaries.append(await plan(group, *(task(f"job {n}", n, "ana") for n in (2, 8, 20)), secret=secret))
+    assert summaries[0] == summaries[1]
+    assert "one particular person had 10 h more" in summaries[0].next_step
+    assert "Ana" not in summaries[0].model_dump_json()
+
+
+@pytest.mark.parametrize(
+    ("second", "bottleneck", "change"),
+    [
+        (task("b", 1, "ana", not_same_person=["a"]), "different people", "one person could do both “a” and “b”"),
+        (task("b", 48, after=["a"]), "“a”, then “b” (96 h)", "“b” did not wait for “a”"),
+        (task("b", 9, due=MONDAY), "by the time they are due", "“b” were not due until the end"),
+    ],
+)
+def test_a_rule_can_be_the_bottleneck(second: IssueRequest, bottleneck: str, change: str) -> None:
+    proposal = configure(task("a", 48, "ana"), second, period=TWO_WEEKS).proposal
+    shortfall = plan_tasks(Opinions(proposal, {}), 1).report.shortfall
+    assert bottleneck in shortfall.bottleneck and change in shortfall.changes
+
+
+async def test_a_stopped_search_does_not_say_that_nothing_fits(monkeypatch: pytest.MonkeyPatch) -> None:
+    solve = milp.Program.solve
+    monkeypatch.setattr(milp.Program, "solve", lambda self, *_: solve(self, seconds=0))
+    summary = await plan(await Group.create(ana=ANA, ben=BEN), task("a", 2), task("b", 3, after=["a"]))
+    assert "There may still be one" in " ".join(summary.why)
+
+
+@pytest.mark.parametrize("period", [None, TWO_WEEKS])
+def test_the_debate_cannot_break_a_rule(period: Period | None) -> None:
+    proposal = configure(task("a", 1), task("b", 1, not_same_person=["a"]), period=period).proposal
+    both_for_ana = make_option(each.choose(each.candidates[0]) for each in proposal.tasks)
+    assert resolve_package(both_for_ana, Opinions(proposal, {})) is None
+
+
+@pytest.mark.parametrize("owners", [(0, 1), (1, 0)])
+def test_a_recount_keeps_equally_good_owners(owners: tuple[int, int]) -> None:
+    proposal = configure(task("a", 1), task("b", 1), period=TWO_WEEKS).proposal
+    before = make_option(each.choose(each.candidates[at]) for each, at in zip(proposal.tasks, owners, strict=True))
+    [found] = plan_tasks(Opinions(proposal, {}), 1, Pool(options=[before])).found
+    assert make_option(found).id == before.id
+
+
+def test_a_later_absence_conflicts_with_the_plan_but_its_weekly_limit_does_not() -> None:
+    proposal = configure(task("a", 20), period=TWO_WEEKS).proposal
+    [issue] = proposal.tasks
+    choices = [issue.choose(issue.candidates[0]).replace(dates=TWO_WEEKS)]
+    assert not list(list_exceeded(make_profile(WEEKLY), proposal, choices))
+    assert "availability" in list_exceeded(make_profile(WEEKLY, AWAY), proposal, choices)
+
+
+@pytest.mark.parametrize(
+    ("tasks", "message"),
+    [
+        ([task("a", 1, after=["b"]), task("b", 1, after=["a"])], "wait for each other"),
+        ([task("a", 1, not_same_person=["c"]), task("b", 1)], "'c', which is not another task"),
+        ([task("a", 1, due=date(2029, 1, 1))], "due before work can start"),
+    ],
+)
+def test_impossible_rules_are_refused(tasks: list[IssueRequest], message: str) -> None:
+    with pytest.raises(RequestError, match=message):
+        configure(*tasks, period=TWO_WEEKS)
+
+
+async def test_the_offline_form_and_its_correction() -> None:
+    config = configure(
+        question="Split by 20 January:\n- Sand (4 h, Ana, due 10 January)\n"
+        "- Paint (6 h, after sand, not the same person as sand, if it is dry)"
+    )
+    sand, paint = config.proposal.tasks
+    assert (sand.assignees, sand.due, sand.period) == ({"ana"}, date(2030, 1, 10), TWO_WEEKS)
+    assert (paint.after, paint.not_same_person, config.unused) == (("Sand",), ("Sand",), ("if it is dry",))
+    [corrected] = (await parse_correction(config, [task("Paint", 3)], OfflineQuestionParser())).issues
+    assert (corrected.after, corrected.period) == ((), TWO_WEEKS)
+
+
+async def test_an_llm_gives_the_same_tasks_after_correcting_a_name() -> None:
+    names = iter(["design", "design the screens"])
+
+    class ScriptedModel:
+        async def complete(self, *_: Any, schema: Any) -> str:
+            design = {"type": "task", "task": {"label": "design the screens"}, "hours": 12}
+            build = {"type": "task", "task": {"label": "build the backend"}, "hours": 20, "after": [next(names)]}
+            return schema(issues=[design, build], period={"start": MONDAY, "end": "2030-02-17"}).model_dump_json()
+
+    request = make_request(question=SPLIT)
+    parsed = await LlmQuestionParser(ScriptedModel()).parse(make_parse_request(request, ENVIRONMENT))
+    assert build_room_config(request, ENVIRONMENT, parsed).proposal == configure(question=SPLIT).proposal
+
+
+@pytest.mark.slow
+async def test_a_room_takes_sixty_tasks_for_twelve_people() -> None:
+    group = await Group.create(ben=BEN, **{f"p{number}": ANA for number in range(11)})
+    tasks = [task(f"job {n}", 2, after=[f"job {n - 1}"] if n % 3 else []) for n in range(60)]
+    assert len((await plan(group, *tasks)).timeline) == 60
