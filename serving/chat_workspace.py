@@ -9,6 +9,7 @@ from actors.chat.tool_schemas import AnswerCard, AskToReopen, CastVote, ExplainD
 from actors.chat.workspace import ConflictReport, OwnBallotReport, ToolResult
 from actors.twin_actor import OpenFactory
 from negotiation.cards import CardAnswer, parse_ratings
+from negotiation.context.supersession import write_ballot_notice
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.job import build_parser
 from negotiation.people.mandate import Mandate
@@ -132,7 +133,7 @@ class ChatWorkspace:
             return _cite_room(_ask_to_answer_card(person, action, view.history), view)
         await check_vote(self._replica, self._act_as(person), action.room, person, _build_vote(action))
         text = f"Shall I cast your vote {_describe_vote(action, view)}\nIt replaces any earlier vote of yours there."
-        return _cite_room(f"{text} {view.history.get_config().poll_notice}", view)
+        return _cite_room(f"{text} {write_ballot_notice(view.history.get_config())}", view)
 
     async def execute(
         self, person: str, action: OpenRoom | CastVote | AnswerCard | ReopenRoom | AskToReopen, key: str
@@ -295,7 +296,9 @@ def _ask_to_answer_card(person: str, action: AnswerCard, history: RoomHistory) -
     in_doubt = "; ".join(part.label for part in card.parts if part.evidence)
     if in_doubt:
         rows.append(f"Accept only what is possible for you. I could not check your limits for: {in_doubt}.")
-    return "\n".join([f"Shall I send these ratings for “{config.proposal.question}”", *rows, config.poll_notice])
+    return "\n".join(
+        [f"Shall I send these ratings for “{config.proposal.question}”", *rows, write_ballot_notice(config)]
+    )
 
 
 def _cite_room(text: str, view: RoomView, *more: Evidence) -> ToolResult:

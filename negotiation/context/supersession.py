@@ -2,8 +2,10 @@
 
 from typing import Literal
 
+from negotiation.context.guests import hide_context
 from parley.context import UNCHECKED_DECISIONS, Precedent, ProjectContext
 from parley.decisions import DecisionWarning
+from parley.rooms.config import RoomConfig
 from parley.verdicts import Verdict
 
 type Effect = Literal["replaced", "kept", "undetermined", "not_firm", "too_few"]
@@ -49,6 +51,12 @@ def list_warnings(context: ProjectContext) -> list[DecisionWarning]:
     if context.lacks_decisions:
         warnings.append(DecisionWarning(decision="", text=UNCHECKED_DECISIONS.quote, replaces=False))
     return list(dict.fromkeys(warnings))
+
+
+def write_ballot_notice(config: RoomConfig) -> str:
+    """Tell a voter who will see their vote, and that it may overturn a decision. A guest may read this too."""
+    warnings = list_warnings(hide_context(config).proposal.project_context)
+    return " ".join([*(each.text for each in warnings), config.poll_notice])
 
 
 def _find_effect(precedent: Precedent, verdict: Verdict) -> Effect:

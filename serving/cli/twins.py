@@ -12,6 +12,7 @@ from rich.table import Table
 from typer import Argument, Option, Typer
 
 from serving.cli.console import Json, Url, build_table, open_client, report
+from serving.cli.decisions import describe_warnings
 from serving.cli.modes import ask_to_choose
 
 if TYPE_CHECKING:
@@ -141,6 +142,7 @@ def decide(
     project: Annotated[str | None, Option(help="An existing project. Default: one for these participants.")] = None,
     rule: Annotated[str | None, Option(help="Voting rule, such as star, schulze, approval or borda.")] = None,
     wait: Annotated[bool, Option("--wait", help="Keep the room open until everybody has answered.")] = False,
+    supersedes: Annotated[list[str] | None, Option(help="The ID of a decision to replace. Repeatable.")] = None,
     drop: Annotated[bool, Option("--drop", help="The question asks what to drop or cancel.")] = False,
     secret: Annotated[bool, Option("--secret", help="Show nobody's vote, and no count until it closes.")] = False,
     explain: Explain = False,
@@ -165,6 +167,7 @@ def decide(
             issues=issues,
             goal="give_up" if drop else None,
             rule=rule,
+            supersedes=supersedes or [],
             expected=len(participants) if wait else None,
             secret=secret,
         )
@@ -299,6 +302,24 @@ def reopen_room(room: RoomId, url: Url = None, as_json: Json = False) -> None:
         report_room(client, room, False, as_json)
 
 
+@rooms.command("supersede")
+def confirm_supersession(
+    room: RoomId,
+    number: Annotated[int, Argument(min=1, help="Which of the decisions that the room mentions.")] = 1,
+    replaces: Annotated[bool, Option("--yes/--no", help="Whether the room's result replaces it.")] = True,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Say whether a room's result replaces a related decision."""
+    with open_client(url) as client:
+        warnings = client.get_room(room).understanding.decisions
+        if number > len(warnings):
+            raise ValueError("The room mentions no such decision. Ask again with: parley decide --supersedes ID")
+        warning = warnings[number - 1]
+        client.confirm_supersession(room, decision=warning.decision, item=warning.item, replaces=replaces)
+        _report_room(client, room, False, as_json)
+
+
 @rooms.command("reverse")
 def reverse_room(room: RoomId, url: Url = None, as_json: Json = False) -> None:
     """Switch between choosing the best-liked option and dropping the least-liked, and count again."""
@@ -403,7 +424,12 @@ def report_room(client: "Client", room_id: str, explain: bool, as_json: bool, re
     room = client.wait_for_room(room_id)
     if reader:
         room = client.get_room(room_id, person=reader)
-    lines = [*_describe_room(room, explain), *_describe_wait(room), *_describe_conversation(room, explain)]
+    lines = [
+        *_describe_room(room, explain),
+        *describe_warnings(room),
+        *_describe_wait(room),
+        *_describe_conversation(room, explain),
+    ]
     wordings = _index_wordings(room)
     if wordings and (explain or room.status == "open"):
         lines += ["\nProposals", *wordings.values()]

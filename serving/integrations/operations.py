@@ -16,6 +16,7 @@ from pydantic import BaseModel, Field, ValidationError
 from memory.journal.project_context import ProjectNote
 from memory.journal.registry import Project
 from negotiation.understanding import Understanding
+from parley.decisions import ExplainedDecision
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId
 from parley.outcomes import Turnout
@@ -26,9 +27,10 @@ from parley.public.plans import PlanReview
 from parley.public.record import DecisionRecord
 from parley.public.verdicts import PublicVerdict
 from parley.rooms.lifecycle import RoomStatus
+from parley.schedule import Timestamp
 from serving.auth.access import Access
 from serving.replica import Replica
-from serving.schemas.base import Schema
+from serving.schemas.base import FreeText, Schema
 from serving.schemas.briefs import Brief, BriefIn, InquiryIn, InquiryOut
 from serving.schemas.chat import ChatIn, ChatOut
 from serving.schemas.comments import CommentIn, RemarkIn
@@ -50,6 +52,7 @@ from serving.schemas.rooms import (
     RoomOut,
     RoomState,
     SubmissionOut,
+    SupersessionIn,
     UnderstandingIn,
 )
 from serving.services import (
@@ -58,6 +61,7 @@ from serving.services import (
     chat,
     comments,
     context,
+    decisions,
     drafts,
     members,
     plans,
@@ -202,6 +206,9 @@ class _CorrectionArguments(UnderstandingIn, _InRoom): ...
 class _ActionArguments(ActionIn, _InRoom): ...
 
 
+class _SupersessionArguments(SupersessionIn, _InRoom): ...
+
+
 class _CloseArguments(CloseIn, _InRoom): ...
 
 
@@ -234,6 +241,12 @@ class _PageArguments(_InProject):
     offset: int = Field(0, ge=0, description="How many of the newest entries to skip.")
 
 
+class _DecisionArguments(_PageArguments):
+    q: FreeText = Field("", max_length=2000, description="A topic. The best matches come first.")
+    as_of: Timestamp | None = Field(None, description="List what held at this time.")
+    superseded: bool = Field(False, description="Include the decisions that no longer hold.")
+
+
 class _WaitArguments(_InRoom):
     wait_s: Annotated[float, Field(ge=0, le=50, description="Seconds to wait for the count, not for people.")] = 0
 
@@ -260,6 +273,12 @@ class ContextList(BaseModel):
     """A project's context, newest first."""
 
     entries: list[ProjectNote]
+
+
+class DecisionList(BaseModel):
+    """Entries of a project's decision log."""
+
+    decisions: list[ExplainedDecision]
 
 
 class ProposalList(BaseModel):
@@ -378,6 +397,22 @@ async def open_room(arguments: _RoomArguments, call: OperationCall) -> RoomOut:
     """
     key = arguments.idempotency_key or call.key
     return await rooms.open_room(call.replica, call.access, _get_body(arguments, RoomIn), key)
+
+
+@register("reads")
+async def list_decisions(arguments: _DecisionArguments, call: OperationCall) -> DecisionList:
+    """List what a project has decided and why, 20 at a time. A plan must keep those that are `binding`."""
+    filters = arguments.model_dump(exclude={"project"})
+    return DecisionList(
+        decisions=await decisions.list_decisions(call.replica, call.access, arguments.project, **filters)
+    )
+
+
+@register("replaces")
+async def confirm_supersession(arguments: _SupersessionArguments, call: OperationCall) -> Understanding:
+    """Say whether a room's result replaces one of the decisions in its `understanding.decisions`."""
+    body = _get_body(arguments, SupersessionIn)
+    return await decisions.confirm_supersession(call.replica, call.access, arguments.room_id, body)
 
 
 @register("adds")

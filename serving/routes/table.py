@@ -218,7 +218,7 @@ ROUTES: dict[str, list[Route]] = {
         Route("POST /rooms/{id}/comments", comments.post_comment, status=201, errors=[404, 409]),
         Route("PUT /rooms/{id}/remarks/{remark}", comments.correct_remark, errors=[404, 409]),
         Route("DELETE /rooms/{id}/remarks/{remark}", comments.withdraw_remark, status=204, errors=[404]),
-        Route("POST /rooms/{id}/supersessions", decisions.confirm_supersession, status=204, errors=[404, 409]),
+        Route("POST /rooms/{id}/supersessions", decisions.confirm_supersession, errors=[404, 409]),
         Route("POST /rooms/{id}/close", room_lifecycle.close_room, status=202, errors=[404, 409]),
         Route("PUT /rooms/{id}/reopen-requests/{uid}", conflicts.ask_to_reopen, status=204, errors=[404, 409]),
         Route("POST /rooms/{id}/reopen", room_lifecycle.reopen_room, status=202, errors=[404, 409]),

@@ -6,6 +6,7 @@ from typing import Annotated
 from pydantic import Field
 
 from negotiation.state import RoomHistory
+from negotiation.understanding import Understanding, describe_understanding
 from parley.clock import next_timestamp
 from parley.decisions import Decision, ExplainedDecision
 from parley.errors import RequestError
@@ -51,7 +52,7 @@ async def list_decisions(
 
 
 @operation(manages_room("id"), limit="rooms")
-async def confirm_supersession(replica: Replica, access: Access, id: Uid, body: SupersessionIn) -> None:
+async def confirm_supersession(replica: Replica, access: Access, id: Uid, body: SupersessionIn) -> Understanding:
     """Say whether a room's result replaces a decision that it warns of. It reopens nothing."""
     history = await load_history(id, replica)
     context = history.get_context()
@@ -62,7 +63,7 @@ async def confirm_supersession(replica: Replica, access: Access, id: Uid, body: 
             "Name one from its `understanding.decisions`, or open a room with `supersedes`.",
         )
     if context.confirm(body.decision, body.item, replaces=body.replaces) == context:
-        return
+        return describe_understanding(history.get_config())
     assert history.last is not None
     transaction = new_transaction()
     draft = Draft(
@@ -72,6 +73,7 @@ async def confirm_supersession(replica: Replica, access: Access, id: Uid, body: 
         event=SupersessionConfirmed(decision=body.decision, item=body.item, replaces=body.replaces),
     )
     await replica.adapters.journal.append([draft], transaction)
+    return describe_understanding((await load_history(id, replica)).get_config())
 
 
 async def explain_decisions(decisions: Iterable[Decision], replica: Replica, access: Access) -> list[ExplainedDecision]:

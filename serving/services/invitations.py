@@ -6,6 +6,7 @@ from typing import Annotated
 from pydantic import Field
 
 from memory.accounts.links import InvitationLink
+from negotiation.context.supersession import write_ballot_notice
 from negotiation.people.participation import check_can_join, has_expected_size
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
@@ -107,7 +108,7 @@ async def preview_invitation(replica: Replica, access: Access, body: LinkTokenIn
         invitation.needs_approval = link.needs_approval or has_expected_size(history.get_config())
         invitation.is_waiting = await replica.seats.find_request(proposal.room, person or "") is not None
         invitation.turnout = verdict.turnout if verdict else None
-        invitation.secret, invitation.notice = history.is_secret, history.get_config().poll_notice
+        invitation.secret, invitation.notice = history.is_secret, write_ballot_notice(history.get_config())
         invitation.ballot = await fill_ballot(history, person, replica)
     return invitation
 

@@ -1,5 +1,6 @@
 """Operations to change who takes part in a room, and to show each of them their ballot."""
 
+from negotiation.context.supersession import write_ballot_notice
 from negotiation.people.ballot_form import BallotForm, BallotSection, Stances, list_standing_marks
 from negotiation.people.participation import check_can_remove
 from negotiation.state import RoomHistory
@@ -80,7 +81,7 @@ async def get_ballot(replica: Replica, access: Access, id: Uid, uid: Uid, reason
     view = await load_own_room(uid, id, replica)
     config, sections = view.history.get_config(), await fill_ballot(view.history, uid, replica)
     version = view.history.get_submissions().version
-    ballot = OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=config.poll_notice)
+    ballot = OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=write_ballot_notice(config))
     if reasons:
         ballot.stances = await list_own_stances(view, uid, replica)
         ballot.vetoes = await list_own_vetoes(view, uid, replica)

@@ -6,6 +6,7 @@ from textwrap import shorten
 from negotiation.cards import parse_ratings, read_ratings
 from negotiation.comments import build_remark_drafts, write_comment
 from negotiation.config import parse_correction
+from negotiation.context.supersession import write_ballot_notice
 from negotiation.goals import apply_goal
 from negotiation.journal import build_submission_draft, build_submission_drafts
 from negotiation.lifecycle import admit_submission
@@ -187,7 +188,7 @@ async def list_room_questions(replica: Replica, access: Access, id: Uid, uid: Ui
     for question in history.list_open_questions(uid):
         text = question.text + _quote_claim(question, view) + await _name_constraints(question, replica)
         if question.kind == "rating":
-            text += f" {history.get_config().poll_notice}"
+            text += f" {write_ballot_notice(history.get_config())}"
         suspected = await quote_suspected(question, replica)
         asked.append(OwnQuestion(**dict(question.replace(text=text)), suspected=suspected))
     return asked

@@ -149,9 +149,9 @@ def make_config(people: Sequence[str], request: Mapping[str, object], **override
 class RoomHarness:
     """An in-memory journal and leases on which one room can be run repeatedly."""
 
-    def __init__(self, config: RoomConfig) -> None:
+    def __init__(self, config: RoomConfig, clock: FixedClock | None = None) -> None:
         self.config = config
-        self.clock = FixedClock(OPENED_AT)
+        self.clock = clock or FixedClock(OPENED_AT)
         self.leases = VolatileLeases()
         self.journal = VolatileJournal(self.clock, self.leases)
 

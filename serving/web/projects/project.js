@@ -9,6 +9,7 @@ import { renderRoomRow } from "../room/list.js";
 import { renderInterviewOffer } from "../twin/interview.js";
 import { renderBrief } from "./brief.js";
 import { renderContext } from "./context.js";
+import { renderDecisions } from "./decisions.js";
 import { renderMembers } from "./members.js";
 import { renderPlanners } from "./planners.js";
 import { ownsProject } from "./projects.js";
@@ -43,7 +44,15 @@ export async function projectView({ me, id, signal }) {
     description && h("p", description),
     h(
       ".columns",
-      h("div", renderChoiceOffer(me, id), roomForm, rooms, renderBrief(id), renderInterviewOffer(me, id)),
+      h(
+        "div",
+        renderChoiceOffer(me, id),
+        roomForm,
+        rooms,
+        renderDecisions(id),
+        renderBrief(id),
+        renderInterviewOffer(me, id),
+      ),
       h("aside.stack", people, contextCard, planners),
     ),
   ];

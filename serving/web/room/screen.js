@@ -18,6 +18,7 @@ import { createOwnBallot, showsCard } from "./own-ballot.js";
 import { createOwnReasons } from "./reasons.js";
 import { createParticipation } from "./participation.js";
 import { renderPlan } from "./plan.js";
+import { renderPrecedents } from "./precedents.js";
 import { renderQuestions } from "./questions.js";
 import { createRecord } from "./record.js";
 import { isActive, renderStatus } from "./status.js";
@@ -55,6 +56,7 @@ export function createScreen(first, remove) {
         shared.draft,
         own.card,
         shared.decision,
+        shared.precedents,
         own.conflicts,
         own.consent,
         participation.seatOffer,
@@ -93,6 +95,7 @@ function createSharedParts(remove) {
   const parts = {
     status: h("p.status"),
     draft: h("div"),
+    precedents: h(".stack"),
     decision: h(".stack", { "aria-live": "polite" }),
     standing: h("div", { "aria-live": "polite" }),
     grid: h("div"),
@@ -107,6 +110,7 @@ function createSharedParts(remove) {
     const hasEnded = status === "closed" || status === "cancelled";
     redraw(parts.status, state.fingerprint, () => renderStatus(state));
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
+    redraw(parts.precedents, [status, understanding], () => renderPrecedents(state));
     redraw(parts.decision, [status, verdict, state.action], () => hasEnded && renderDecision(state));
     redraw(
       parts.standing,

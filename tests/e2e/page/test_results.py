@@ -325,3 +325,25 @@ def test_polis_conversation_is_shown_as_an_opinion_map(
     tab.unfold("People")
     tab.expect_text("Showing 6 of 26")
     tab.check_layout("opinion-map")
+
+
+def test_a_related_decision_is_replaced_in_one_step(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    people = client.create_group("page-log", {"ida": {}, "jo": {}})
+    for person in people:
+        client.ask(person, "I love chess. I hate karaoke.")
+    client.decide("page-log", "Shall we play chess?", people)
+    room = client.decide("page-log", "Chess or karaoke?", people, wait_for_people=True)["room_id"]
+    tab.open_as(people[0], f"{server.url}/#/rooms/{room}")
+    tab.press("This replaces it")
+    tab.expect_text("This question revisits a standing decision: “Shall we play chess?")
+    tab.check_layout("precedent")
+    client.api.close_room(room)
+    client.api.wait_for_room(room)
+    tab.page.goto(f"{server.url}/#/projects/page-log")
+    decisions = tab.page.get_by_role("list", name="Decisions").get_by_role("listitem")
+    expect(decisions).to_have_count(1)
+    tab.unfold("History")
+    tab.page.get_by_label("Include superseded decisions").check()
+    tab.press("Search")
+    expect(decisions).to_contain_text(["Chess or karaoke?", "Superseded on"])
+    tab.check_layout("decisions")

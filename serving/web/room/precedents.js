@@ -1,0 +1,33 @@
+// The standing decisions that a room may overturn, and the organiser's answer to whether it does.
+
+import { post } from "../lib/api.js";
+import { h, navigate } from "../lib/dom.js";
+import { actions, button } from "../lib/widgets.js";
+
+/**
+ * A closed room's result says what became of them, so only the organiser's unanswered questions remain.
+ * @param {Room} state
+ */
+export function renderPrecedents({ room_id, status, may_manage, understanding }) {
+  const isOpen = status === "open" || status === "draft";
+  /** @param {Api.DecisionWarning} warning */
+  const render = ({ decision, item, text, replaces }) => {
+    /** @param {boolean} answer */
+    const send = (answer) =>
+      post("/rooms/{id}/supersessions", { id: room_id, body: { decision, item, replaces: answer } }).then(() =>
+        navigate(),
+      );
+    return h(
+      ".card.notice.fair.stack",
+      h("p", text),
+      may_manage &&
+        decision &&
+        actions(
+          replaces !== true && button("This replaces it", () => send(true)),
+          replaces !== false && button("It is another matter", () => send(false)),
+        ),
+    );
+  };
+  const mayAnswer = may_manage && status === "closed";
+  return understanding.decisions.filter(({ replaces }) => isOpen || (mayAnswer && replaces === null)).map(render);
+}

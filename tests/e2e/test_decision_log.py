@@ -1,0 +1,61 @@
+"""The decision log over HTTP and on the command line, with real twins in offline mode."""
+
+import pytest
+
+from tests.cli import run_cli
+from tests.e2e.server import ApiClient, RunningServer, assert_problem
+from tests.e2e.stores import facts
+
+PIZZA, LUNCH = "Shall we order pizza?", "Lunch: sushi or pizza?"
+
+
+def test_a_decision_is_explained_superseded_and_restored(
+    server: RunningServer, client: ApiClient, capsys: pytest.CaptureFixture[str]
+) -> None:
+    people = client.create_group("log", {"ana": {}, "ben": {}})
+    for person in people:
+        client.ask(person, "I love pizza because it is easy to share. I hate sushi.")
+    client.opt_in(people[0], "log")
+    client.decide("log", PIZZA, people)
+    [first] = client.api.list_decisions("log", q="pizza")
+    assert "easy to share" in str(first.reasons)
+    preview = client.api.preview_room(project="log", question="Tea or gin?", participants=people, supersedes=[first.id])
+    assert f"revisits a standing decision: “{PIZZA}" in preview.understanding.text
+
+    room = client.decide("log", LUNCH, people)
+    assert "Does this replace it?" in room["verdict"]["explanation"] and len(client.api.list_decisions("log")) == 2
+    assert_problem(client.http.post(f"/rooms/{room['room_id']}/supersessions", json={"decision": "another"}), 409)
+    assert run_cli(["rooms", "supersede", room["room_id"], "--url", server.url]) == 0
+    assert run_cli(["decisions", "log", "--history", "--url", server.url]) == 0
+    printed = capsys.readouterr().out
+    assert "This supersedes an earlier decision" in printed and "Superseded on" in printed
+    [second] = client.api.list_decisions("log", q=PIZZA)
+    assert (second.question, list(second.supersedes)) == (LUNCH, [first.id])
+    stale = {"project": "log", "question": PIZZA, "participants": people, "supersedes": [first.id]}
+    assert_problem(client.http.post("/rooms", json=stale), 409)
+
+    client.wait_for_projections()
+    stored = facts(server, "project-log")
+    assert {"DECIDED", "BECAUSE", "SUPERSEDES"} <= {each["relation"] for each in stored}
+    client.api.change_disclosure(people[0], "log", mode="only_vote")
+    assert "easy to share" not in str([stored, client.api.list_decisions("log", superseded=True)])
+    client.api.delete_room(room["room_id"])
+    assert [each.id for each in client.api.list_decisions("log", q="lunch")] == [first.id]
+
+
+def test_revisions_and_typed_entries_supersede_their_earlier_versions(client: ApiClient) -> None:
+    people = client.create_group("log-plan", {"ana": {}, "ben": {}, "cy": {}})
+    for person in people:
+        client.ask(person, "I love chess. I love hiking. I hate karaoke.")
+    plan = {"project": "log-plan", "title": "Outing", "participants": people}
+    for item in ("Chess", "Karaoke", "Hiking"):
+        response = client.http.post("/plans", json=plan | {"items": [{"label": item}]})
+        plan["revises"] = response.raise_for_status().json()["room_id"]
+        client.wait_for_verdict(plan["revises"])
+    assert_problem(client.http.post("/plans", json=plan | {"text": "- Chess", "participants": people[:2]}), 409)
+    for choice in ("Kent", "Devon"):
+        value = {"type": "decision", "topic": "county", "choice": choice}
+        client.http.post("/projects/log-plan/context", json={"value": value}).raise_for_status()
+    log = client.api.list_decisions("log-plan", superseded=True)
+    stands = {"".join(each.items) or each.result: each.superseded_by is None for each in log}
+    assert stands == {"Chess": False, "Hiking": True, "Kent": False, "Devon": True}

@@ -1,0 +1,183 @@
+"""Questions that contradict standing decisions. Every model answer here is scripted."""
+
+import asyncio
+from collections.abc import Sequence
+from datetime import timedelta
+from unittest.mock import AsyncMock
+
+import pytest
+
+from graph.succession import END_OF_TIME, Succession
+from negotiation.context.reader import ContextReader
+from negotiation.record.log import list_room_entries
+from negotiation.visibility import Reader
+from parley.context import UNCHECKED_DECISIONS, ContextSource
+from parley.options import Candidate
+from parley.proposals import Proposal
+from parley.questions.plan import Plan, PlanIssue
+from parley.rooms.config import RoomConfig
+from parley.rooms.submissions import Reopened
+from serving.decision_log import ProjectLog
+from serving.decision_sources import DecisionQuery, select_sources
+from serving.schemas.rooms import RoomState
+from serving.views.room_view import RoomView
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config
+from tests.unit.actors.world import ManualClock
+from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel
+
+PEOPLE = ("ana", "ben", "cleo")
+REQUIRE, OPTIONAL, CITY = "Should we require a photo?", "Should photos stay optional?", "City: Lisbon or Porto?"
+YES, NO, LISBON, PORTO = {"yes": 5, "no": 0}, {"yes": 0, "no": 5}, {"lisbon": 5, "porto": 1}, {"lisbon": 1, "porto": 5}
+
+
+class Team:
+    """A project whose log is derived from its rooms. It is too small to be searched."""
+
+    def __init__(self) -> None:
+        self.reader, self.rooms, self.is_down = ContextReader(), list[RoomHarness](), False
+        self.clock = ManualClock(OPENED_AT)
+
+    def script(self, *rules: Json) -> None:
+        defaults = {"source": 1, "type": "revisited", "quote": "Decided", "issues": [1]}
+        self.reader = ContextReader(ScriptedModel(*({"context": [defaults | rule]} for rule in rules)))
+
+    def open(self, question: str, items: Sequence[str] = (), **request: object) -> RoomHarness:
+        config = make_config(PEOPLE, {"question": question, "mode": "poll", **request}, room=f"r{len(self.rooms)}")
+        if items:
+            plan, subject = Plan(items=make_candidates(*items)), Candidate(id="plan", label="Launch")
+            issue = PlanIssue(name="Launch", subject=subject, plan=plan)
+            config = config.replace(proposal=config.proposal.with_issues([issue]))
+        self.clock.advance(timedelta(minutes=1))
+        self.rooms.append(RoomHarness(config, self.clock))
+        return self.rooms[-1]
+
+    async def vote(self, room: RoomHarness, scores: dict[str, int]) -> RoomState:
+        ideas = {"hotel": make_candidates(*scores)}
+        await room.room(*(ScriptedTwin(each, scores, proposes=ideas) for each in PEOPLE), project=self).run()
+        return RoomView(await room.events()).build_state()
+
+    async def decide(self, question: str, scores: dict[str, int], **request: object) -> RoomState:
+        return await self.vote(self.open(question, (), **request), scores)
+
+    async def load_log(self, without: str = "") -> Succession:
+        entries = []
+        for room in self.rooms:
+            asked = room.config.proposal
+            if asked.room != without:
+                entries += list_room_entries(await room.events(), asked.room if asked.plan else None)
+        return Succession(entries)
+
+    async def list_binding(self) -> list[str]:
+        standing = (await self.load_log()).list_decisions(END_OF_TIME)
+        return [f"{each.room_id} {', '.join(each.items) or each.result}" for each in standing if each.binding]
+
+    async def load_decisions(self, config: RoomConfig) -> Sequence[ContextSource]:
+        if self.is_down:
+            return [UNCHECKED_DECISIONS]
+        log = ProjectLog(await self.load_log(config.proposal.room), [], AsyncMock(), AsyncMock())
+        await asyncio.sleep(0)  # Other rooms go on meanwhile.
+        return await select_sources(log, DecisionQuery([], absent=set(PEOPLE).difference(config.deciders)))
+
+    async def load_room_sources(self, config: RoomConfig) -> Sequence[ContextSource]:
+        return await self.load_decisions(config)
+
+    async def count_concessions(self, proposal: Proposal) -> dict[str, int]:
+        return {}
+
+
+@pytest.fixture
+def team() -> Team:
+    return Team()
+
+
+@pytest.mark.parametrize("secret", [False, True])
+@pytest.mark.parametrize(
+    ("violated", "scores", "standing", "effect"),
+    [
+        ("yes", YES, ["r1 yes"], "This supersedes"),
+        ("yes", NO, ["r0 yes", "r1 no"], "still stands"),
+        ("no", NO, ["r1 no"], "This supersedes"),
+    ],
+)
+async def test_only_the_contradicting_answer_supersedes(
+    team: Team, secret: bool, violated: str, scores: dict[str, int], standing: list[str], effect: str
+) -> None:
+    await team.decide(REQUIRE, YES)
+    team.script({"violated": [violated]})
+    room = await team.decide(OPTIONAL, scores, secret=secret)
+    assert f"Choosing “{violated}” contradicts a standing decision: “{REQUIRE}" in room.understanding.text
+    assert effect in " ".join(room.verdict.summary.why) and await team.list_binding() == standing
+    guest = RoomView(await team.rooms[1].events(), Reader("ana", insider=True, is_guest=True)).build_state()
+    assert "contradicts a standing decision." in guest.understanding.text and REQUIRE not in guest.model_dump_json()
+
+
+@pytest.mark.parametrize(
+    ("question", "replaces"),
+    [(CITY, [True]), ("Porto or Lisbon?", [True]), ("Airport: Lisbon or Porto?", [None]), ("Tea or coffee?", [])],
+)
+async def test_offline_only_a_repeated_question_supersedes(team: Team, question: str, replaces: list[object]) -> None:
+    await team.decide(CITY, LISBON)
+    room = await team.decide(question, PORTO)
+    assert [each.replaces for each in room.understanding.decisions] == replaces
+    assert ("r0 Lisbon" in await team.list_binding()) == (replaces != [True])
+
+
+async def test_new_ideas_respect_a_decision_that_the_question_builds_on(team: Team) -> None:
+    await team.decide(CITY, LISBON)
+    team.script({"type": "requirement"}, {"type": "requirement", "violated": ["ribeira"], "met": ["alfama"]})
+    await team.decide("Which hotel should we book?", {"ribeira": 5, "alfama": 4})
+    assert await team.list_binding() == ["r0 Lisbon", "r1 alfama"]
+
+
+async def test_neither_a_draw_nor_a_subgroup_supersedes(team: Team) -> None:
+    await team.decide(CITY, LISBON)
+    room = team.open(CITY)
+    twins = ScriptedTwin("ana", LISBON), ScriptedTwin("ben", PORTO), ScriptedTwin("cleo", {"lisbon": 4, "porto": 4})
+    assert (await room.room(*twins, project=team).run()).outcome == "tied"
+    alone = await team.decide(CITY, PORTO, electorate=["ben"])
+    assert "It stays whatever wins" in alone.understanding.text and "does not bind" in alone.verdict.explanation
+    assert await team.list_binding() == ["r0 Lisbon"]
+
+
+async def test_of_two_simultaneous_rooms_one_stands(team: Team) -> None:
+    await asyncio.gather(team.decide(CITY, LISBON), team.decide(CITY, PORTO))
+    assert len(await team.list_binding()) == 1
+
+
+async def test_a_decision_holds_again_if_its_successor_is_reversed(team: Team) -> None:
+    await team.decide(REQUIRE, YES)
+    team.script({"violated": ["yes"]})
+    await team.decide(OPTIONAL, YES)
+    room, between = team.rooms[1], team.clock.now()
+    team.clock.advance(timedelta(hours=1))
+    await room.submit(Reopened())
+    assert await team.list_binding() == ["r1 yes"]
+    await team.vote(room, NO)
+    assert await team.list_binding() == ["r0 yes", "r1 no"]
+    assert [each.question for each in (await team.load_log()).list_decisions(between)] == [OPTIONAL]
+
+
+async def test_deleting_the_middle_of_a_succession_revives_nothing(team: Team) -> None:
+    for scores in (LISBON, PORTO, PORTO):
+        await team.decide(CITY, scores)
+    del team.rooms[1]
+    assert await team.list_binding() == ["r2 Porto"]
+
+
+async def test_overturning_an_item_keeps_the_rest_of_the_plan(team: Team) -> None:
+    await team.vote(team.open("Shall we launch?", ["ads"]), NO)
+    await team.vote(team.open("Shall we launch?", ["chat", "photos"]), YES)
+    team.script({"source": 3, "violated": ["yes"]})
+    await team.decide(OPTIONAL, YES)
+    assert await team.list_binding() == ["r1 chat", "r2 yes"]
+
+
+async def test_no_plan_is_accepted_while_the_log_is_down(team: Team) -> None:
+    team.is_down = True
+    plan = team.open("Shall we launch?", ["chat"])
+    review = (await team.vote(plan, YES)).review
+    assert review.status != "accepted" and "were not checked" in review.explanation
+    assert "were not checked" in (await team.decide(CITY, LISBON)).verdict.explanation
+    team.is_down = False
+    await plan.submit(Reopened())
+    assert (await team.vote(plan, YES)).review.status == "accepted"
