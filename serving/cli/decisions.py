@@ -10,6 +10,7 @@ from serving.cli.console import Json, Url, open_client, report
 
 if TYPE_CHECKING:
     from parley.client import models
+    from parley.decisions import ExplainedDecision
 
 app = Typer()
 
@@ -41,7 +42,7 @@ def describe_warnings(room: "models.RoomState") -> Iterator[str]:
             yield f"To answer for decision {number}: parley rooms supersede {room.room_id} {number} [--no]"
 
 
-def _describe_decision(decision: "models.ExplainedDecision") -> Iterator[str]:
+def _describe_decision(decision: "ExplainedDecision") -> Iterator[str]:
     yield f"{decision.valid_at.astimezone():%Y-%m-%d}  {decision.question}"
     yield f"  {'Decided' if decision.binding else 'Not binding'}: {decision.result}"
     if decision.wording:

@@ -317,7 +317,7 @@ def confirm_supersession(
             raise ValueError("The room mentions no such decision. Ask again with: parley decide --supersedes ID")
         warning = warnings[number - 1]
         client.confirm_supersession(room, decision=warning.decision, item=warning.item, replaces=replaces)
-        _report_room(client, room, False, as_json)
+        report_room(client, room, False, as_json)
 
 
 @rooms.command("reverse")

@@ -1,5 +1,6 @@
 """Removes erased project context from the rooms that quote it."""
 
+import json
 from collections.abc import Collection, Sequence
 
 from memory.erasure.rewrite import JournalRewrite
@@ -21,10 +22,20 @@ async def erase_citations(rewrite: JournalRewrite, projects: list[str], sources:
         return
     rooms = await rewrite.fetch_ids("rooms_of", person="", projects=projects)
     citing = await rewrite.fetch_events("citing", ids=list(sources), streams=rooms)
-    for room in {each.stream for each in citing}:
+    for room in {each.stream for each in citing if _uses(each.event, sources)}:
         events = await rewrite.fetch_events("stream_events", stream=room)
         for episode, redacted in zip(events, _redact(events, sources), strict=True):
             await replace_room_event(rewrite, episode, remove_prose(redacted))
+
+
+def _uses(event: JournalEvent, sources: Collection[str]) -> bool:
+    """A room that was only checked against a decision has nothing of it, and keeps its prose."""
+    payload = dump_event(event)
+    for part in walk_objects(payload):
+        if "digest" in part:
+            part["checked"] = []
+    text = json.dumps(payload)
+    return any(id in text for id in sources)
 
 
 def _redact(events: Sequence[Episode], sources: Collection[str]) -> list[JournalEvent]:

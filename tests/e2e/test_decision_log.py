@@ -6,7 +6,7 @@ from tests.cli import run_cli
 from tests.e2e.server import ApiClient, RunningServer, assert_problem
 from tests.e2e.stores import facts
 
-PIZZA, LUNCH = "Shall we order pizza?", "Lunch: sushi or pizza?"
+DINNER, LUNCH = "Dinner: pizza or sushi?", "Lunch: sushi or pizza?"
 
 
 def test_a_decision_is_explained_superseded_and_restored(
@@ -16,11 +16,11 @@ def test_a_decision_is_explained_superseded_and_restored(
     for person in people:
         client.ask(person, "I love pizza because it is easy to share. I hate sushi.")
     client.opt_in(people[0], "log")
-    client.decide("log", PIZZA, people)
+    client.decide("log", DINNER, people)
     [first] = client.api.list_decisions("log", q="pizza")
     assert "easy to share" in str(first.reasons)
     preview = client.api.preview_room(project="log", question="Tea or gin?", participants=people, supersedes=[first.id])
-    assert f"revisits a standing decision: “{PIZZA}" in preview.understanding.text
+    assert f"revisits a standing decision: “{DINNER}" in preview.understanding.text
 
     room = client.decide("log", LUNCH, people)
     assert "Does this replace it?" in room["verdict"]["explanation"] and len(client.api.list_decisions("log")) == 2
@@ -29,9 +29,9 @@ def test_a_decision_is_explained_superseded_and_restored(
     assert run_cli(["decisions", "log", "--history", "--url", server.url]) == 0
     printed = capsys.readouterr().out
     assert "This supersedes an earlier decision" in printed and "Superseded on" in printed
-    [second] = client.api.list_decisions("log", q=PIZZA)
+    [second] = client.api.list_decisions("log", q=DINNER)
     assert (second.question, list(second.supersedes)) == (LUNCH, [first.id])
-    stale = {"project": "log", "question": PIZZA, "participants": people, "supersedes": [first.id]}
+    stale = {"project": "log", "question": DINNER, "participants": people, "supersedes": [first.id]}
     assert_problem(client.http.post("/rooms", json=stale), 409)
 
     client.wait_for_projections()

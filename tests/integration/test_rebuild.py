@@ -8,10 +8,12 @@ import pytest
 import pytest_asyncio
 
 from graph.ontology import twin as twin_node
+from parley.context import ProjectDecision
 from parley.errors import Fenced
 from parley.events.project import NoteAdded
 from parley.identity import new_transaction, person_group, project_address, project_group, twin_address
 from parley.journal import Draft
+from serving.decision_log import GraphDecisionLog
 from serving.rebuild import drop_projections
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
@@ -48,7 +50,7 @@ async def populate(harness: TwinHarness) -> None:
     await harness.upload("saul", "tent.md", "Date: 2026-05-03\n\nThe tent is in my cellar.\n", "rebuilt-trip")
     await harness.say("rita", "I'm allergic to kiwi now.", "s", "m1")
     await harness.twins["rita"].reply("s", "m1")
-    note = NoteAdded(text="The ferry leaves at nine.")
+    note = NoteAdded(text="The ferry leaves at nine.", value=ProjectDecision(topic="ferry", choice="at nine"))
     at = harness.adapters.clock.now()
     context = Draft(stream=project_address("rebuilt-trip"), key="context:1", occurred_at=at, event=note)
     await harness.adapters.journal.append([context], new_transaction())
@@ -120,3 +122,15 @@ async def test_rebuilt_projections_are_identical(harness: TwinHarness) -> None:
     await harness.say("rita", "Still there?", "s", "m9")
     with pytest.raises(Fenced):
         await older["rita"].reply("s", "m9")
+
+
+async def test_a_graph_without_a_decision_log_gets_one(harness: TwinHarness) -> None:
+    log = GraphDecisionLog(harness.adapters.journal, harness.graph, harness.embedder)
+    [decision] = await log.list_decisions("rebuilt-trip", None)
+    await harness.graph.clear(project_group("rebuilt-trip"))
+    assert await log.search_decisions("rebuilt-trip", "boat", decision.valid_at) == [decision]
+    await harness.projector().complete_logs()
+    [fact] = await harness.graph.list_facts(project_group("rebuilt-trip"), decision.valid_at)
+    assert fact.evidence_id == decision.id
+    await harness.projector().rebuild_project("rebuilt-trip")
+    assert fact in await harness.graph.list_facts(project_group("rebuilt-trip"), decision.valid_at)

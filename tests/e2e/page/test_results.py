@@ -331,11 +331,11 @@ def test_a_related_decision_is_replaced_in_one_step(server: RunningServer, clien
     people = client.create_group("page-log", {"ida": {}, "jo": {}})
     for person in people:
         client.ask(person, "I love chess. I hate karaoke.")
-    client.decide("page-log", "Shall we play chess?", people)
-    room = client.decide("page-log", "Chess or karaoke?", people, wait_for_people=True)["room_id"]
+    client.decide("page-log", "Party game: chess or karaoke?", people)
+    room = client.decide("page-log", "Entertainment: chess or karaoke?", people, wait_for_people=True)["room_id"]
     tab.open_as(people[0], f"{server.url}/#/rooms/{room}")
     tab.press("This replaces it")
-    tab.expect_text("This question revisits a standing decision: “Shall we play chess?")
+    tab.expect_text("This question revisits a standing decision: “Party game: chess or karaoke?")
     tab.check_layout("precedent")
     client.api.close_room(room)
     client.api.wait_for_room(room)
@@ -345,5 +345,5 @@ def test_a_related_decision_is_replaced_in_one_step(server: RunningServer, clien
     tab.unfold("History")
     tab.page.get_by_label("Include superseded decisions").check()
     tab.press("Search")
-    expect(decisions).to_contain_text(["Chess or karaoke?", "Superseded on"])
+    expect(decisions).to_contain_text(["Entertainment: chess or karaoke?", "Superseded on"])
     tab.check_layout("decisions")
