@@ -215,6 +215,8 @@ class RoundView:
         """Return one total per option, once all ballots are in. Those of task splits would show who cannot do what."""
         if not self.record.is_unsealed or (self._config.proposal.tasks and self.visibility.hidden):
             return []
+        if self._config.proposal.stands_alone:  # a mean would give a secret head count away
+            return []
         return list(map(self._sum_option, self.record.options))
 
     def _sum_option(self, option: Option) -> OptionTotal:
@@ -340,7 +342,9 @@ class RoundView:
         result = self._publish_result(verdict, ruled_out)
         summary = present_summary(self._summarise(inputs, verdict, result), self.list_presenters(verdict))
         explanation = f"{verdict.explanation} {name_doubts(result)}".strip()
-        if self._is_open or self._reader.is_guest or not self.visibility.shows_everything:
+        if self._config.proposal.stands_alone:
+            explanation = " ".join(summary.replace(for_you="").lines)
+        elif self._is_open or self._reader.is_guest or not self.visibility.shows_everything:
             headline = summary.decision if self._is_open else state_outcome(self._config, result)
             opening = f"{headline} {summary.works_for}".strip()
             explanation = explain_published(inputs, result, opening, ruled_out.describe())
@@ -376,6 +380,8 @@ class RoundView:
 
     def _cite_views(self, verdict: Verdict) -> Iterator[str]:
         """A large room cites only its speakers and its first participants."""
+        if self._config.proposal.stands_alone:
+            return iter(())
         remarks, everybody = self.list_remarks(), self._config.proposal.participants
         cited = {*everybody[:MAX_SMALL_ROOM], *(each.author for each in remarks)}
         return cite_views(self._config, self.list_sides(verdict, [x for x in everybody if x in cited]), remarks)
@@ -420,7 +426,8 @@ class RoundView:
         config, person, is_open = self._config, self._reader.person, self._is_open
         decision, for_you = state_outcome(config, result, with_tasks=False), ""
         if is_open:
-            decision = f"{describe_lead(config, result)} {describe_wait(result.turnout)}"
+            lead = "".join(each.describe_lead() for each in self.list_presenters(verdict))
+            decision = f"{lead or describe_lead(config, result)} {describe_wait(result.turnout)}"
         if is_open and verdict.outcome == "tied":
             return VerdictSummary(decision=decision)
         if person is not None and person in config.proposal.participants:

@@ -218,9 +218,14 @@ class Stance(BaseStance):
 
 
 class SealedStance(BaseStance):
-    """A stance as a room stores it, with only the words that its person allows. A `struck` veto failed the audit."""
+    """A stance as a room stores it, with only the words that its person allows. A `struck` veto failed the audit.
+
+    Attributes:
+        is_ranked: Set by the room: the score only stands for a place in the person's own order.
+    """
 
     struck: Veto | None = None
+    is_ranked: bool = Field(default=False, exclude=True)
 
 
 class IssueStance(Value):

@@ -130,6 +130,8 @@ def _list_subjects(proposal: Proposal, parts: Sequence[_Part]) -> list[_Part]:
 
 
 def _check_rules(proposal: Proposal, parts: Sequence[_Part]) -> list[ContextCheck]:
+    if len(parts) > 1 and all(issue.is_ordered for issue, _ in parts):
+        return [check for part in parts for check in _check_rules(proposal, [part])]
     subjects, checks = _list_subjects(proposal, parts), list[ContextCheck]()
     day = next((each for issue, each in subjects if issue.subject_kind == "time"), None)
     for rule in proposal.project_context.rules:

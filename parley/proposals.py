@@ -188,6 +188,16 @@ class Proposal(Value):
         return tuple(issue for issue in self.issues if issue.is_open(self.rules))
 
     @property
+    def stands_alone(self) -> bool:
+        """Whether its only issue has a result for or against which nobody votes, such as an order."""
+        return any(issue.stands_alone for issue in self.issues)
+
+    @property
+    def needs_own_answer(self) -> bool:
+        """Whether it asks what only people themselves can say."""
+        return any(issue.needs_own_answer for issue in self.issues)
+
+    @property
     def counting_note(self) -> str:
         """How the result comes about, if all issues say the same. Empty for a vote between whole options."""
         notes = {issue.counting_note for issue in self.issues}

@@ -46,11 +46,11 @@ class OptionScorer:
     weights: Mapping[str, float]
 
     def list_commitments(self, option: Option) -> Iterator[tuple[Issue, Candidate]]:
-        """Yield the parts of an option that ask something of the person."""
+        """Yield the parts of an option that ask something of the person, all together."""
         for choice in self._list_choices(option):
             issue = self._issues[choice.issue]
             for candidate in choice.candidates:
-                if issue.commits(self.person, candidate):
+                if issue.commits(self.person, candidate) and not issue.is_ordered:
                     yield issue, candidate
 
     def average(self, option: Option, score_choice: Callable[[Choice], float]) -> float:

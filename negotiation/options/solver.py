@@ -6,7 +6,7 @@ from typing import ClassVar
 from negotiation.options.eligibility import list_acceptable
 from negotiation.options.opinions import Opinions
 from parley.options import Candidate, Choice
-from parley.outcomes import Member
+from parley.outcomes import Member, Outcome
 from parley.questions import Issue
 
 
@@ -51,3 +51,11 @@ class Solver[Kind: Issue]:
     def list_members(self) -> tuple[Member, ...]:
         """Return the result for each candidate, if they are decided one by one."""
         return ()
+
+    def judge_outcome(self) -> Outcome | None:
+        """Return how a round with a winner ends, or None to leave that to the room's quorum and ties."""
+        return None
+
+    def list_absent(self) -> set[str]:
+        """Return who takes no part in the result, even without a veto or a refusal."""
+        return set()

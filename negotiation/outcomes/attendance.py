@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from negotiation.options.solvers import build_solver
 from negotiation.tally.inputs import TallyInput
 from negotiation.vetoes import overrule_ballot
 from negotiation.voting.registry import select_winner
@@ -63,6 +64,8 @@ def list_missed_times(inputs: TallyInput, winner: Option) -> tuple[MissedTime, .
 def list_not_attending(inputs: TallyInput, winner: Option, accepted: Attendance | None) -> tuple[str, ...]:
     """Return who takes no part in the winner: their veto was overruled, or they miss all of its times."""
     absent = set(inputs.overruled.get(winner.id, ()))
+    for issue in inputs.proposal.issues:
+        absent |= build_solver(issue, inputs.opinions).list_absent()
     missed = [set(each.people) for each in list_missed_times(inputs, winner)]
     if missed:
         absent |= set.intersection(*missed)

@@ -183,6 +183,8 @@ def _describe_score_changes(
     history: RoomHistory, last: RoundRecord, current: RoundRecord, visible: Collection[str]
 ) -> list[str]:
     config = history.get_config(current)
+    if config.proposal.stands_alone:
+        return []
     labels = {option.id: format_option(option, config.proposal.issues) for option in current.options}
     before, now = last.sealed_ballots, current.sealed_ballots
     return [

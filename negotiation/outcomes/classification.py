@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from math import ceil
 
 from negotiation.options.opinions import Opinions
+from negotiation.options.solvers import build_solver
 from negotiation.outcomes.infeasible import find_subgroups
 from negotiation.tally.certificate import Tally
 from negotiation.tally.explanation import HEADLINES, format_subgroups
@@ -84,9 +85,13 @@ def count_needed_opinions(config: RoomConfig, silent: int) -> int:
 def _check_opinions(inputs: TallyInput, tally: Tally, answered: int, silent: int) -> tuple[Outcome, str]:
     """Check the quorum and ties. Voters without an opinion lower the quorum; absent ones do not."""
     config = inputs.config
-    context_left_no_choice = inputs.excluded and len(inputs.options) == 1
+    context_left_no_choice = inputs.excluded and len(inputs.options) == 1 and not inputs.proposal.stands_alone
     if tally.result is None or context_left_no_choice:
         return tally.outcome, ""
+    for issue in inputs.proposal.issues:
+        outcome = build_solver(issue, inputs.opinions).judge_outcome()
+        if outcome:
+            return outcome, "" if outcome in _WITH_WINNER else f"{HEADLINES[outcome]}."
     if not answered and silent >= config.quorum:
         return "no_opinion", f"{HEADLINES['no_opinion']}."
     if any(_do_all_abstain(issue, inputs.opinions) for issue in inputs.proposal.issues):

@@ -70,6 +70,8 @@ class Confirmations:
 
     def list_questions(self) -> list[Question]:
         """Return at most one question per person: about the result, an edit, or a disputed veto of theirs."""
+        if self._inputs.proposal.needs_own_answer:  # what the others say changes nothing for a person
+            return list(self.list_blind_questions())
         questions = {person: self._build_question(person, parts) for person, parts in self._parts.items() if parts}
         for question in (*self._ask_about_edits(), *self._ask_about_disputed_vetoes()):
             questions.setdefault(question.person, question)

@@ -11,6 +11,7 @@ from parley.errors import RequestError
 from parley.options import Candidate
 from parley.questions import Issue, IssueKind
 from parley.questions.assignment import MAX_TASKS
+from parley.questions.attendance import AttendanceIssue
 from parley.questions.base import ListIssue
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.questions.yes_no import MOTION_ANSWERS
@@ -56,6 +57,8 @@ def merge_issue(given: IssueRequest, parsed: Issue, request: ParseRequest) -> Is
     this kind does not have are dropped.
     """
     kind, candidates = parsed.kind, [_to_candidate(option, request) for option in given.options]
+    if isinstance(parsed, AttendanceIssue):
+        parsed, candidates = _merge_event(parsed, candidates), []
     if isinstance(parsed, ListIssue):
         kind = get_given_kind(given, request) or kind
         if candidates:
@@ -66,6 +69,15 @@ def merge_issue(given: IssueRequest, parsed: Issue, request: ParseRequest) -> Is
     if fields.get("occasion"):
         fields["occasion"] = _find_shared_time(given.options) or fields["occasion"]
     return _ISSUE.validate_python(fields, extra="ignore")
+
+
+def _merge_event(parsed: AttendanceIssue, options: Sequence[Candidate]) -> AttendanceIssue:
+    """The only option, if there is one, describes the event."""
+    if len(options) > 1:
+        raise RequestError("attendance is about one event", what_to_do="give the event as the only option, or none")
+    if not options:
+        return parsed
+    return parsed.replace(subject=merge_candidate(options[0], parsed.subject).replace(id=parsed.subject.id))
 
 
 def _find_shared_time(options: Sequence[OptionRequest]) -> Interval | None:
@@ -137,6 +149,8 @@ def check_issues(issues: Sequence[Issue], participants: Collection[str]) -> None
         raise RequestError(f"two issues are called {duplicate!r}", what_to_do="give every issue its own name")
     for issue in issues:
         issue.check(participants)
+        if issue.stands_alone and len(issues) > 1:
+            raise RequestError(f"{issue.name!r} needs a room of its own", what_to_do="ask the other parts separately")
 
 
 def date_recurrence(recurrence: Recurrence, request: ParseRequest) -> Recurrence:

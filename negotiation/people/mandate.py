@@ -7,6 +7,7 @@ from negotiation.options.opinions import Opinions
 from negotiation.people.consent import Consent
 from negotiation.people.own_input import OwnInput, OwnMark
 from negotiation.people.refusals import Refusals
+from negotiation.people.replies import build_reply_stance, find_reply
 from negotiation.people.submissions import Submissions
 from parley.ballots import OWN_VOTE_REASON, IssueStance, SealedBallot, SealedPosition, SealedStance, Veto
 from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Choice, Option
@@ -42,7 +43,8 @@ class Mandate:
         has_refused = own.approves is False and not own.has_voted
         self.has_input = own.is_given
         self.edited = own.edited
-        self.is_awaited = is_elector and autonomy != "decide" and own.approves is None and person not in config.optional
+        needs_approval = autonomy != "decide" and own.approves is None and not config.proposal.needs_own_answer
+        self.is_awaited = is_elector and needs_approval and person not in config.optional
         self.may_negotiate = is_elector and granted == "decide"
         self._ignores_scores = not is_elector or autonomy == "advise" or has_refused
         self._is_removed = person in config.removed
@@ -74,14 +76,13 @@ class Mandate:
 
     def apply_to_position(self, original: SealedPosition, proposal: Proposal) -> SealedPosition:
         """Return the twin's position with the person's own input and the autonomy level applied."""
-        if self.is_unrestricted and not self.has_input:
+        if self.is_unrestricted and not (self.has_input or proposal.needs_own_answer):
             return original
         opinions = Opinions(proposal, {self._person: original})
         stances = []
         for issue in proposal.issues:
             if issue.concerns(self._person):
-                resolved = [self._resolve_stance(issue, each, opinions) for each in issue.candidates]
-                own = Refusals(self._person, self._own, proposal).apply_to_issue(issue, resolved)
+                own = self._resolve_issue(issue, opinions)
                 stances.append(IssueStance(issue=issue.name, stances=self._drop_removed_scores(own)))
         if self._is_removed:
             return SealedPosition(person=self._person, stances=tuple(stances), scored_by="nobody", secret=True)
@@ -97,6 +98,8 @@ class Mandate:
 
         `opinions` must be built from the results of `apply_to_position`.
         """
+        if opinions.proposal.needs_own_answer:
+            return infer_ballot(self._person, opinions, options).replace(own=self.has_input, secret=original.secret)
         refusals = Refusals(self._person, self._own, opinions.proposal)
         by_id = {option.id: option for option in options}
         stances = []
@@ -105,6 +108,14 @@ class Mandate:
             stances.append(refusals.apply_to_option(self._apply_autonomy(stance), by_id[stance.option], options))
         is_predicted = self._is_predicted or (original.predicted and not self.has_input)
         return original.replace(stances=self._drop_removed_scores(stances), own=self.has_input, predicted=is_predicted)
+
+    def _resolve_issue(self, issue: Issue, opinions: Opinions) -> Sequence[SealedStance]:
+        resolved = [self._resolve_stance(issue, each, opinions) for each in issue.candidates]
+        if issue.needs_own_answer:
+            return [build_reply_stance(find_reply(self._own, issue.name), each) for each in resolved]
+        if self._own.find_places(issue.name):  # the twin adds nothing to an own order but constraints
+            resolved = [each if each.is_ranked else _drop_score(each) for each in resolved]
+        return Refusals(self._person, self._own, opinions.proposal).apply_to_issue(issue, resolved)
 
     def _resolve_stance(self, issue: Issue, candidate: Candidate, opinions: Opinions) -> SealedStance:
         """Settle the constraints that the person has accepted, then apply their marks."""
@@ -164,7 +175,7 @@ class Mandate:
     def _apply_autonomy(self, stance: SealedStance) -> SealedStance:
         """Neutralise a score or mark it as predicted. Vetoes and unknown constraints are always kept."""
         if self._ignores_scores and stance.veto is None:
-            return _make_blank_stance(stance.option).add_unknown_constraints(stance.unknown_constraints)
+            return _drop_score(stance)
         return stance.replace(predicted=True) if self._is_predicted else stance
 
 
@@ -189,6 +200,12 @@ def _make_blank_stance(option: str) -> SealedStance:
     return SealedStance(option=option, score=NO_OPINION, confidence=EVEN_ODDS, basis="stated")
 
 
+def _drop_score(stance: SealedStance) -> SealedStance:
+    if stance.veto:
+        return stance
+    return _make_blank_stance(stance.option).add_unknown_constraints(stance.unknown_constraints)
+
+
 def _make_own_stance(option: str, score: float, evidence: str, veto: Veto | None = None) -> SealedStance:
     return SealedStance(
         option=option, score=score, confidence=1, reasons=(OWN_VOTE_REASON,), evidence=(evidence,), veto=veto
@@ -201,7 +218,7 @@ def _apply_mark(stance: SealedStance, own: OwnMark) -> SealedStance:
         veto = Veto(kind="dealbreaker", evidence_id=evidence, reason=OWN_VOTE_REASON)
         return _make_own_stance(stance.option, 0, evidence, veto)
     score = mark.score if mark.is_rating else max(ACCEPTED_SCORE, stance.score)
-    return _apply_score(stance, score, evidence)
+    return _apply_score(stance, score, evidence).replace(is_ranked=mark.says == "ranked")
 
 
 def _apply_score(stance: SealedStance, score: float, evidence: str) -> SealedStance:

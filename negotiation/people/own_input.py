@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from negotiation.people.consent import Consent
+from negotiation.people.orders import list_order
 from negotiation.people.revisions import Change, IssueDiff, Listing, Target
 from negotiation.people.submissions import Submissions
 from parley.ballots import SealedStance
@@ -97,6 +98,11 @@ class OwnInput:
         """Return the evidence IDs of the constraints in the twin's `stance` that `get_consent` does not cover."""
         consent = self.get_consent(target, option)
         return (stance.violations - consent.violations) | (set(stance.unknown_constraints) - consent.doubts)
+
+    def find_places(self, issue: str) -> dict[str, int]:
+        """Return the person's own order in the issue with this name: a place from 1, by candidate ID."""
+        order = list_order(issue, (each.mark for each in self.marks.values()))
+        return {id: place for place, id in enumerate(order, 1)}
 
     def has_chosen_in(self, issue: str) -> bool:
         """Return whether the person chose a candidate of the issue with this name over the others."""
@@ -204,12 +210,15 @@ class OwnInput:
         refuses_task = listing.issue.subject_kind == "task" and mark.score < REFUSED_BELOW
         if (mark.says == "impossible" or refuses_task) and own.change != "moved":
             self._count(own)
-        elif mark.is_in_favour and own.change == "edited":
+        elif (mark.is_in_favour or mark.says == "ranked") and own.change == "edited":
             self._lapsed[mark.target] = own
         elif mark.is_rating and own.change == "edited":
             self._count(own)
 
     def _count(self, own: OwnMark) -> None:
+        earlier = self.marks.get(own.mark.target)
+        if earlier and earlier.mark.says == "ranked" and own.mark.says != "impossible":
+            return  # a late answer to a card takes no item out of their order
         self.marks[own.mark.target] = own
         if not own.mark.is_rating:
             self.possibilities[own.mark.target] = own

@@ -48,6 +48,8 @@ def describe_vote(proceedings: Proceedings, unsent_drafts: int) -> RecordPoint:
 
 def _describe_count(proceedings: Proceedings) -> list[str]:
     verdict, chosen, how = proceedings.verdict, proceedings.chosen, proceedings.explanation.vote
+    if proceedings.config.proposal.stands_alone:
+        return [verdict.summary.works_for, how]
     is_ordinary = not (verdict.accepted or verdict.outcome == "tied" or verdict.certificate.turn_taking)
     if is_ordinary and len(chosen) == 1 and chosen[0].candidate.text:  # `how` ignores what a proposal replaced
         by_hand = set(proceedings.view.visibility.public_voters)
@@ -68,6 +70,8 @@ def _describe_count(proceedings: Proceedings) -> list[str]:
 
 def count_sides(proceedings: Proceedings, sides: Sides, *, with_names: bool = True) -> str:
     """Return the public votes on a candidate, or "": "2 for (Ana and Ben), 1 against (Cleo)."."""
+    if sides.issue.stands_alone:
+        return ""
     in_favour, against = "for", "against"
     if sides.is_chosen and sides.issue.declines(sides.candidate):
         in_favour, against = "for “no”", "for “yes”"
@@ -86,7 +90,7 @@ def count_sides(proceedings: Proceedings, sides: Sides, *, with_names: bool = Tr
 
 def _describe_voters(proceedings: Proceedings) -> Iterator[str]:
     visibility, config = proceedings.view.visibility, proceedings.config
-    if not visibility.record.sealed_ballots:
+    if not visibility.record.sealed_ballots or config.proposal.needs_own_answer:
         return
     if not visibility.shows_votes:
         if config.is_secret:
@@ -176,7 +180,7 @@ def name_option(proceedings: Proceedings, sides: Sides) -> str:
 def qualify_dissent(proceedings: Proceedings, *, is_listed: bool) -> Iterator[RecordPoint]:
     """Yield what the dissent on single candidates does not show. `is_listed`: there is some."""
     winner, view = proceedings.verdict.winner, proceedings.view
-    if winner is None:
+    if winner is None or proceedings.config.proposal.stands_alone:
         return
     refusing = {person for person, answer in view.votes.collect_answers(winner).items() if answer == "no"}
     refusing -= proceedings.dissent.keys()

@@ -111,11 +111,14 @@ class MinutesPrompt:
 
     def _present_result(self) -> dict[str, object]:
         proceedings = self._proceedings
-        return {
+        presented: dict[str, object] = {
             "question": proceedings.config.proposal.question,
             "options": [self._present_option(number, sides) for number, sides in self._options.items()],
             "dissenters": self._name_speakers(proceedings.dissent),
         }
+        if proceedings.config.proposal.stands_alone:  # "chosen" does not say which place an item got
+            presented["result"] = proceedings.verdict.summary.decision
+        return presented
 
     def _present_option(self, number: int, sides: Sides) -> dict[str, object]:
         result = "rejected" if sides in self._proceedings.rejected else "for those who want it"

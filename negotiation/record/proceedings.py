@@ -44,7 +44,8 @@ class Proceedings:
         kept = {(each.issue, each.id) for each in verdict.members if each.status == "optional"}
         kept.update(*(option.parts for option in view.record.options if option.id in taken))
         self.optional = [each for each in self.sides if not each.is_chosen and each.key in kept]
-        self.adopted = [*self.chosen, *(each for each in self.optional if each.issue.picks_several)]
+        self.adopted = [each for each in self.chosen if not each.issue.stands_alone]
+        self.adopted += [each for each in self.optional if each.issue.picks_several]
         self.rejected = [each for each in self.sides if not each.is_chosen and each.key not in kept]
 
     def get_name(self, person: str) -> str:
@@ -63,7 +64,7 @@ class Proceedings:
         for sides in self.adopted:
             for person in sides.opponents:
                 found[person].against.append(sides)
-        for sides in self.rejected if self.chosen else ():
+        for sides in self.rejected if self.adopted else ():
             for person in self.list_preferring(sides):
                 is_content = self._find_winning_score(person, sides) >= CLEAR_YES
                 if sides.issue.picks_several or not is_content:

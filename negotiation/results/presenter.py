@@ -39,3 +39,7 @@ class Presenter[Kind: Issue]:
     def reword(self, summary: VerdictSummary) -> VerdictSummary:
         """Return the room's summary in words that fit the kind. The room may have other issues too."""
         return summary
+
+    def describe_lead(self) -> str:
+        """Say where an open room stands, or return "" to name the option that leads."""
+        return ""

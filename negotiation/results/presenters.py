@@ -3,11 +3,16 @@
 from collections.abc import Iterable
 from typing import Any
 
+from negotiation.results.head_count import AttendancePresenter
 from negotiation.results.presenter import Presenter
+from negotiation.results.ranking import RankingPresenter
 from parley.public.verdicts import VerdictSummary
 from parley.questions import Issue
 
-_PRESENTERS: dict[str, type[Presenter[Any]]] = {}
+_PRESENTERS: dict[str, type[Presenter[Any]]] = {
+    "ranking": RankingPresenter,
+    "attendance": AttendancePresenter,
+}
 
 
 def get_presenter(issue: Issue) -> type[Presenter[Any]]:

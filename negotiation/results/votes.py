@@ -47,6 +47,8 @@ class PublicVotes:
         """Return an elector's public score for one candidate. A twin's faint guess is neutral."""
         if not self._config.is_elector(person):
             return None
+        if issue.is_ordered and person in self._cast:  # a place is neither for nor against
+            return NO_OPINION
         by_hand = self._find_score(person, issue, candidate)
         if person in self._cast and self._cast[person].scores:
             as_option = self._find_whole_score(person, make_option([issue.choose(candidate)]))
@@ -100,12 +102,15 @@ class PublicVotes:
         """Return the grid, with the counts of all voters and the cells of those who are `listed`."""
         rows = []
         for issue in list_ballot_issues(self._config.proposal, self._proposal.issues):
+            places = {person: own.find_places(issue.name) for person, own in self._cast.items()}
             for (id, label), scores in self._collect_rows(issue).items():
-                rows.append(_build_row(issue.name, id, label, scores, listed))
+                cells = {person: _build_cell(score, places[person].get(id)) for person, score in scores.items()}
+                rows.append(_build_row(issue.name, id, label, cells, listed))
         for option in self._record.options:
             scores = {who: own.scores[option.id].score for who, own in self._cast.items() if option.id in own.scores}
             if scores:
-                rows.append(_build_row("", option.id, format_option(option, self._proposal.issues), scores, listed))
+                cells = {person: _build_cell(score) for person, score in scores.items()}
+                rows.append(_build_row("", option.id, format_option(option, self._proposal.issues), cells, listed))
         return VoteGrid(voters=tuple(person for person in self._cast if person in listed), rows=tuple(rows))
 
     @cached_property
@@ -179,9 +184,13 @@ class PublicVotes:
         return accepted == {"abstention"} and not issue.offers_times
 
 
-def _build_row(issue: str, id: str, label: str, scores: Mapping[str, float], listed: Collection[str]) -> GridRow:
-    counts = Counter(map(find_answer, scores.values()))
-    votes = {who: GridCell(score=score, answer=find_answer(score)) for who, score in scores.items() if who in listed}
+def _build_cell(score: float, place: int | None = None) -> GridCell:
+    return GridCell(score=score, answer=None if place else find_answer(score), place=place)
+
+
+def _build_row(issue: str, id: str, label: str, cells: Mapping[str, GridCell], listed: Collection[str]) -> GridRow:
+    counts = Counter(cell.answer for cell in cells.values())
+    votes = {who: cell for who, cell in cells.items() if who in listed}
     return GridRow(
         issue=issue,
         option=id,

@@ -124,6 +124,21 @@ class AssignmentIssue(Model):
     not_same_person: list[str] = Field(default_factory=list)
 
 
+class AttendanceIssue(Model):
+    """Who comes to an event, which is its `subject`. If "yes" wins, it takes place with those who said so.
+
+    Attributes:     min_attendees: It takes place only if this many say yes.
+    """
+
+    name: str
+    candidates: list[parley.options.Candidate] = Field(default_factory=list)
+    attendees: list[str] = Field(default_factory=list)
+    goal: Literal["take", "give_up"] = "take"
+    subject: parley.options.Candidate
+    kind: Literal["attendance"] = "attendance"
+    min_attendees: int | None = None
+
+
 class AuthSettingsOut(Model):
     """How to sign in to this server."""
 
@@ -176,9 +191,13 @@ class BallotSection(Model):
     """The rows of one issue. A task and a yes/no question have a single row, plus one for each compromise."""
 
     issue: str
-    kind: Literal["choice", "subset", "day", "assignment", "yes_no"] | Literal["plan"]
+    kind: Literal["choice", "subset", "day", "assignment", "yes_no", "ranking", "attendance"] | Literal["plan"]
     rows: list[BallotRow]
     accepts_ideas: bool
+    order: list[str] = Field(default_factory=list)
+    """In a ranking: the person's own order of option IDs, best first."""
+    suggested_order: list[str] = Field(default_factory=list)
+    """Their twin's order of the options that it can judge."""
 
 
 class Brief(Model):
@@ -770,10 +789,14 @@ class GoogleConsentOut(Model):
 
 
 class GridCell(Model):
-    """One person's `score` (0 to 5), and the `answer` of the ballot that it stands for, if any."""
+    """One person's `score` (0 to 5), and the `answer` of the ballot that it stands for, if any.
+
+    An own order has a `place`, from 1, instead of an answer.
+    """
 
     score: float
     answer: Literal["yes", "if_need_be", "no"] | None
+    place: int | None
 
 
 class GridRow(Model):
@@ -949,7 +972,7 @@ class IssueRequest(Model):
     """One thing to decide, such as the day or the venue. Fields that its kind does not have are ignored."""
 
     name: str
-    kind: Literal["choice", "subset", "day", "assignment", "yes_no"] | None = None
+    kind: Literal["choice", "subset", "day", "assignment", "yes_no", "ranking", "attendance"] | None = None
     """If omitted, inferred from the name and the options."""
     options: list[OptionRequest] = Field(default_factory=list)
     """If there are none, the twins propose some."""
@@ -968,6 +991,8 @@ class IssueRequest(Model):
     """For a task: the names of those that somebody else must do."""
     seats: int | None = None
     """For a subset: how many items to select."""
+    min_attendees: int | None = None
+    """For attendance: it takes place only if this many say yes."""
     personal: bool = False
     """For a subset: each person may skip an item, so contested items become optional."""
 
@@ -1813,7 +1838,16 @@ class PublicProposal(Model):
     room: str
     project: str
     question: str
-    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
+    issues: list[
+        ChoiceIssue
+        | SubsetIssue
+        | TimeIssue
+        | AssignmentIssue
+        | YesNoIssue
+        | RankingIssue
+        | AttendanceIssue
+        | PlanIssue
+    ]
     participants: list[str]
     optional: list[str]
     asked_at: datetime
@@ -1831,6 +1865,18 @@ class PublicQuote(Model):
 
     person: str
     text: str
+
+
+class RankingIssue(Model):
+    """An order of candidates, such as a backlog. Its choice has `places`."""
+
+    name: str
+    candidates: list[parley.options.Candidate] = Field(default_factory=list)
+    attendees: list[str] = Field(default_factory=list)
+    goal: Literal["take", "give_up"] = "take"
+    budget: float | None = None
+    occasion: parley.schedule.Interval | parley.schedule.Recurrence | None = None
+    kind: Literal["ranking"] = "ranking"
 
 
 class RatingOut(Model):
@@ -2077,7 +2123,16 @@ class RoomState(Model):
     """Where the room stands: what was decided, or what leads and what it waits for."""
     grid: VoteGrid | None
     """The votes cast by hand, for the participants of a public poll."""
-    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
+    issues: list[
+        ChoiceIssue
+        | SubsetIssue
+        | TimeIssue
+        | AssignmentIssue
+        | YesNoIssue
+        | RankingIssue
+        | AttendanceIssue
+        | PlanIssue
+    ]
     config: PublicConfig
     config_hash: str
     options: list[parley.options.Option]
@@ -2406,7 +2461,16 @@ class Understanding(Model):
     read_by: Literal["planner", "rules", "model"]
     text: str
     """One line per issue, then the rules that apply to all of them."""
-    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
+    issues: list[
+        ChoiceIssue
+        | SubsetIssue
+        | TimeIssue
+        | AssignmentIssue
+        | YesNoIssue
+        | RankingIssue
+        | AttendanceIssue
+        | PlanIssue
+    ]
     """With the options as they were listed, whatever the `goal`."""
     assumption: str = ""
     """What winning means, if in doubt. Set `goal` to reverse it."""
@@ -2498,6 +2562,8 @@ class VoteIn(Model):
     scores: dict[str, float] = Field(default_factory=dict)
     answers: dict[str, dict[str, Literal["yes", "if_need_be", "no"]]] = Field(default_factory=dict)
     """The ballot, by issue name and option ID. They score 5, 3 and 0."""
+    orders: dict[str, list[str]] = Field(default_factory=dict)
+    """For a ranking, by issue name: option IDs or labels, best first. Omit those without an opinion."""
     ideas: dict[str, str] = Field(default_factory=dict)
     """A new option by issue name."""
     version: int | None = None

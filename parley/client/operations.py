@@ -627,6 +627,7 @@ class Operations:
         option: str | None = NOT_GIVEN,
         scores: Mapping[str, float] = NOT_GIVEN,
         answers: Mapping[str, Mapping[str, Literal["yes", "if_need_be", "no"]]] = NOT_GIVEN,
+        orders: Mapping[str, Sequence[str]] = NOT_GIVEN,
         ideas: Mapping[str, str] = NOT_GIVEN,
         version: int | None = NOT_GIVEN,
         why: str | None = NOT_GIVEN,

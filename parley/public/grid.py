@@ -6,10 +6,14 @@ from parley.public.base import Public
 
 
 class GridCell(Public):
-    """One person's `score` (0 to 5), and the `answer` of the ballot that it stands for, if any."""
+    """One person's `score` (0 to 5), and the `answer` of the ballot that it stands for, if any.
+
+    An own order has a `place`, from 1, instead of an answer.
+    """
 
     score: float
     answer: Literal["yes", "if_need_be", "no"] | None
+    place: int | None = None
 
 
 class GridRow(Public):

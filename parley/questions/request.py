@@ -70,6 +70,9 @@ class IssueRequest(Value):
     seats: int | None = Field(
         default=None, ge=1, le=MAX_CANDIDATES, description="For a subset: how many items to select."
     )
+    min_attendees: int | None = Field(
+        default=None, ge=0, description="For attendance: it takes place only if this many say yes."
+    )
     personal: bool = Field(
         default=False, description="For a subset: each person may skip an item, so contested items become optional."
     )

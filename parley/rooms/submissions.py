@@ -14,7 +14,9 @@ MAX_SCORE = 5.0
 
 
 class Mark(Value):
-    """A person's input on one candidate: `chosen` over the others, `scored`, `fine` or `impossible`.
+    """A person's input on one candidate: `chosen` over the others, `scored`, `ranked`, `fine` or `impossible`.
+
+    The score of a `ranked` one stands for its place. It is neither a yes nor a no, so it lifts no constraint.
 
     Attributes:
         evidence: What the person was asked about: constraint IDs, or a `PendingReason`.
@@ -22,7 +24,7 @@ class Mark(Value):
 
     issue: str
     candidate: str
-    says: Literal["chosen", "scored", "fine", "impossible"]
+    says: Literal["chosen", "scored", "ranked", "fine", "impossible"]
     score: float = MAX_SCORE
     evidence: tuple[str, ...] = ()
 
@@ -34,12 +36,12 @@ class Mark(Value):
     @property
     def is_rating(self) -> bool:
         """Whether it says how much the person likes the candidate, rather than whether it is possible."""
-        return self.says in ("chosen", "scored")
+        return self.says in ("chosen", "scored", "ranked")
 
     @property
     def is_in_favour(self) -> bool:
         """Whether it chooses the candidate, or scores it above neutral."""
-        return self.is_rating and self.score > NO_OPINION
+        return self.says in ("chosen", "scored") and self.score > NO_OPINION
 
 
 class Vote(Value):

@@ -230,7 +230,7 @@ def show_record(
 def cast_vote(
     room: RoomId,
     person: Person,
-    option: Annotated[str, Argument(help="The label of their favourite option.")],
+    option: Annotated[str, Argument(help="The label of their favourite option, or yes, maybe or no.")],
     comment: Annotated[str | None, Option(help="A reason to post in the room, with their name.")] = None,
     reopen: Annotated[bool, Option("--reopen", help="Reopen the room if it is closed.")] = False,
     url: Url = None,
@@ -240,6 +240,23 @@ def cast_vote(
     with open_client(url) as client:
         client.cast_vote(room, person, option=option, why=comment, post_why=bool(comment), reopen=reopen)
         print(client.get_ballot(room, person).notice, file=sys.stderr)
+        report_room(client, room, False, as_json, person)
+
+
+@rooms.command("rank")
+def cast_order(
+    room: RoomId,
+    person: Person,
+    items: Annotated[list[str], Argument(help="The labels, best first. Leave out those without an opinion.")],
+    reopen: Annotated[bool, Option("--reopen", help="Reopen the room if it is closed.")] = False,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Cast a person's own order in a ranking, and show the room. Unless the poll is secret, participants see it."""
+    with open_client(url) as client:
+        ballot = client.get_ballot(room, person)
+        client.cast_vote(room, person, orders={each.issue: items for each in ballot.sections}, reopen=reopen)
+        print(ballot.notice, file=sys.stderr)
         report_room(client, room, False, as_json, person)
 
 
@@ -468,13 +485,25 @@ def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Ta
         yield f"{summary.assumption} To reverse that: parley rooms reverse ROOM"
     elif summary.assumption:
         yield summary.assumption
-    if room.grid and room.grid.voters and not room.opinion_map:
+    yield from _describe_pictures(room)
+    if room.grid and room.grid.voters and not (room.opinion_map or summary.pictures):
         yield _build_grid(room.grid, room.names)
     if room.opinion_map:
         yield from _describe_groups(room.opinion_map)
     if verdict.provisional or (verdict.best_guess and room.closed_by == "twins"):
         yield from (f"Open question: {each}" for each in verdict.open_questions)
         yield "To see what somebody is asked: parley rooms questions ROOM PERSON"
+
+
+def _describe_pictures(room: "models.RoomState") -> Iterator[str | Table]:
+    """Yield what the pictures show beyond the summary's words."""
+    for picture in room.verdict.summary.pictures if room.verdict else ():
+        if picture.kind == "ranking":
+            yield build_table(("Place", "Item"), ((str(each.place), each.label) for each in picture.items))
+        elif picture.kind == "attendance":
+            for each in picture.people:
+                if each.estimate:
+                    yield f"Not counted: {room.names[each.person]}'s twin thinks that they are {each.estimate} to come."
 
 
 def _describe_conversation(room: "models.RoomState", explain: bool) -> Iterator[str]:

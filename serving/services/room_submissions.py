@@ -147,6 +147,10 @@ def parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, Ball
     paper, version = build_ballot_paper(history), history.get_submissions().version
     if body.version not in (None, version):
         raise RequestError("The options have changed since you opened the ballot.", 409, "Reload it, and vote again.")
+    if body.orders:
+        form = build_ballot_form(history, uid)
+        vote = form.parse_orders(body.orders, body.ideas)
+        return vote.replace(version=version), BallotPaper(form.issues, paper.options)
     if body.answers or body.ideas:
         form = build_ballot_form(history, uid)
         return form.parse(body.answers, body.ideas).replace(version=version), BallotPaper(form.issues, paper.options)

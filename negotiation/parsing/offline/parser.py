@@ -8,6 +8,7 @@ from negotiation.parsing.budget import mark_as_budget
 from negotiation.parsing.given import check_given, get_given_kind, is_yes_no, may_be_proposal, merge_issue
 from negotiation.parsing.interface import Intent, ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.issues import (
+    make_attendance,
     make_candidate,
     make_choice,
     make_open_time,
@@ -17,6 +18,7 @@ from negotiation.parsing.issues import (
     make_yes_no,
     number_duplicates,
 )
+from negotiation.parsing.offline.headings import read_heading
 from negotiation.parsing.offline.lists import (
     OR,
     ListItem,
@@ -78,6 +80,7 @@ _COURTESY = (
 _KINDS: dict[IssueKind | None, TopicKind] = {
     "choice": "one",
     "subset": "some",
+    "ranking": "one",
     "day": "time",
     "assignment": "task",
 }
@@ -99,6 +102,7 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
     Raises:
         RequestError: The given issues are invalid, or the question asks who does what and lists no tasks.
     """
+    request = read_heading(request)
     check_given(request.issues)
     given_issues, (request, unread) = request.issues, normalise_notation(request)
     unread += find_unread_zones(request)
@@ -189,7 +193,13 @@ def _make_given_topic(given: IssueRequest, listed: Sequence[ListItem], request: 
     if given.kind == "yes_no" or is_yes_no(option.label for option in given.options):
         return IssueOutline(name, "yes_no")
     items = [add_facts(ListItem(option.label, option.facts)) for option in given.options]
-    kind = implied if implied == "budget" else kind or ("one" if items and implied == "some" else implied)
+    if given.kind == "attendance":
+        return IssueOutline(name, "attendance", items=items or [ListItem(name)])
+    kind = (
+        implied
+        if implied == "budget" and given.kind != "ranking"
+        else kind or ("one" if items and implied == "some" else implied)
+    )
     return IssueOutline(name, kind, items=items)
 
 
@@ -237,6 +247,8 @@ class _IssueBuilder:
             return self._build_tasks(topic)
         if topic.kind == "yes_no":
             return [make_yes_no(self._make_candidates([ListItem(topic.name)])[0])]
+        if topic.kind == "attendance":
+            return [make_attendance(self._make_candidates(topic.items)[0])]
         if topic.kind == "time" and not topic.items:
             return [
                 make_open_time(topic.name, find_window(topic.name, self._context, self._request.today), self._request)

@@ -6,15 +6,17 @@ import { capitalise, formatInterval, getViewerZone, joinParts, pluralise } from 
 import { actions, field, iconButton, input, quietButton, select } from "../lib/widgets.js";
 import { createDatePicker } from "./dates.js";
 import { createGoalSwitch } from "./goal.js";
-import { createOptionList } from "./options.js";
+import { createEventEditor, createOptionList } from "./options.js";
 
 /** @typedef {{ question: string, zone: string, now: string }} Setting `zone` is the room's time zone. */
 /** @typedef {Omit<Api.SubsetIssue, "kind"> & Omit<Api.TimeIssue, "kind"> & Omit<Api.AssignmentIssue, "kind">} Fields */
-/** @typedef {Partial<Fields> & Pick<Api.IssueRequest, "kind">} AnyIssue */
+/** @typedef {Partial<Fields> & Pick<Api.IssueRequest, "kind" | "min_attendees">} AnyIssue */
 
 const KINDS = [
   ["choice", "One option"],
   ["subset", "Several"],
+  ["ranking", "An order"],
+  ["attendance", "Who is coming"],
   ["day", "A date"],
   ["yes_no", "Yes or no"],
   ["assignment", "Who does it"],
@@ -77,12 +79,19 @@ function createBlock(issue, setting, isAssumed, remove) {
   const body = h(".stack");
   /** @param {string[]} kinds */
   const listOptions = (...kinds) => (kinds.includes(issue.kind) ? (issue.candidates ?? []).map(toOptionRequest) : []);
-  const list = createOptionList(listOptions("choice", "subset"), setting.zone);
+  const list = createOptionList(listOptions("choice", "subset", "ranking"), setting.zone);
+  const event = createEventEditor(issue.subject && toOptionRequest(issue.subject), setting.zone);
+  const minimum = input("", { type: "number", min: 0, value: issue.min_attendees || "" });
   const about = describeSubject(issue, setting.zone);
   /** @type {Record<AnyIssue["kind"], { element: Child, read: (isTimeOpen: boolean) => Api.OptionRequest[] }>} */
   const editors = {
     choice: { element: [h("small", about), list.element], read: list.read },
     subset: { element: [h("small", joinParts(seats && `${seats} are chosen`, about)), list.element], read: list.read },
+    ranking: list,
+    attendance: {
+      element: [event.element, field("Minimum (optional)", minimum, "It takes place only if this many say yes.")],
+      read: () => event.read(name.value.trim()),
+    },
     day: createDatePicker(listOptions("day"), issue, setting),
     yes_no: { element: h("small", joinParts("Everybody answers yes or no", about)), read: () => listOptions("yes_no") },
     assignment: {
@@ -104,7 +113,18 @@ function createBlock(issue, setting, isAssumed, remove) {
   /** @param {boolean} isTimeOpen @returns {Api.IssueRequest} */
   const read = (isTimeOpen) => {
     const options = editors[getKind()].read(isTimeOpen);
-    return { name: name.value.trim(), kind: getKind(), goal: goal.read(), options, attendees, hours, seats, personal };
+    const min_attendees = getKind() === "attendance" ? Number(minimum.value) : undefined;
+    return {
+      name: name.value.trim(),
+      kind: getKind(),
+      goal: goal.read(),
+      options,
+      attendees,
+      hours,
+      seats,
+      personal,
+      min_attendees,
+    };
   };
   const element = h(
     ".stack.issue",

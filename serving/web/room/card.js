@@ -3,7 +3,7 @@
 import { Problem, post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, form, quietButton, toast } from "../lib/widgets.js";
-import { ANSWERS, describeOption, findSubject, isLong, renderMarks } from "./ballot.js";
+import { ANSWERS, describeOption, findSubject, isLong, renderMarks } from "./marks.js";
 import { createSuspicions } from "./questions.js";
 import { announceChange } from "./status.js";
 

@@ -7,6 +7,7 @@ import { quietButton } from "../lib/widgets.js";
 import { capitalise, formatList, formatPercent, formatTime, joinParts, pluralise } from "../lib/format.js";
 import { formatNames, isLarge } from "../lib/people.js";
 import { renderQuotes } from "../twin/evidence.js";
+import { hasKind } from "./kinds.js";
 
 /** @type {Record<string, string>} */
 const RULES = {
@@ -54,7 +55,10 @@ export function renderCertificate(state) {
       "ul.rows",
       renderTurnout(state, certificate),
       renderSecrecy(state.verdict),
-      winner && certificate.margin !== null && renderStrength(state, certificate),
+      winner &&
+        !hasKind(state, "ranking", "attendance") &&
+        certificate.margin !== null &&
+        renderStrength(state, certificate),
       certificate.veto_rule && renderVetoRule(certificate.veto_rule),
       renderVetoes(state, certificate),
       changes.length > 0 && finding("", "What would change it", ...changes.map(({ text }) => text)),

@@ -1,5 +1,8 @@
 // The kinds of question that have a picture or a ballot of their own.
 
+import { createReplyInput, renderHeadCount } from "./head-count.js";
+import { createOrderInput, renderRanking } from "./ranking.js";
+
 /**
  * What stands for a section's rows. It is created once for each issue, so it can keep what the person has entered.
  * @typedef {object} BallotInput
@@ -9,10 +12,13 @@
  */
 
 /** @type {Record<string, () => BallotInput>} */
-export const INPUTS = {};
+export const INPUTS = { ranking: createOrderInput, attendance: createReplyInput };
 
 /** @type {Record<string, (picture: any, state: Room) => Node>} */
-const PICTURES = {};
+const PICTURES = { ranking: renderRanking, attendance: renderHeadCount };
 
 /** @param {Room} state */
 export const renderPictures = (state) => state.verdict.summary.pictures.map((each) => PICTURES[each.kind](each, state));
+
+/** @param {Pick<Room, "issues">} state @param {Issue["kind"][]} kinds */
+export const hasKind = ({ issues }, ...kinds) => issues.some(({ kind }) => kinds.includes(kind));

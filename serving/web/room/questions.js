@@ -1,6 +1,6 @@
 // The questions that a room has for the reader.
 
-import { findSubject } from "./ballot.js";
+import { findSubject } from "./marks.js";
 import { post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { checkbox, toast } from "../lib/widgets.js";

@@ -7,7 +7,7 @@ import { actions, bar, button, openFormDialog, personBadge, submitButton, tag } 
 import { formatNames, isLarge } from "../lib/people.js";
 import { capitalise, formatList, formatNumber, joinParts } from "../lib/format.js";
 import { renderCommitments } from "./debate.js";
-import { renderPictures } from "./kinds.js";
+import { hasKind, renderPictures } from "./kinds.js";
 import { changeRoom, closeRoom, renderAssumption } from "./manage.js";
 import { describeStatus } from "./status.js";
 import { describeTime, isDated } from "./times.js";
@@ -54,7 +54,7 @@ export function renderDecision(state) {
   if (status === "cancelled") return h(".card.notice.bad", h("h2", "Cancelled"), h("p", "Any decision is withdrawn."));
   const [title, tone] = describeStatus(status, verdict);
   const summary = renderSummary(verdict);
-  const hasTime = listChoices(state).some(({ candidates }) => candidates.some(isDated));
+  const hasTime = !hasKind(state, "ranking") && listChoices(state).some(({ candidates }) => candidates.some(isDated));
   const saveEvent = () => download("/rooms/{id}.ics", { id: room_id }, "decision.ics");
   const earlier = state.history.findLast(({ closed_by, winner }) => closed_by && winner && winner !== state.winner);
   return [
@@ -96,7 +96,7 @@ const renderSummary = ({ summary: { works_for, why, next_step, for_you }, open_q
  * @param {Room} state
  */
 function listChoices({ verdict, issues }) {
-  const motions = issues.filter((each) => each.kind === "yes_no");
+  const motions = issues.filter((each) => each.kind === "yes_no" || each.kind === "attendance");
   return (verdict.winner?.choices ?? []).map(({ issue, candidates }) => {
     const subject = motions.find(({ name }) => name === issue)?.subject;
     return {

@@ -19,6 +19,8 @@ EXAMPLES = {  # the issue's name, its options, and the result
     "subset": ("menu", DISHES, "Pizza, Sushi"),
     "day": ("day", ("Monday 5 July 2027", "Tuesday 6 July 2027"), "Tuesday 6 July 2027"),
     "assignment": ("cooking", (), "Ben"),
+    "ranking": ("dishes", DISHES, "1. Pizza; 2. Sushi"),
+    "attendance": ("the launch", (), None),  # twins cannot answer it
     "yes_no": ("Shall we all have peanut satay?", (), "no"),
 }
 
@@ -27,13 +29,14 @@ def ask(kind: IssueKind | None, name: str, labels: tuple[str, ...]) -> IssueRequ
     return IssueRequest(name=name, kind=kind, options=tuple(OptionRequest(label=label) for label in labels))
 
 
-async def decide(issue: IssueRequest, question: str) -> str:
+async def decide(issue: IssueRequest, question: str) -> str | None:
     group = await Group.create(
         ana="I am allergic to peanuts. I love pizza. I hate cooking. I am never free on Mondays.",
         ben="I love peanut satay. I love pizza. I like sushi. I love cooking. Tuesdays work best for me.",
     )
     history = await group.get_history(await group.decide(question=question, issues=(issue,), mode="poll"))
-    return history.current.verdict.winner.label
+    winner = history.current.verdict.winner
+    return winner and winner.label
 
 
 @pytest.mark.parametrize("kind", get_args(IssueKind))
