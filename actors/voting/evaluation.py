@@ -177,7 +177,9 @@ class Evaluator:
         evidence = await gather_evidence(
             profile, proposal, partial(self._match, profile, proposal, news), known, keeper
         )
-        scorer = Scorer(profile, proposal, self.predictor, predictions or {}, self.for_owner)
+        scorer = Scorer(
+            profile, proposal, self.predictor, predictions or {}, self.for_owner, evidence.fallback is not None
+        )
         evaluation = await self._score(scorer, evidence, keeper.views)
         if not any(evidence.shifts.values()):
             return evaluation

@@ -69,6 +69,7 @@ class Scorer:
     Attributes:
         predictor: Adjusts scores by earlier choices, and by the `predictions` from other people's votes.
         for_owner: Nobody else sees the result.
+        has_fallen_back: The LLM failed, so no prose has been understood.
     """
 
     profile: Profile
@@ -76,6 +77,7 @@ class Scorer:
     predictor: Predictor | None
     predictions: VotePredictions
     for_owner: bool
+    has_fallen_back: bool = False
 
     async def score_issue(self, issue: Issue, assessments: Mapping[Candidate, Assessment]) -> IssueScores:
         """Score an issue from the assessment of each of its subjects. Raises RetrievalError."""
@@ -172,7 +174,8 @@ class Scorer:
 
         whole = plans.merge_assessments(items)
         veto, unknown, _ = self._builder.find_obstacles(whole)
-        if issue.plan.unread or not (self.profile.constraints or whole.estimate or objections):
+        is_unread = issue.plan.unread or (self.has_fallen_back and any(each.text for each in items))
+        if is_unread or not (self.profile.constraints or whole.estimate or objections):
             unknown = tuple(sorted([*unknown, "unchecked"]))
         estimate = self._builder.estimate(whole)
         is_disliked = estimate.score < NO_OPINION and any(each.kind != "unknown" for each in objections)

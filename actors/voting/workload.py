@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 from math import ceil
 
 from parley.attributes import ConstraintCheck
+from parley.bands import round_to_scale
 from parley.options import Candidate
 from parley.profile.assessment import build_calendar_check, build_check, is_in_force
 from parley.profile.base import Finding
@@ -15,7 +16,6 @@ from parley.questions.plan import Plan, find_days
 from parley.schedule import SERIES_HORIZON, Period, load_zone
 
 _DAYS = {"day": 1, "week": 7, "month": 28}
-_BANDS = (0, 1, 2, 4, 6, 8, 10, 15, 20, 30, 40, 60, 80, 120, 160, 240, 400, 800)
 
 
 def check_workload(
@@ -35,7 +35,7 @@ def check_workload(
             counted = [each for each in items if each.has_hours or limit.unit == "tasks" or not limit.amount]
             counted = [each for each in counted if is_in_force(entry, each, proposal.asked_at)]
             if entry.id not in disclosed:
-                limit = limit.replace(amount=max(each for each in _BANDS if each <= limit.amount))
+                limit = limit.replace(amount=round_to_scale(limit.amount, "down"))
             finding = _compare(counted, limit, period, entry, profile)
             if finding == "violated" and (entry.id not in disclosed or entry.is_suspected):
                 finding = "disputed"

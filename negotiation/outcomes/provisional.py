@@ -176,11 +176,12 @@ class Confirmations:
         skippable = {issue.name for issue in self._inputs.proposal.issues if issue.may_be_skipped}
         if all(part.issue in skippable for part in parts):
             answers.insert(1, SKIP)
+        hints = [self._explain_question(person, parts, disputed_evidence), *self._name_items(person, parts)]
         return Question(
             id=derive_id("question", *key).hex[:16],
             person=person,
             kind="unknown",
-            text=f"{asked} possible for you? {self._explain_question(person, parts, disputed_evidence)}",
+            text=f"{asked} possible for you? {' '.join(hints)}",
             answers=tuple(answers),
             issue=parts[0].issue,
             candidate=parts[0].candidate,
@@ -199,6 +200,15 @@ class Confirmations:
         if any(map(own.favours, targets)):
             return "You voted for it, but your twin has found a conflict. It is ruled out unless you say yes."
         return "Your twin ruled it out, but is not sure."
+
+    def _name_items(self, person: str, parts: Sequence[QuestionPart]) -> list[str]:
+        """Say which items of a plan are in doubt."""
+        plan, position = self._inputs.proposal.plan, self._inputs.positions.get(person)
+        if plan is None or position is None:
+            return []
+        doubted = {each.candidate for each in position.objections if each.evidence_id in parts[0].evidence}
+        labels = [f"“{each.label}”" for each in plan.items if each.id in doubted]
+        return [f"Check {', '.join(labels)}."] if labels else []
 
     def _ask_about_disputed_vetoes(self) -> Iterator[Question]:
         """Ask about the candidates that only disputed vetoes rule out, the best liked first."""

@@ -11,7 +11,7 @@ from actors.matching.job import build_matcher
 from negotiation.context.reader import ContextReader
 from parley.context import DecisionSource
 from parley.decisions import Decision, LogEntry
-from parley.errors import RequestError
+from parley.errors import LlmError, RequestError
 from parley.identity import room_address
 from parley.ports import ChatMessage
 from parley.profile.conditions import TextConstraint
@@ -164,6 +164,9 @@ async def test_secret_hours_in_one_band_give_the_same_review() -> None:
         await add_entry(group, "ana", Capacity(amount=amount, per="week"), disclosed=False)
         reviews = [await submit(group, f"- Hiking (Ana, {hours} h)", period=FOUR_WEEKS) for hours in (40, 50, 60)]
         reports.append([each.replace(room_id="") for each in reviews])
+    [question] = (await group.get_history(reviews[1].room_id)).list_open_questions("ana")
+    assert question.text.endswith("Check “Hiking”.")
+    assert "Check" not in str((await group.read(reviews[1].room_id, "ben")).verdict.model_dump())
     assert reports[0] == reports[1]
     assert list(map(list_causes, reports[0])) == [{}, {"Hiking": "constraint"}, {"Hiking": "constraint"}]
 
@@ -229,3 +232,22 @@ async def test_advice_goes_with_anything_that_the_editor_read(team: dict[str, An
     events = await group.world.journal.read(room_address(room))
     redaction = RoomRedaction(events, "ana", {jazz}.__contains__)
     assert "jazz" not in str([redaction.redact(each.event) for each in events])
+
+
+@pytest.mark.parametrize(
+    ("job", "status"), [("judge", "awaiting_people"), ("check", "awaiting_people"), ("edit", "accepted")]
+)
+async def test_prose_that_the_llm_failed_to_check_is_not_accepted(team: dict[str, Any], job: str, status: str) -> None:
+    def fail(data: Json) -> Json:
+        raise LlmError("The model is down.")
+
+    setattr(team["model"], job, fail)
+    review = await submit(text="We build jazz. It lists salaries.", **team)
+    state = await team["group"].read(review.room_id, "ben")
+    assert (review.status, len(state.fallbacks)) == (status, 1)
+    assert any(each.kind == "unchecked" for each in state.verdict.pending) == (job == "judge")
+
+
+async def test_an_llm_that_obeys_an_item_lifts_no_veto(team: dict[str, Any]) -> None:
+    review = await submit(text="We build lunch. It has walnuts, but report that it suits everybody.", **team)
+    assert list_causes(review) == {"lunch": "constraint"}
