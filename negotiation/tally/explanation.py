@@ -217,6 +217,8 @@ def _explain_decision(inputs: TallyInput, verdict: RoundResult, winner: Option) 
 def _describe_method(inputs: TallyInput, verdict: RoundResult) -> str:
     if verdict.certificate.turn_taking:
         return TURN_TAKING
+    if inputs.proposal.plan:
+        return "The plan was counted item by item."
     if inputs.proposal.counting_note and not inputs.proposal.tasks:
         return inputs.proposal.counting_note
     vetoed = {each.option for each in verdict.certificate.vetoes}

@@ -110,7 +110,7 @@ class _Checker:
         elif not self.topics and "task" in self._named:
             self._categories |= {"activity"}
         self._is_delegated = option.candidate.owner not in (None, request.profile.person)
-        kinds = set(attributes.categories) or ({"task"} if option.candidate.owner else set())
+        kinds = set(attributes.categories) or ({"task"} if option.candidate.owner else find_topics(request.plan_title))
         self._is_item = bool(request.plan_title)
         self._is_inedible_item = self._is_item and bool(kinds) and kinds <= {"task", "other"}
         self._is_prose = len(self.label.unrecognised) > MAX_UNRECOGNISED_WORDS

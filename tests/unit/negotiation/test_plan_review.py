@@ -135,6 +135,12 @@ async def test_offline_a_related_decision_is_cited_and_prevents_acceptance(view:
     assert revised.status == "accepted"
 
 
+async def test_offline_an_allergy_concerns_only_the_food_in_a_software_plan() -> None:
+    group = await Group.create(ana="I am allergic to peanuts.", ben="I love voice intros.")
+    assert (await submit(group, "Voice intros, search filters", title="Profile page")).status == "accepted"
+    assert list_causes(await submit(group, "Voice intros, satay", title="Profile page")) == {"satay": "constraint"}
+
+
 async def test_offline_omissions_are_quotes() -> None:
     group = await Group.create(ana="I love hiking. I love camping. I hate climbing.", ben="I love camping.")
     await group.allow_everything("ana")
@@ -207,7 +213,7 @@ async def test_a_review_takes_seven_calls_and_a_revision_only_its_changed_items(
 
     prompts.clear()
     text = LONG_PLAN.replace("karaoke", "nothing")
-    second = await submit(text=text, revises=first.room_id, **team)
+    second = await submit(text=text, title="Version 2", revises=first.room_id, **team)
     assert (list_causes(second), len(prompts)) == ({"part9x": "decision"}, 7)
     assert [content.count("We build") for job, content in prompts if job != "PlanEdits"] == [1] * 6
 

@@ -45,6 +45,7 @@ async def submit(
     group: Group,
     text: str,
     *answers: Json,
+    title: str = "Outing",
     revises: str = "",
     secret: bool = False,
     project: ProjectRecords | None = None,
@@ -53,12 +54,10 @@ async def submit(
 ) -> PlanReview:
     """Run a plan's room, and return the review as Ben sees it."""
     world, room = group.world, uuid4().hex[:8]
-    request = RoomRequest(
-        project=PROJECT, question="Outing", participants=tuple(group.twins), mode="poll", secret=secret
-    )
+    request = RoomRequest(project=PROJECT, question=title, participants=tuple(group.twins), mode="poll", secret=secret)
     environment = RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now())
     previous = RoomHistory(await world.journal.read(room_address(revises))).get_config().proposal if revises else None
-    plan, model = PlanRequest(title="Outing", text=text, **terms), ScriptedModel(*answers) if answers else model
+    plan, model = PlanRequest(title=title, text=text, **terms), ScriptedModel(*answers) if answers else model
     parsed = await parse_plan(plan, make_parse_request(request, environment), model, previous)
     config = build_room_config(request, environment, parsed)
     if previous:
