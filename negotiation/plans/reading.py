@@ -113,7 +113,8 @@ async def _type_items(
     given: Sequence[ItemRequest], request: ParseRequest, model: ChatModel | None, previous: Plan
 ) -> tuple[list[Candidate], ParsedQuestion | None]:
     """Return the items, and the parser's result for those that `previous` does not have."""
-    known = {previous.origins.get(each.id, ItemOrigin()).digest: each for each in previous.contents}
+    earlier = {each.id: each for each in previous.contents}
+    known = {each.digest: earlier[each.item] for each in previous.origins if each.digest}
     new = {each.digest: each for each in given if each.digest not in known}
     owners = {digest: _find_owner(each, request) for digest, each in new.items()}
     parsed = None
@@ -134,13 +135,13 @@ def _find_owner(item: ItemRequest, request: ParseRequest) -> str | None:
     return owner
 
 
-def _trace_origins(items: Sequence[Candidate], reading: PlanReading, given: PlanRequest) -> dict[str, ItemOrigin]:
+def _trace_origins(items: Sequence[Candidate], reading: PlanReading, given: PlanRequest) -> tuple[ItemOrigin, ...]:
     """`items` are those of the reading and then the typed ones, with their final IDs."""
-    found = [ItemOrigin(sentences=reading.sentences.get(each.id, ())) for each in reading.items]
-    found += [ItemOrigin(digest=each.digest) for each in given.items]
-    origins = {item.id: origin for item, origin in zip(items, found, strict=True)}
-    origins |= {id: ItemOrigin(sentences=reading.sentences.get(id, ())) for id in (PLAN_DATES, PLAN_TOTAL)}
-    return {id: each for id, each in origins.items() if each != ItemOrigin()}
+    ids = {read.id: final.id for read, final in zip(reading.items, items, strict=False)}
+    ids |= {PLAN_DATES: PLAN_DATES, PLAN_TOTAL: PLAN_TOTAL}
+    cited = [ItemOrigin(item=ids[id], sentences=numbers) for id, numbers in reading.sentences.items() if id in ids]
+    typed = zip(items[len(reading.items) :], given.items, strict=True)
+    return (*cited, *(ItemOrigin(item=item.id, digest=asked.digest) for item, asked in typed))
 
 
 def _is_working_period(length: timedelta, items: Sequence[Candidate]) -> bool:

@@ -27,7 +27,7 @@ class TextDiff:
     def __init__(self, text: str, previous: Plan) -> None:
         self.sentences, before = number_sentences(text), number_sentences(previous.text)
         moved = _match_sentences(before, self.sentences)
-        cited = {id: each.sentences for id, each in previous.origins.items() if each.sentences}
+        cited = {each.item: each.sentences for each in previous.origins if each.sentences}
         intact = {id for id, numbers in cited.items() if moved.keys() >= set(numbers)}
         if 2 * len(intact) < len(cited) or 2 * len(moved) < len(self.sentences):
             intact.clear()

@@ -41,6 +41,7 @@ def find_days(item: Candidate, zone: ZoneInfo) -> Period | None:
 class ItemOrigin(Value):
     """The numbers of an item's `sentences` in the text, from 1, or a `digest` of its typed form."""
 
+    item: str
     sentences: tuple[int, ...] = ()
     digest: str = ""
 
@@ -53,7 +54,7 @@ class Plan(Value):
         items: What people would do, eat or use, then the plan's dates and total price.
         unread: The parts of the text that no twin can check.
         period: When its work is done. Unlike during its dates, nobody has to be free throughout.
-        origins: By item ID. They tell which items a revision leaves unchanged.
+        origins: They tell which items a revision leaves unchanged.
         revises: The room of the previous version.
     """
 
@@ -63,7 +64,7 @@ class Plan(Value):
     revises: RoomId | None = None
     version: int = 1
     period: Period | None = Field(default=None, exclude_if=lambda period: period is None)
-    origins: dict[str, ItemOrigin] = Field(default_factory=dict, exclude_if=lambda origins: not origins)
+    origins: tuple[ItemOrigin, ...] = Field(default=(), exclude_if=lambda origins: not origins)
 
     @property
     def labels(self) -> dict[str, str]:

@@ -204,13 +204,10 @@ async def test_rooms_are_a2a_tasks(
         await send(agent, write("get_brief", project=family, topic="Anything"))
 
 
-def test_only_an_accepted_plan_is_context_for_later_rooms(client: ApiClient, family: str) -> None:
+def test_only_an_accepted_plan_becomes_a_standing_decision(client: ApiClient, family: str) -> None:
     for title, text in (("Crete", CRETE), ("Nice", NICE)):
         room = client.api.submit_plan(project=family, title=title, text=text, deadline_s=900).room_id
         client.api.get_room(room, wait_s=50)
         assert client.room(room)["config"]["deadline_s"] == 900
-    # Offline, a verdict is cited only if its result is a word of an option.
-    hotels = [{"name": "hotel", "options": make_options("No Frills Crete", "Yes Hotel Nice")}]
-    later = client.decide(family, "Which hotel?", list_members(family), issues=hotels)
-    [cited] = later["verdict"]["context"]
-    assert cited["quote"].startswith("Nice (take the train to Nice; beach hotel")
+    [decision] = client.api.list_decisions(family)
+    assert (decision.question, decision.items[0].startswith("take the train to Nice")) == ("Nice", True)
