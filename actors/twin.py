@@ -609,6 +609,7 @@ class Twin:
             trusted=project in await self._dependencies.people.get_trusted_projects(self.principal.uid),
             is_guest=project not in await self._dependencies.people.get_memberships(self.principal.uid),
             proposal=proposal,
+            conversation=await self._retrieval.shared.search_messages(proposal) if proposal else (),
             posts=await self._retrieval.shared.list_own_posts(project, proposal.question if proposal else topic),
         )
 

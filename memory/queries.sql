@@ -220,6 +220,17 @@ ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s OFFSET %(offset)s;
 -- name: list_invited
 SELECT person FROM invitation WHERE project = %(project)s ORDER BY person;
 
+-- name: latest_messages
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event
+WHERE stream = %(stream)s AND kind = 'message_posted' AND (%(before)s::bigint IS NULL OR version < %(before)s)
+ORDER BY version DESC LIMIT %(limit)s;
+
+-- name: message_updates
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event
+WHERE stream = %(stream)s AND version > %(after)s AND kind IN ('message_withdrawn', 'question_raised')
+  AND payload ->> 'message' = ANY(%(ids)s::text[])
+ORDER BY version;
+
 -- name: list_notes
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event
 WHERE stream = 'project/' || %(project)s AND kind = 'note_added'

@@ -1,4 +1,4 @@
-"""Check what people say or take back in a room, and build its events. Nothing here reads a store."""
+"""Check what people say or take back, and build a room's events for it. Nothing here reads a store."""
 
 from collections.abc import Iterator
 from uuid import uuid4
@@ -19,29 +19,46 @@ MAX_COMMENTS = 50
 """The limit per person and room, including those that were withdrawn."""
 
 
-def write_comment(
-    history: RoomHistory, person: str, text: str, replies_to: str | None = None, key: str | None = None
+def compose_comment(
+    place: str, person: str, text: str, replies_to: str | None, key: str | None, latest: Comment | None
 ) -> Comment:
-    """Return a new comment, or the stored one of which this is a retry. The caller checks that its person has a seat.
+    """Return a comment for the room or project with the ID `place`. A retry gets the same ID.
 
     Args:
         replies_to: The ID of a remark that the person can see.
-        key: An idempotency key. Without one, only a repetition of their latest comment is taken for a retry.
+        key: An idempotency key. Without one, only a repetition of the `latest` comment is taken for a retry.
+
+    Raises:
+        RequestError: The text holds a credential (422).
+    """
+    if has_credentials(text):
+        raise RequestError("This seems to contain a password, PIN or key.", 422, "Leave that out, or reword it.")
+    if not key and latest and (latest.person, latest.text, latest.replies_to) == (person, text, replies_to):
+        return latest
+    id = str(derive_id("comment", place, person, key or uuid4(), replies_to, text))
+    return Comment(id=id, person=person, text=text, replies_to=replies_to)
+
+
+def build_reply_error() -> RequestError:
+    """Return the error for a reply to something that its author cannot see."""
+    return RequestError("The remark that you reply to is not there.", 409, "Send your words without the reply.")
+
+
+def write_comment(
+    history: RoomHistory, person: str, text: str, replies_to: str | None = None, key: str | None = None
+) -> Comment:
+    """Apply `compose_comment` in a room. The caller checks that its person has a seat.
 
     Raises:
         RequestError: The text holds a credential (422), or the person has written too many comments (409).
     """
-    if has_credentials(text):
-        raise RequestError("This seems to contain a password, PIN or key.", 422, "Leave that out, or reword it.")
     proposal = history.get_config().proposal
-    standing = [each for each in proposal.comments if each.person == person]
-    if not key and standing and (standing[-1].text, standing[-1].replies_to) == (text, replies_to):
-        return standing[-1]
-    id = str(derive_id("comment", proposal.room, person, key or uuid4(), replies_to, text))
+    latest = next((each for each in reversed(proposal.comments) if each.person == person), None)
+    comment = compose_comment(proposal.room, person, text, replies_to, key, latest)
     written = sum(each.person == person for each in history.get_submissions().select(Comment))
-    if written >= MAX_COMMENTS and id not in history.said_at:
+    if written >= MAX_COMMENTS and comment.id not in history.said_at:
         raise RequestError(f"You have written {MAX_COMMENTS} comments here.", 409, "Continue in a new room.")
-    return Comment(id=id, person=person, text=text, replies_to=replies_to)
+    return comment
 
 
 def find_own_remark(history: RoomHistory, id: str, person: str | None) -> Comment | Move | None:

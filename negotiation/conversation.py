@@ -46,17 +46,9 @@ class Conversation:
 
     def publish_comment(self, comment: Comment) -> Remark:
         """Return a comment or position, without its content if it has been withdrawn."""
-        remark = Remark(
-            id=comment.id,
-            author=comment.person,
-            voice="person",
-            label=self._config.format_names([comment.person]),
-            kind="position" if comment.is_position else "comment",
-            is_yours=comment.person == self._reader.person,
-        )
-        if comment.is_withdrawn or comment.id in self._withdrawn:
-            return remark.replace(is_withdrawn=True)
-        return remark.replace(text=comment.text, replies_to=[comment.replies_to] if comment.replies_to else [])
+        if comment.id in self._withdrawn:
+            comment = comment.replace(is_withdrawn=True)
+        return publish_comment(comment, self._config.format_names([comment.person]), self._reader.person)
 
     def publish_move(self, move: PublicMove) -> Remark:
         """Return a move, without its content if it has been withdrawn. An anonymous one has no name for any reader."""
@@ -100,6 +92,21 @@ class Conversation:
         """Yield all comments but the positions that a later one has replaced."""
         listed = self._withdrawn.union(each.id for each in self._config.proposal.comments)
         return (each for each in self._history.get_submissions().select(Comment) if each.id in listed)
+
+
+def publish_comment(comment: Comment, label: str, reader: str | None) -> Remark:
+    """Return a comment of a room or project under its author's name `label`, for the person with the ID `reader`."""
+    remark = Remark(
+        id=comment.id,
+        author=comment.person,
+        voice="person",
+        label=label,
+        kind="position" if comment.is_position else "comment",
+        is_yours=comment.person == reader,
+    )
+    if comment.is_withdrawn:
+        return remark.replace(is_withdrawn=True)
+    return remark.replace(text=comment.text, replies_to=[comment.replies_to] if comment.replies_to else [])
 
 
 def _fold_facts(remarks: Sequence[Remark], moves: Mapping[str, PublicMove]) -> list[Remark]:

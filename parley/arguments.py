@@ -60,7 +60,7 @@ class Argument(Value):
 
 
 class Comment(Value):
-    """What a person says to a room under their own name. Their twin may argue from it there.
+    """What a person says to a room or a project under their own name. Their twin may argue from it there.
 
     Attributes:
         id: A UUID, which serves as an evidence ID too.

@@ -92,6 +92,7 @@ class MatchRequest(Value):
         sources: The person's words that it may repeat.
         picks_several: Suggestions are items of a set, not rivals.
         background: The project's description and rules, which suggestions should keep.
+        conversation: Relevant messages of others to the project, oldest first. Only for private judgements.
         project_notes: The project's rules, facts, title and notes, the most important first.
         proposed: The labels that other twins have suggested.
         timeout_s: How long the LLM may take before the offline matcher is used.
@@ -114,6 +115,7 @@ class MatchRequest(Value):
     sources: tuple[Source, ...] = ()
     picks_several: bool = False
     background: tuple[str, ...] = ()
+    conversation: tuple[Evidence, ...] = ()
     project_notes: tuple[str, ...] = ()
     proposed: tuple[str, ...] = ()
     timeout_s: float | None = None

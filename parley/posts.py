@@ -4,10 +4,11 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from parley.events.base import ByteRange
-from parley.events.project import MessagePosted, MessageWithdrawn
+from parley.events.project import MessagePosted, MessageWithdrawn, QuestionRaised
 from parley.events.twin import Forgotten, WordsPosted
 from parley.identity import derive_id, project_address, twin_address
 from parley.journal import Draft
+from parley.rooms.config import RoomConfig
 
 PLANNER = "Planner"
 """The name under which a program's messages appear."""
@@ -41,6 +42,16 @@ def build_withdrawal_drafts(message: Draft[MessagePosted], at: datetime) -> list
 def make_withdrawal_key(message: str) -> str:
     """Return the key of the event that withdraws the message with this journal ID."""
     return f"withdrawn:{message}"
+
+
+def build_question_drafts(config: RoomConfig) -> list[Draft]:
+    """Build the event that links a message to the new room whose question it became, if one did."""
+    if config.from_message is None:
+        return []
+    asked = config.proposal
+    event = QuestionRaised(message=config.from_message, room=asked.room)
+    stream = project_address(asked.project)
+    return [Draft(stream=stream, key=f"question:{asked.room}", occurred_at=asked.asked_at, event=event)]
 
 
 def build_post_draft(person: str, origin: str, words: WordsPosted, at: datetime) -> Draft:

@@ -26,11 +26,13 @@ from parley.identity import parse_owner, project_address
 from parley.journal import Episode, has_event, select, select_events
 from parley.posts import PLANNER
 from parley.profile.withheld import remove_withheld
+from parley.proposals import Proposal
 from parley.records import Authorship, Evidence, Span
 from parley.text.credentials import has_credentials, redact_credentials
 from parley.text.quotation import sanitise_name
 from parley.text.sentences import BlockKind, split_blocks, split_sentences
 
+_MAX_MESSAGES = 8
 _MAX_POST_CHARS = 700
 _SMALL_PROJECT_TEXTS = 8
 """Up to this many texts are all returned. Their relevance is judged later, by meaning."""
@@ -69,8 +71,11 @@ class SharedContext:
             scores |= {id: 0.0 for id in texts if id not in scores}
         return await self._cite_texts([(texts[id], score) for id, score in scores.items()])
 
-    async def search_messages(self, project: str, query: str, limit: int) -> list[Evidence]:
-        """Return the messages of others that best match a query, oldest first. Raises RetrievalError."""
+    async def search_messages(self, proposal: Proposal) -> list[Evidence]:
+        """Return the messages of others that best match a room's question, oldest first. Raises RetrievalError."""
+        project, query = proposal.project, proposal.question
+        for issue in proposal.issues:
+            query += "".join(f" {each.label}" for each in issue.list_subjects())
         async with self._lock:
             await self._catch_up(project)
         found = []
@@ -78,7 +83,7 @@ class SharedContext:
             text = self._texts[project][id]
             if isinstance(text.event, MessagePosted) and text.event.by != self._person:
                 found.append((text, score))
-        return await self._cite_texts(sorted(found[:limit], key=lambda each: each[0].version))
+        return await self._cite_texts(sorted(found[:_MAX_MESSAGES], key=lambda each: each[0].version))
 
     async def _cite_texts(self, found: Sequence[tuple[Episode[_Text], float]]) -> list[Evidence]:
         people = {self._find_person(text) for text, _ in found}

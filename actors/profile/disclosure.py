@@ -38,6 +38,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.tastes import Leaning
 from parley.profile.withheld import fingerprint_clauses, fingerprint_sentence, fingerprint_texts, remove_withheld
 from parley.proposals import Proposal
+from parley.records import Evidence
 
 _MAX_POSTS = 20
 
@@ -53,6 +54,7 @@ class DisclosurePolicy:
         settings: Used instead of the stored settings.
         proposal: The question of the room in which the twin votes, if any.
         posts: The paragraphs that the person has posted to all members, the most relevant first.
+        conversation: What others have written to the project about the room's question. A guest may read none of it.
 
     Attributes:
         whole: The profile with its unused entries.
@@ -68,9 +70,11 @@ class DisclosurePolicy:
         settings: DisclosureSettings | None = None,
         proposal: Proposal | None = None,
         posts: Sequence[Source] = (),
+        conversation: Sequence[Evidence] = (),
     ) -> None:
         self._fold, self.project, self._trusted, self._proposal = fold, project, trusted, proposal
         self.is_guest, self._posts = is_guest, posts
+        self.conversation = () if is_guest else conversation
         self._comments = [each for each in proposal.comments if each.person == fold.person] if proposal else []
         withdrawals = [each for each in proposal.withdrawals if each.person == fold.person] if proposal else []
         self._withdrawn = {id for each in withdrawals for id in each.sources}

@@ -257,8 +257,9 @@ class ProfileFold:
         match event:
             case PreferenceStated(post=post) if post in state.forgotten:  # withdrawn during its extraction
                 self._unpost({event_id})
-            case PreferenceStated(statement=statement, post=post):
+            case PreferenceStated(statement=statement):
                 self._add_statement(episode, statement)
+                post = event.post or state.posts.get(event.copy_of or "")
                 if post:
                     state.posts[event_id] = post
             case WordsPosted() if event.project:
@@ -421,7 +422,7 @@ class ProfileFold:
         state.silenced |= frozenset(request.silenced)
         state.unextracted = tuple(each for each in state.unextracted if each not in ids)
         self._remove(ids)
-        self._unpost({entry for entry, post in state.posts.items() if post in ids})
+        self._unpost({entry for entry, post in state.posts.items() if post in ids} - ids)
 
     def _unpost(self, entries: set[str]) -> None:
         self.state.forgotten |= entries

@@ -199,7 +199,7 @@ def _project_post(episode: Episode, post: WordsPosted) -> Iterator[NewMemory]:
             **_describe_origin(episode, "document"),
             text=text,
             whose=_AUTHORSHIP[own],
-            domain="message",
+            domain="post",
             extra={"part": part, "source_file": post.place},
         )
 

@@ -8,7 +8,7 @@ from actors.profile.sentence_types import keep_statements
 from parley.events.base import Event
 from parley.events.chat import MessageSent
 from parley.events.imports import ItemImported
-from parley.events.twin import PreferenceStated
+from parley.events.twin import PreferenceStated, WordsPosted
 from parley.profile.entries import Profile
 from parley.profile.ratings import Manner, Rating, VoiceRequest
 from parley.profile.tastes import Preference
@@ -41,6 +41,8 @@ def extract_own_writing(event: Event) -> str:
         case MessageSent(role="person"):
             parts = split_by_author(event.content, 0, event.pasted)
             return "\n".join(keep_statements(text) for text, _, _, own in parts if own)
+        case WordsPosted(pasted=()):
+            return event.text
         case ItemImported() if event.is_own_writing and not event.revision.arrived_late:
             own = [each.text for each in event.passages if each.own is not False]
             return event.text if len(own) == len(event.passages) else "\n".join(own)

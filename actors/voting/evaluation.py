@@ -134,6 +134,7 @@ class Evaluator:
         sources: The person's words that it may repeat.
         unused: Entries whose sentences must not count through passages either.
         is_guest: The person may not read the project's context, which an explanation could repeat.
+        conversation: What others have written to the project about the question.
     """
 
     matcher: OptionMatcher
@@ -146,11 +147,18 @@ class Evaluator:
     sources: Sequence[Source] = ()
     unused: Sequence[ProfileEntry] = ()
     is_guest: bool = False
+    conversation: Sequence[Evidence] = ()
 
     def restrict(self, policy: DisclosurePolicy) -> "Evaluator":
         """Return an evaluator that reads only the passages and notes which count under a project's policy."""
         namespace = self.load_namespace if policy.uses_passages else None
-        return replace(self, load_namespace=namespace, unused=policy.unused, is_guest=policy.is_guest)
+        return replace(
+            self,
+            load_namespace=namespace,
+            unused=policy.unused,
+            is_guest=policy.is_guest,
+            conversation=policy.conversation,
+        )
 
     async def evaluate(
         self,
@@ -265,6 +273,7 @@ class Evaluator:
             plan_title=proposal.question if proposal.plan else "",
             nameable=self.nameable,
             background=() if self.is_guest else proposal.background,
+            conversation=tuple(self.conversation),
             project_notes=() if self.is_guest else _list_project_notes(proposal),
             proposed=proposal.proposed,
             timeout_s=self.timeout_s and self.timeout_s * time_factor,

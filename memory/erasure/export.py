@@ -22,12 +22,12 @@ async def export_rows(person: str, connection: Connection) -> RowsByTable:
 
 
 async def export_shared_events(person: str, connection: Connection) -> list[Episode]:
-    """Return a person's project notes, chats with other twins and contributions to rooms."""
+    """Return a person's notes, messages and claims in projects, chats with other twins and contributions to rooms."""
     journal = JournalRewrite(connection)
     messages = await journal.fetch_ids("messages_to_other_twins", person=person)
-    notes = await journal.fetch_ids(
-        "notes_by", person=person, projects=await journal.fetch_ids("projects_of", person=person)
-    )
+    projects = await journal.fetch_ids("projects_of", person=person)
+    notes = await journal.fetch_ids("notes_by", person=person, projects=projects)
+    notes += await journal.fetch_ids("conversation_by", person=person, projects=projects)
     rooms = await journal.fetch_ids("rooms_of", person=person, projects=[])
     contributions = await journal.fetch_ids("room_contributions", person=person, rooms=rooms)
     return await journal.load_events(

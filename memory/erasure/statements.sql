@@ -77,7 +77,8 @@ WHERE e.kind NOT IN ('chunk_imported', 'item_imported', 'entities_found', 'appoi
 
 -- name: containing
 SELECT e.id FROM event e
-WHERE (e.stream = 'twin/' || %(person)s OR e.stream = ANY(%(projects)s) AND e.payload ->> 'person' = %(person)s)
+WHERE (e.stream = 'twin/' || %(person)s
+       OR e.stream = ANY(%(projects)s) AND %(person)s IN (e.payload ->> 'person', e.payload #>> '{comment,person}'))
   AND EXISTS (
       SELECT FROM unnest(%(words)s::text[]) AS word WHERE strpos(e.payload::text, word) > 0);
 
@@ -106,7 +107,23 @@ WHERE (stream = 'twin/' || %(person)s OR stream = ANY(%(projects)s) AND payload 
        = ANY(%(files)s) OR kind = 'appointment_imported' AND transaction_id = ANY(%(transactions)s));
 
 -- name: project_contributions
-SELECT id FROM event WHERE stream = ANY(%(projects)s) AND %(person)s IN (payload ->> 'person', payload ->> 'by');
+SELECT id FROM event
+WHERE stream = ANY(%(projects)s) AND %(person)s IN (payload ->> 'person', payload ->> 'by', payload #>> '{comment,person}');
+
+-- name: conversation_by
+SELECT id FROM event
+WHERE stream = ANY(%(projects)s) AND kind IN ('message_posted', 'message_withdrawn', 'lines_claimed', 'claim_undone')
+  AND %(person)s IN (payload ->> 'by', payload #>> '{comment,person}');
+
+-- name: conversation_of_project
+SELECT id FROM event
+WHERE stream = 'project/' || %(project)s AND kind IN ('message_posted', 'message_withdrawn', 'question_raised');
+
+-- name: links_to_room
+SELECT id FROM event WHERE stream = ANY(%(projects)s) AND key = 'question:' || %(room)s;
+
+-- name: claims_in
+SELECT FROM event WHERE stream = ANY(%(projects)s) AND kind = 'lines_claimed';
 
 -- name: notes_by
 SELECT id FROM event WHERE stream = ANY(%(projects)s) AND kind = 'note_added' AND payload ->> 'by' = %(person)s;
@@ -202,7 +219,8 @@ SELECT 'project/' || project FROM project_member WHERE person = %(person)s
 UNION
 SELECT 'project/' || project FROM upload WHERE person = %(person)s AND project IS NOT NULL
 UNION
-SELECT e.stream FROM project p JOIN event e ON e.stream = 'project/' || p.id WHERE e.payload ->> 'by' = %(person)s;
+SELECT e.stream FROM project p JOIN event e ON e.stream = 'project/' || p.id
+WHERE %(person)s IN (e.payload ->> 'by', e.payload #>> '{comment,person}');
 
 -- name: twins_in
 SELECT 'twin/' || person FROM project_member WHERE 'project/' || project = ANY(%(projects)s)

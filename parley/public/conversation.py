@@ -18,7 +18,7 @@ class Remark(Public):
 
     Attributes:
         id: Stays the same when the room counts again.
-        author: The ID of the person who speaks or is spoken for. Empty for the mediator and for an anonymous move.
+        author: The ID of who speaks or is spoken for. Empty for the mediator, a planner or an anonymous move.
         voice: Who chose the words.
         label: The speaker in words, such as "Ana", "Ana's twin", "A twin" or "Mediator".
         headline: What the move does, worded by code. Only this can commit somebody.
@@ -37,7 +37,7 @@ class Remark(Public):
 
     id: str
     author: str
-    voice: Literal["person", "twin", "mediator"]
+    voice: Literal["person", "twin", "mediator", "planner"]
     label: str
     kind: MoveKind | Literal["comment", "position"]
     headline: str = ""

@@ -24,6 +24,7 @@ _NOT_HASHED = (
     "closes_at",
     "read_by",
     "opener",
+    "from_message",
     "unused",
     "fallbacks",
     "rejected",
@@ -140,6 +141,7 @@ class RoomConfig(RoomTerms):
         fallbacks: Set if an LLM is configured but the question was parsed offline.
         rejected: The number of LLM results that code refused or corrected, by reason.
         opener: A hash of the program that opened the room, if no person did.
+        from_message: The ID of the project's message that became its question, if any.
         is_guarded: It has protection against probing. Rooms of the local owner, who can read every twin, need none.
         redacted_from: The original hash, if an erasure has changed the configuration.
         removed: Who was removed by somebody else. Their vetoes still count.
@@ -166,6 +168,7 @@ class RoomConfig(RoomTerms):
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
     opener: str | None = None
+    from_message: str | None = None
     is_guarded: bool = False
     redacted_from: str | None = None
     removed: tuple[PersonId, ...] = ()

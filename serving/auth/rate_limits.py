@@ -15,7 +15,7 @@ from memory.quotas import SLOT_TTL_S, Quotas
 from parley.errors import RequestError
 from parley.identity import new_transaction
 
-type RateName = Literal["requests", "registrations", "rooms", "comments", "uploads", "erasures", "emails"]
+type RateName = Literal["requests", "registrations", "rooms", "comments", "messages", "uploads", "erasures", "emails"]
 
 
 class Rate(NamedTuple):
@@ -31,6 +31,7 @@ RATES: dict[RateName, Rate] = {
     "registrations": Rate(64),  # per invitation link
     "rooms": Rate(60),
     "comments": Rate(120),
+    "messages": Rate(600),
     "uploads": Rate(600),  # also polls, imports and exports
     "emails": Rate(10),  # also per address
     "erasures": Rate(120),

@@ -8,7 +8,15 @@ from parley.events import JournalEvent
 from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
 from parley.events.room import RoomOpened, VerdictReached
-from parley.events.twin import Corrected, EntriesReviewed, Forgotten, PreferenceStated, Retracted, ValuesWritten
+from parley.events.twin import (
+    Corrected,
+    EntriesReviewed,
+    Forgotten,
+    PreferenceStated,
+    Retracted,
+    ValuesWritten,
+    WordsPosted,
+)
 from parley.identity import new_pseudonym, parse_owner, project_address, twin_address
 from parley.journal import Episode, select, select_events
 from parley.profile.decisions import INTERVIEW_PREFIX
@@ -89,6 +97,8 @@ def _strip_erased(event: Event, rewrite: JournalRewrite) -> Event | None:
         case MessageSent():  # An ID that somebody typed is no citation.
             is_stale = any(id in erased or id in rewrite.replaced for id in event.question_sources)
             return event.replace(question="", question_sources=()) if is_stale else event
+        case WordsPosted():  # They stay the person's own, whatever becomes of those that they answer.
+            return event
         case MessageAnswered():
             is_stale = any(_is_stale_evidence(each, rewrite) for each in event.answer.evidence)
             return blank_answer(event) if is_stale else event

@@ -13,11 +13,20 @@ from parley.errors import RequestError
 from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, ChunkImported, EntitiesFound, FileEvent, ItemImported
-from parley.events.project import NoteAdded, PassageShared
+from parley.events.project import MessagePosted, NoteAdded, PassageShared
 from parley.events.room import VerdictReached
-from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked, VerdictRemembered
+from parley.events.twin import (
+    Corrected,
+    Forgotten,
+    PreferenceStated,
+    Retracted,
+    TimeBooked,
+    VerdictRemembered,
+    WordsPosted,
+)
 from parley.identity import project_address, room_address, twin_address
 from parley.journal import Episode, select, select_events
+from parley.posts import derive_post_id
 from serving.erasure.citations import erase_citations
 from serving.erasure.dependents import (
     blank_answer,
@@ -33,7 +42,9 @@ from serving.erasure.receipts import ErasureTarget, PendingErasure
 from serving.erasure.sentences import SentenceRedactor
 
 _UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-_HAS_SEVERAL_SENTENCES = ChunkImported | ItemImported | PassageShared | Forgotten | Retracted
+_HAS_SEVERAL_SENTENCES = (
+    ChunkImported | ItemImported | PassageShared | MessagePosted | WordsPosted | Forgotten | Retracted
+)
 _WRITTEN_BY_ROOMS = VerdictRemembered | TimeBooked
 _CITED_KINDS = (NoteAdded.get_kind(), PassageShared.get_kind(), VerdictReached.get_kind())
 _KEPT_IN_ROOMS = (
@@ -48,6 +59,10 @@ _KEPT_OF_PERSON = (
 _KEPT_OF_NOTES = "Options on which rooms have voted, even if they were written with an erased note in mind."
 _KEPT_BY_TWINS = "Each participant's own votes and disclosure log, in their own twin."
 _KEPT_IN_INTERVIEWS = "The wording of interview questions that were answered, until each answer is erased."
+_KEPT_OF_CLAIMS = (
+    "Claimed lines of a shared chat are kept twice: by their author's twin until the claim is undone, and in the "
+    "file until its uploader erases it."
+)
 _DELIVERED = "Whatever people have read, and the decisions that webhooks, mailboxes and calendars have received."
 
 
@@ -80,6 +95,8 @@ class JournalErasure:
             self._projects = await rewrite.fetch_ids("projects_of", person=self._person)
         rooms = await rewrite.fetch_ids("rooms_of", person=self._person, projects=self._projects)
         await rewrite.lock([twin_address(self._person), *self._projects, *rooms])
+        if self._person and await rewrite.run("claims_in", projects=self._projects):
+            self.remains.append(_KEPT_OF_CLAIMS)
         await self._erase_target(target)
         return await self._propagate(rooms) if rewrite.removed.total() else None
 
@@ -148,6 +165,7 @@ class JournalErasure:
         twin_events = await rewrite.fetch_events("twin_events_of_room", room=room, twins=twins)
         await rewrite.blank([str(each.id) for each in twin_events if isinstance(each.event, _WRITTEN_BY_ROOMS)])
         await erase_answers(rewrite, twins, ids)
+        await rewrite.blank(await rewrite.fetch_ids("links_to_room", projects=self._projects, room=room))
         rewrite.removed["journal"] += await rewrite.run("drop_room", stream=stream)
         await rewrite.run("drop_stream", stream=stream)
         if any(not isinstance(each.event, _WRITTEN_BY_ROOMS) for each in twin_events):
@@ -162,6 +180,7 @@ class JournalErasure:
         await self._drop_files(await rewrite.fetch_ids("uploads_of", person=person))
         for project in await rewrite.fetch_ids("abandon_projects", person=person):
             await self._erase_notes(project)
+            await rewrite.blank(await rewrite.fetch_ids("conversation_of_project", project=project))
         shared = await rewrite.fetch_ids("project_contributions", person=person, projects=self._projects)
         notes = await rewrite.fetch_events("notes_by", person=person, projects=self._projects)
         self._notes |= {note.text for note in select_events(notes, NoteAdded)}
@@ -272,7 +291,7 @@ class JournalErasure:
             await rewrite.replace(episode, episode.event.replace(mentions=kept))
 
     async def _erase_forgotten(self, id: str) -> None:
-        """Make a "forget" request permanent. Events from files are kept, but stay hidden."""
+        """Make a "forget" request permanent. Events from files and posts are kept, but stay hidden."""
         rewrite = self._rewrite
         for request in select(await self._load_own_events([id]), Forgotten):
             final = request.event.replace(awaits_erasure=False)
@@ -282,7 +301,8 @@ class JournalErasure:
                 await rewrite.replace(undo, undo.event.replace(restores=()))
             await rewrite.replace(request, final)
             self._forgotten_ids += final.ids
-            from_chat = [each for each in await self._load_own_events(final.ids) if not _get_file_hash(each.event)]
+            forgotten = await self._load_own_events(final.ids)
+            from_chat = [each for each in forgotten if not (_get_file_hash(each.event) or _find_post(each))]
             await rewrite.blank([str(each.id) for each in from_chat if not isinstance(each.event, Forgotten)])
             for earlier in select(from_chat, Forgotten):  # What it silenced must stay silenced.
                 await rewrite.replace(earlier, earlier.event.replace(remainders=()))
@@ -306,11 +326,26 @@ def _get_file_hash(event: Event) -> str | None:
             return None
 
 
+def _find_post(episode: Episode) -> str | None:
+    """Return the ID of the twin's copy of the posted words that an event holds or quotes."""
+    match episode.event:
+        case WordsPosted():
+            return str(episode.id)
+        case MessagePosted(by=str(person)):
+            return derive_post_id(person, str(episode.id))
+        case PreferenceStated(post=post):
+            return post
+        case _:
+            return None
+
+
 def _is_near(episode: Episode, origin: Episode) -> bool:
     """Check whether the event comes from the same message, post or document as `origin`."""
     if isinstance(origin.event, PreferenceStated) and origin.event.statement.origin == "form":
         return False  # A form's entries share a transaction, but no text.
     if isinstance(episode.event, Forgotten):  # Its remainders come from other messages.
         return episode.id == origin.id
+    if _find_post(origin):
+        return _find_post(episode) == _find_post(origin)
     same_item = get_item_id(episode.event) in (None, get_item_id(origin.event))
     return same_item and episode.transaction_id == origin.transaction_id

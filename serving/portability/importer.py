@@ -39,6 +39,7 @@ from parley.events.twin import (
     Recommended,
     TimeBooked,
     TwinEvent,
+    WordsPosted,
 )
 from parley.identity import derive_id, new_transaction, twin_address
 from parley.journal import Episode, select
@@ -212,6 +213,8 @@ class ExportImporter:
                 return ChoiceMade(decision=event.decision.replace(shared_in=None))
             case Forgotten():
                 return event.replace(projects=())
+            case WordsPosted():
+                return event.replace(project=None, context=())
             case ProjectScoped():
                 return event.replace(project=None)
             case _:

@@ -19,7 +19,7 @@ from serving.schemas.ingestion import UploadOut, UploadStatus
 from serving.schemas.invitations import SignInEmailIn, SignInIn
 from serving.schemas.people import ImportOut
 from serving.schemas.settings import ServerOut
-from serving.services import auth, calendars, ingestion, monitoring, portability, rooms, sessions, uploads
+from serving.services import auth, calendars, ingestion, messages, monitoring, portability, rooms, sessions, uploads
 from serving.services.chat import send_message, stream_message
 from serving.services.openai_compat import completions
 from serving.services.openai_compat.schemas import Completion, CompletionIn
@@ -72,6 +72,13 @@ async def stream_room_events(
 ) -> EventStream:
     """Send server-sent events."""
     return EventStream(await rooms.stream_room_events(replica, access, id, last_event_id), replica.stream_slots)
+
+
+async def stream_messages(
+    replica: ReplicaDep, access: AccessDep, id: Uid, last_event_id: Annotated[int, Header(ge=0, lt=2**63)] = 0
+) -> EventStream:
+    """Send server-sent events."""
+    return EventStream(await messages.stream_messages(replica, access, id, last_event_id), replica.stream_slots)
 
 
 async def upload(

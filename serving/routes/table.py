@@ -9,7 +9,7 @@ from serving.routes.adapters import CalendarResponse, ZipStream
 from serving.routes.route import Route
 from serving.schemas.chat import ChatOut
 from serving.schemas.ingestion import UploadStatus
-from serving.schemas.streams import ChatStreamEvent, RoomStreamEvent
+from serving.schemas.streams import ChatStreamEvent, ProjectStreamEvent, RoomStreamEvent
 from serving.services import (
     accounts,
     actions,
@@ -17,6 +17,7 @@ from serving.services import (
     briefs,
     calendars,
     chat,
+    claims,
     comments,
     conflicts,
     connectors,
@@ -32,6 +33,7 @@ from serving.services import (
     listings,
     llm,
     members,
+    messages,
     monitoring,
     notifications,
     participants,
@@ -111,6 +113,29 @@ ROUTES: dict[str, list[Route]] = {
         Route("POST /projects/{id}/context", context.add_context, status=201, errors=[404, 409]),
         Route("GET /projects/{id}/context", context.list_context, errors=[404], response_model_exclude_none=True),
         Route("DELETE /projects/{id}/context/{note}", context.erase_context, errors=[404]),
+        Route("POST /projects/{id}/messages", messages.post_message, status=201, errors=[404, 409]),
+        Route("GET /projects/{id}/messages", messages.list_messages, errors=[404]),
+        Route("GET /projects/{id}/messages/{message}", messages.get_message, errors=[404]),
+        Route("PUT /projects/{id}/messages/{message}", messages.correct_message, errors=[404, 409]),
+        Route("DELETE /projects/{id}/messages/{message}", messages.withdraw_message, status=204, errors=[404]),
+        Route(
+            "POST /projects/{id}/messages/{message}/question",
+            messages.raise_question,
+            status=202,
+            errors=[400, 404, 409],
+        ),
+        Route(
+            "GET /projects/{id}/events",
+            messages.stream_messages,
+            adapter=adapters.stream_messages,
+            errors=[404],
+            streams=True,
+            response_class=EventStream,
+            frames=ProjectStreamEvent,
+        ),
+        Route("GET /people/{uid}/projects/{id}/claims", claims.list_chat_authors, errors=[404]),
+        Route("POST /people/{uid}/projects/{id}/claims", claims.claim_lines, errors=[404, 409]),
+        Route("DELETE /people/{uid}/projects/{id}/claims", claims.undo_claim, status=204),
     ],
     "uploads": [
         Route(

@@ -21,4 +21,4 @@ class CommentIn(RemarkIn):
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"text": "Is there a bus back?", "person": "ana"}]})
     person: PersonId | None = Field(None, description="Who writes. Needed only on a server without sign-in.")
-    replies_to: str | None = Field(None, description="The ID of a remark in the `conversation`.")
+    replies_to: str | None = Field(None, description="The ID of an earlier remark in the same conversation.")

@@ -182,6 +182,7 @@ class RoomState(Schema):
         default=False, description="The room is closed, and your role lets you reopen it. So does a hard conflict."
     )
     is_guest: bool = Field(False, description="You may read this room, but nothing else of its project.")
+    from_message: str | None = Field(default=None, description="The ID of the message that became this question.")
     question: str
     participants: list[PersonId]
     names: dict[str, str] = Field(default={}, description="Names by UID, also of those who have left the room.")

@@ -5,6 +5,7 @@ from typing import Literal
 from parley.public import frames
 from serving.schemas.base import Schema
 from serving.schemas.chat import ChatOut, ChatToken
+from serving.schemas.messages import ProjectMessage
 from serving.schemas.problems import Problem
 
 
@@ -18,6 +19,8 @@ class SentEvent[Name, Data](Schema):
 type ChatStreamEvent = (
     SentEvent[Literal["token"], ChatToken] | SentEvent[Literal["done"], ChatOut] | SentEvent[Literal["error"], Problem]
 )
+
+type ProjectStreamEvent = SentEvent[Literal["message"], ProjectMessage]
 
 type RoomStreamEvent = (
     SentEvent[Literal["opened"], frames.OpenedFrame]

@@ -14,7 +14,7 @@ from parley.ballots import SealedStance
 from parley.clock import next_timestamp
 from parley.errors import VoteError
 from parley.events.chat import ChatTurn
-from parley.events.twin import ChoiceMade, Corrected, Retracted
+from parley.events.twin import ChoiceMade, Corrected, Retracted, WordsPosted
 from parley.identity import derive_id, room_address, twin_address
 from parley.journal import Draft
 from parley.options import Candidate, Option
@@ -239,5 +239,5 @@ async def next_event_time(replica: Replica, uid: str) -> datetime:
     """Return the current time, moved past the person's latest input even if the clock is frozen."""
     adapters, stream = replica.adapters, twin_address(uid)
     latest = await adapters.journal.read(stream, after=max(0, await adapters.journal.head(stream) - _RECENT_EVENTS))
-    times = (each.occurred_at for each in latest if isinstance(each.event, ChatTurn | ChoiceMade))
+    times = (each.occurred_at for each in latest if isinstance(each.event, ChatTurn | ChoiceMade | WordsPosted))
     return await adapters.documents.next_timestamp(uid, next_timestamp(adapters.clock, max(times, default=None)))

@@ -1,6 +1,12 @@
 """Operations with which people join a room's conversation. None of them is a vote, or reopens the room."""
 
-from negotiation.comments import build_remark_drafts, find_own_remark, write_comment, write_withdrawal
+from negotiation.comments import (
+    build_remark_drafts,
+    build_reply_error,
+    find_own_remark,
+    write_comment,
+    write_withdrawal,
+)
 from negotiation.conversation import Conversation
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader
@@ -36,7 +42,7 @@ async def post_comment(
     if body.replies_to is not None:
         visible = (await load_own_room(person, id, replica)).list_remarks()
         if body.replies_to not in {each.id for each in visible}:
-            raise RequestError("The remark that you reply to is not there.", 409, "Send it as a comment of its own.")
+            raise build_reply_error()
     comment = write_comment(history, person, body.text, body.replies_to, idempotency_key)
     await _append(history, replica, comment)
     return Conversation(history, Reader(person)).publish_comment(comment)

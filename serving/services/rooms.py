@@ -19,6 +19,7 @@ from parley.events.room import RoomOpened, VerdictReached
 from parley.identity import PersonId, derive_id, new_transaction, room_address
 from parley.journal import Episode
 from parley.log import bind_scope
+from parley.posts import build_question_drafts
 from parley.rooms.config import RoomConfig
 from parley.schedule import Timestamp
 from serving.auth.access import Access
@@ -125,7 +126,9 @@ async def create_room(
                 config = config.replace(proposal=config.proposal.replace(opened_by=access.caller.person))
             else:
                 config = config.replace(opener=identify_caller(access.caller))
-            stored = await replica.adapters.journal.append([build_opening(config)], transaction)
+            stored = await replica.adapters.journal.append(
+                [build_opening(config), *build_question_drafts(config)], transaction
+            )
         await replica.hosts.start_room(room)
     return stored[0].narrow(RoomOpened).event.config
 

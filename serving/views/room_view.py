@@ -148,6 +148,7 @@ class RoomView:
             proposal_id=proposal.id,
             project=proposal.project,
             status=history.status,
+            from_message=history.get_config().from_message,
             phase=history.phase,
             closes_at=find_deadline(history),
             closed_by=history.closed_by,

@@ -91,6 +91,18 @@ def select_project_notes(request: MatchRequest) -> list[str]:
     return [str(each.fields["note"]) for each in _take_within(notes, PROJECT_CHARS)]
 
 
+def present_conversation(request: MatchRequest) -> list[dict[str, object]]:
+    """Prepare the messages of others for a prompt."""
+    return [
+        {
+            "by": each.speaker,
+            "written": each.valid_from and _format_day(each.valid_from, request.timezone),
+            "text": each.quote[:MAX_QUOTE_CHARS],
+        }
+        for each in request.conversation
+    ]
+
+
 def present_entry(entry: ProfileEntry, timezone: str, *, with_quote: bool = True) -> PromptEvidence:
     """Prepare a profile entry for a prompt. `with_quote` adds the person's own words."""
     value, description = entry.value, entry.value.describe(timezone)

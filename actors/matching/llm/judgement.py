@@ -9,12 +9,20 @@ from actors.matching.llm.context import (
     PromptEvidence,
     ask_model,
     number_items,
+    present_conversation,
     present_option,
     select_evidence,
     select_project_notes,
 )
 from actors.matching.llm.grounding import AnswerReader, ScreenedOption
-from actors.matching.llm.prompt import JUDGE_PROMPT, NEWS_PROMPT, PLAN_PROMPT, Judgements, JudgementsAndChanges
+from actors.matching.llm.prompt import (
+    CONVERSATION_NOTE,
+    JUDGE_PROMPT,
+    NEWS_PROMPT,
+    PLAN_PROMPT,
+    Judgements,
+    JudgementsAndChanges,
+)
 from parley.errors import LlmTruncated
 from parley.estimates import NOTHING_KNOWN
 from parley.matching import (
@@ -97,6 +105,9 @@ class _Judge:
         if request.news:
             prompt, schema = NEWS_PROMPT, JudgementsAndChanges
             data |= _present_news(request, scored, len(batch) + 1)
+        if request.conversation:
+            prompt += CONVERSATION_NOTE
+            data["conversation"] = present_conversation(request)
         try:
             async with self._slots:
                 answer = await ask_model(self._model, prompt, request, data, schema)

@@ -1,4 +1,4 @@
-// A live conversation with a comment box. It knows nothing of rooms.
+// A live conversation with a comment box. It knows nothing of rooms or projects.
 
 import { h, redraw } from "../lib/dom.js";
 import { actions, field, form, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
@@ -9,7 +9,10 @@ const MAX_LENGTH = 4000;
 
 /**
  * @typedef {object} Channel Where the reader's words go.
+ * @property {string} noun What they are called, such as "comment".
  * @property {string} notice Who will read them.
+ * @property {string} withdrawal What withdrawing them does.
+ * @property {(remark: Api.Remark) => Child} [renderActions] Further controls on a remark.
  * @property {(body: Api.CommentIn) => Promise<unknown>} post
  * @property {(remark: string, text: string) => Promise<unknown>} correct
  * @property {(remark: string) => Promise<unknown>} withdraw
@@ -17,8 +20,9 @@ const MAX_LENGTH = 4000;
  * @typedef {object} Line A remark, with a tag on it and the dividers after it.
  * @property {Api.Remark} remark
  * @property {TagStyle} [status]
- * @property {{ remark: Api.Remark, status?: TagStyle }[]} facts The remarks that are `part_of` it.
- * @property {string[]} dividers
+ * @property {{ remark: Api.Remark, status?: TagStyle }[]} [facts] The remarks that are `part_of` it.
+ * @property {string[]} [dividers]
+ * @property {string} [at] When it was said.
  */
 
 /**
@@ -36,11 +40,12 @@ export function createConversation(me, channel) {
     mayWrite && !remark.is_yours && quietButton("Reply", () => composer.replyTo(remark)),
     mayWrite && remark.is_yours && remark.author && quietButton("Correct", () => correct(me, remark, channel)),
     remark.is_yours && quietButton("Withdraw", () => withdraw(me, remark, channel)),
+    channel.renderActions?.(remark),
   ];
 
   /** @param {Line[]} lines @param {string[]} people In the order of their colours. @param {boolean} mayWrite */
   const show = (lines, people, mayWrite) => {
-    const remarks = new Map(lines.flatMap((line) => [line, ...line.facts]).map(({ remark }) => [remark.id, remark]));
+    const remarks = new Map(lines.flatMap((line) => [line, ...(line.facts ?? [])]).map(({ remark }) => [remark.id, remark]));
     for (const [id, row] of rows) {
       if (remarks.has(id) && !remarks.get(id).part_of) continue;
       row.remove();
@@ -55,7 +60,7 @@ export function createConversation(me, channel) {
       if (log.children[position] !== row) log.insertBefore(row, log.children[position] ?? null);
       redraw(row, [line, index, answered, mayWrite], () => [
         renderRemark(line, { index, answered }, (remark) => renderControls(remark, mayWrite)),
-        line.dividers.map((text) => h("p.divider", text)),
+        line.dividers?.map((text) => h("p.divider", text)),
       ]);
     }
     composer.element.hidden = !mayWrite;
@@ -69,7 +74,7 @@ export function createConversation(me, channel) {
  * @param {Line | undefined} before @param {Line} line
  */
 function continuesTurn(before, { remark }) {
-  if (!before || before.dividers.length || !remark.author) return false;
+  if (!before || before.dividers?.length || !remark.author) return false;
   return [before.remark, remark].every(
     (each) => each.voice === "twin" && !each.text && each.author === remark.author && !each.is_withdrawn,
   );
@@ -109,8 +114,8 @@ function createComposer(channel) {
   const element = form(
     send,
     reference,
-    field("Your comment", box, channel.notice),
-    actions(h("button", "Post comment")),
+    field(`Your ${channel.noun}`, box, channel.notice),
+    actions(h("button", `Post ${channel.noun}`)),
   );
   return { element, replyTo, refresh };
 }
@@ -124,7 +129,7 @@ function correct(me, remark, channel) {
     await offerEntryEdits(me, remark.sources);
   };
   openFormDialog(
-    isTwin ? "Correct your twin" : "Correct your comment",
+    isTwin ? "Correct your twin" : `Correct your ${channel.noun}`,
     save,
     h("p", "The remark is withdrawn, and your words are posted instead."),
     field("What you want to say", textBox(remark.text || remark.quotes.join(" ")), channel.notice),
@@ -141,10 +146,7 @@ function withdraw(me, remark, channel) {
   openFormDialog(
     "Withdraw this remark?",
     save,
-    h(
-      "p",
-      "It disappears for everybody, together with what an AI wrote after reading it. Your twin will not use these words here again. A decision that was made stays, with what you promised for it.",
-    ),
+    h("p", channel.withdrawal),
     actions(h("button.primary.bad", "Withdraw remark")),
   );
 }

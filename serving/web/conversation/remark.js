@@ -1,6 +1,7 @@
 // One remark of a conversation: who speaks, what they answer, their words, and what those rest on.
 
 import { h } from "../lib/dom.js";
+import { formatTime } from "../lib/format.js";
 import { actions, avatar, button, hue, tag } from "../lib/widgets.js";
 
 /**
@@ -13,7 +14,7 @@ import { actions, avatar, button, hue, tag } from "../lib/widgets.js";
  * @param {{ index: number, answered: Api.Remark[] }} context `index` picks the colour.
  * @param {RenderControls} renderControls
  */
-export function renderRemark({ remark, status, facts }, { index, answered }, renderControls) {
+export function renderRemark({ remark, status, at, facts = [] }, { index, answered }, renderControls) {
   const { id, label, voice, author, is_withdrawn } = remark;
   const classes = [`by-${voice}`, hue(index), is_withdrawn ? "withdrawn" : ""];
   const extras = !is_withdrawn && [status && tag(...status), actions(renderControls(remark))];
@@ -23,7 +24,7 @@ export function renderRemark({ remark, status, facts }, { index, answered }, ren
     avatar(voice === "twin" && !author ? "?" : label, index),
     h(
       ".speech",
-      h("header", h("b", label), h("small", describeOrigin(remark)), extras),
+      h("header", h("b", label), h("small", describeOrigin(remark, at)), extras),
       renderReferences(remark, answered),
       renderWords(remark),
       facts.length > 0 && renderFacts(id, facts, renderControls),
@@ -45,9 +46,10 @@ function renderFacts(id, facts, renderControls) {
   return h("details", { id: `facts-${id}` }, h("summary", title), h("ul.rows", rows));
 }
 
-/** @param {Api.Remark} remark */
-function describeOrigin({ voice, kind, author, text, is_yours, is_withdrawn }) {
+/** @param {Api.Remark} remark @param {string} [at] */
+function describeOrigin({ voice, kind, author, text, is_yours, is_withdrawn }, at) {
   if (is_withdrawn) return "withdrawn";
+  if (at) return formatTime(at);
   if (voice === "person") return kind === "position" ? "sent this position" : "in person";
   if (is_yours && !author) return "yours, shown without your name";
   return text && "written by AI";
@@ -84,8 +86,9 @@ function renderReferences(remark, answered) {
   );
 }
 
-/** @param {Api.Remark} remark @param {Api.Remark} earlier */
+/** @param {Api.Remark} remark @param {Api.Remark} [earlier] Missing if it is not loaded, or was erased. */
 function renderReference(remark, earlier) {
+  if (!earlier) return h("span.reference", "Replying to an earlier message");
   const isCorrection = remark.voice === "person" && earlier.is_withdrawn && earlier.author === remark.author;
   const label = isCorrection ? "Corrects an earlier remark" : describeReply(earlier);
   return button(label, () => revealRemark(earlier.id), { class: "reference" });

@@ -109,11 +109,11 @@ export async function poll(load, seconds, signal) {
 }
 
 /**
- * Yield server-sent events as `{event, data}`. Uses fetch, because EventSource cannot POST or send a token.
+ * Yield server-sent events as `{event, data, id}`. Uses fetch, because EventSource cannot POST or send a token.
  * @template {Method} M
  * @template {Path<M>} P
  * @param {M} method @param {P} template @param {Input<M, P>} input
- * @returns {AsyncGenerator<Frame<M, P>>}
+ * @returns {AsyncGenerator<Frame<M, P> & { id?: string }>}
  */
 export async function* streamEvents(method, template, input) {
   const response = await request(method, template, input);
@@ -130,7 +130,8 @@ export async function* streamEvents(method, template, input) {
       /** @param {string} name */
       const field = (name) => lines.find((line) => line.startsWith(name))?.slice(name.length);
       if (!field("data: ")) continue;
-      yield /** @type {Frame<M, P>} */ ({ event: field("event: "), data: JSON.parse(field("data: ")) });
+      const frame = /** @type {Frame<M, P>} */ ({ event: field("event: "), data: JSON.parse(field("data: ")) });
+      yield Object.assign({ id: field("id: ") }, frame);
     }
   }
 }

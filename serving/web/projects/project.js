@@ -8,9 +8,11 @@ import { renderChoiceOffer } from "../privacy/choice.js";
 import { renderRoomRow } from "../room/list.js";
 import { renderInterviewOffer } from "../twin/interview.js";
 import { renderBrief } from "./brief.js";
+import { renderClaims } from "./claims.js";
 import { renderContext } from "./context.js";
 import { renderDecisions } from "./decisions.js";
 import { renderMembers } from "./members.js";
+import { renderMessages } from "./messages.js";
 import { renderPlanners } from "./planners.js";
 import { ownsProject } from "./projects.js";
 
@@ -36,7 +38,10 @@ export async function projectView({ me, id, signal }) {
     redraw(rooms, latest, () => latest.length > 0 && section("Rooms", "", h("ul.rows", renderRoomRows(id, latest, 0))));
     return current;
   };
-  const [{ title, description }, contextCard] = [await load(), await renderContext(id)];
+  const [project, contextCard] = [await load(), await renderContext(id)];
+  const { title, description } = project;
+  const messages = await renderMessages({ me, id, signal }, project.members);
+  const claims = renderClaims(me, id, ownsProject(me, project));
   poll(load, () => 4, signal);
   return [
     h("a.kicker.back", { href: "#/projects" }, "← All projects"),
@@ -47,8 +52,10 @@ export async function projectView({ me, id, signal }) {
       h(
         "div",
         renderChoiceOffer(me, id),
+        claims,
         roomForm,
         rooms,
+        messages,
         renderDecisions(id),
         renderBrief(id),
         renderInterviewOffer(me, id),

@@ -18,6 +18,7 @@ import { renderOpinions } from "./opinions.js";
 import { createOwnBallot, showsCard } from "./own-ballot.js";
 import { createOwnReasons } from "./reasons.js";
 import { createParticipation } from "./participation.js";
+import { renderOrigin } from "../projects/messages.js";
 import { renderPlan } from "./plan.js";
 import { renderPrecedents } from "./precedents.js";
 import { renderQuestions } from "./questions.js";
@@ -49,6 +50,7 @@ export function createScreen(first, remove) {
     debate.shortcut,
     renderBackLink(first),
     h("h1", first.question),
+    renderOrigin(first),
     shared.status,
     h(
       ".room-columns",

@@ -1,0 +1,234 @@
+"""Operations on a project's conversation. A message is a comment to all members, and binds nothing."""
+
+import asyncio
+from collections.abc import AsyncGenerator, Sequence
+from typing import Annotated
+
+from pydantic import Field
+
+from memory.journal.messages import MessageStore, StoredMessage
+from negotiation.comments import build_reply_error, compose_comment
+from negotiation.config import RoomRequest
+from negotiation.conversation import publish_comment
+from negotiation.understanding import describe_understanding
+from parley.errors import RequestError
+from parley.events.project import MessagePosted, MessageWithdrawn, QuestionRaised
+from parley.identity import new_transaction, project_address
+from parley.journal import Draft, Episode, has_event, select, select_events
+from parley.posts import CONTEXT_MESSAGES, PLANNER, build_message_drafts, build_withdrawal_drafts
+from parley.rooms.config import RoomConfig
+from serving.auth.access import Access
+from serving.auth.rules import SIGNED_IN, if_present, in_project, is_self
+from serving.auth.tokens import identify_caller
+from serving.replica import Replica
+from serving.schemas.base import Limit, StreamEvent, Uid
+from serving.schemas.comments import CommentIn, RemarkIn
+from serving.schemas.messages import MAX_QUESTION_LENGTH, MessagePage, MessageQuestionIn, ProjectMessage
+from serving.schemas.rooms import RoomOut
+from serving.services.choices import next_event_time
+from serving.services.operation import operation
+from serving.services.projects import require_member
+from serving.services.room_setup import configure_room, require_group
+from serving.services.rooms import create_room, load_history
+from serving.shared_chats import find_pasted
+
+_EVENTS_PER_READ = 200
+
+Before = Annotated[int | None, Field(ge=1, lt=2**63, description="The `older` of the page after this one.")]
+
+
+@operation(in_project("id") & if_present(is_self, "body.person"), limit="messages")
+async def post_message(
+    replica: Replica, access: Access, id: Uid, body: CommentIn, idempotency_key: str | None = None
+) -> ProjectMessage:
+    """Write to all members and planners. Your twin learns from it.
+
+    A message that has no member as its person appears as the planner's.
+    Repeating the conversation's latest message, or a request with the same `Idempotency-Key`, adds nothing.
+    """
+    members = (await replica.adapters.registry.get_project(id)).members
+    if body.person is None and access.caller.person in members:
+        body = body.model_copy(update={"person": access.caller.person})
+    return await _append(id, await _write_message(id, body, idempotency_key, replica, access), replica, access)
+
+
+@operation(in_project("id"))
+async def list_messages(
+    replica: Replica, access: Access, id: Uid, limit: Limit = 50, before: Before = None
+) -> MessagePage:
+    """List the latest messages of a project's conversation, oldest first."""
+    await replica.adapters.registry.get_project(id)
+    head = await replica.adapters.journal.head(project_address(id))
+    latest = await MessageStore(replica.adapters.postgres, id).list_latest(limit + 1, before)
+    messages = await _publish(id, latest[-limit:], replica, access)
+    older = messages[0].number if len(latest) > limit else None
+    return MessagePage(messages=messages, older=older, last_event_id=head)
+
+
+@operation(in_project("id"))
+async def get_message(replica: Replica, access: Access, id: Uid, message: str) -> ProjectMessage:
+    """Get one message, such as the one that a reply or a room's `from_message` names."""
+    stored = await MessageStore(replica.adapters.postgres, id).find(message)
+    if stored is None:
+        raise RequestError("There is no such message.", 404, f"Use an ID from GET /projects/{id}/messages.")
+    return (await _publish(id, [stored], replica, access))[0]
+
+
+@operation(in_project("id"))
+async def stream_messages(replica: Replica, access: Access, id: Uid, after: int) -> AsyncGenerator[StreamEvent]:
+    """Stream each message that is new or has changed since `Last-Event-ID`, until your access ends."""
+    await replica.adapters.registry.get_project(id)
+    return _follow_messages(id, after, replica, access)
+
+
+@operation(SIGNED_IN)
+async def withdraw_message(replica: Replica, access: Access, id: Uid, message: str) -> None:
+    """Take back your message, also after you have left. Your twin forgets what it learned from it."""
+    stored = await _load_own_message(id, message, replica, access)
+    drafts = build_withdrawal_drafts(stored, replica.adapters.clock.now())
+    await replica.adapters.journal.append(drafts, new_transaction())
+
+
+@operation(in_project("id"), limit="messages")
+async def correct_message(replica: Replica, access: Access, id: Uid, message: str, body: RemarkIn) -> ProjectMessage:
+    """Withdraw your message, and post other words instead. Both happen, or neither."""
+    stored = await _load_own_message(id, message, replica, access)
+    correction = CommentIn(text=body.text, person=stored.event.by, replies_to=stored.event.comment.replies_to)
+    drafts = await _write_message(id, correction, message, replica, access, before=stored.version)
+    return await _append(id, [*build_withdrawal_drafts(stored, replica.adapters.clock.now()), *drafts], replica, access)
+
+
+@operation(in_project("id"), limit="rooms")
+async def raise_question(replica: Replica, access: Access, id: Uid, message: str, body: MessageQuestionIn) -> RoomOut:
+    """Put a message to all members as a question. If it has been asked in that way, that room is returned."""
+    said = await get_message(replica, access, id, message)
+    question = body.question or said.text
+    if said.is_withdrawn:
+        raise RequestError("This message has been withdrawn.", 409, "Ask a question of your own: POST /rooms.")
+    if len(question) > MAX_QUESTION_LENGTH:
+        raise RequestError("This message is too long for a question.", 422, "Give a shorter `question`.")
+    for room in said.rooms:
+        history = await load_history(room, replica)
+        config = history.get_config()
+        if history.status != "cancelled" and (config.proposal.question, config.is_secret) == (question, body.secret):
+            await replica.hosts.start_room(room)
+            return _describe_room(config)
+    members = (await replica.adapters.registry.get_project(id)).members
+    expected = len(members) if body.wait_for_people else None
+    request = RoomRequest(project=id, question=question, participants=members, expected=expected, secret=body.secret)
+
+    async def configure(room: str) -> RoomConfig:
+        return (await configure_room(room, require_group(request), replica)).replace(from_message=said.id)
+
+    head = await replica.adapters.journal.head(project_address(id))  # equal for a double click
+    return _describe_room(await create_room(body, configure, replica, access, f"{said.id}:{head}"))
+
+
+def _describe_room(config: RoomConfig) -> RoomOut:
+    proposal = config.proposal
+    return RoomOut(room_id=proposal.room, proposal_id=proposal.id, understanding=describe_understanding(config))
+
+
+async def _write_message(
+    project: str, body: CommentIn, key: str | None, replica: Replica, access: Access, before: int | None = None
+) -> list[Draft]:
+    """A correction is understood in the context `before` the version of the message that it replaces."""
+    store = MessageStore(replica.adapters.postgres, project)
+    recent = await store.list_latest(CONTEXT_MESSAGES, before)
+    latest = None
+    if recent and not await _is_withdrawn(recent[-1], store):
+        latest = recent[-1].event.comment
+    context = await _list_thread(body.replies_to, store) if body.replies_to else recent
+    speaker = body.person or _identify_speaker(access)
+    comment = compose_comment(project, speaker, body.text, body.replies_to, key, latest)
+    message = MessagePosted(comment=comment, by=body.person)
+    if body.person is None:
+        return build_message_drafts(project, message, replica.adapters.clock.now())
+    await require_member(replica, body.person, project)
+    person = await replica.adapters.registry.get_person(body.person)
+    at = await next_event_time(replica, person.uid)
+    pasted = await asyncio.to_thread(find_pasted, body.text, person, at)
+    return build_message_drafts(project, message, at, [str(each.id) for each in context], pasted)
+
+
+async def _list_thread(id: str, store: MessageStore) -> list[StoredMessage]:
+    """Return a message that is answered, after what that one answers or follows."""
+    answered = await store.find(id)
+    if answered is None or str(answered.id) != id:
+        raise build_reply_error()
+    parent = await store.find(answered.event.comment.replies_to or "")
+    earlier = [parent] if parent else await store.list_latest(CONTEXT_MESSAGES - 1, answered.version)
+    return [*earlier, answered]
+
+
+async def _is_withdrawn(message: StoredMessage, store: MessageStore) -> bool:
+    return bool(select(await store.list_updates([message]), MessageWithdrawn))
+
+
+async def _append(project: str, drafts: Sequence[Draft], replica: Replica, access: Access) -> ProjectMessage:
+    stored = await replica.adapters.journal.append(drafts, new_transaction())
+    return (await _publish(project, select(stored, MessagePosted), replica, access))[0]
+
+
+async def _load_own_message(project: str, id: str, replica: Replica, access: Access) -> StoredMessage:
+    """Anybody may ask, so a missing message and somebody else's get the same answer."""
+    stored = await MessageStore(replica.adapters.postgres, project).find(id)
+    if stored is None or not (access.caller.owner or stored.event.comment.person == _identify_speaker(access)):
+        raise RequestError("You have no such message.", 404, "Use the ID of a message that you wrote.")
+    return stored
+
+
+def _identify_speaker(access: Access) -> str:
+    return access.caller.person or f"planner:{identify_caller(access.caller)}"
+
+
+async def _publish(
+    project: str, messages: Sequence[StoredMessage], replica: Replica, access: Access
+) -> list[ProjectMessage]:
+    updates = await MessageStore(replica.adapters.postgres, project).list_updates(messages)
+    withdrawn = {each.message for each in select_events(updates, MessageWithdrawn)}
+    questions = select_events(updates, QuestionRaised)
+    people = await replica.adapters.registry.list_people([each.event.by or "" for each in messages])
+    names = {each.uid: each.name for each in people}
+    published = []
+    for message in messages:
+        id, by = str(message.id), message.event.by
+        comment = message.event.comment.replace(id=id, is_withdrawn=id in withdrawn)
+        remark = publish_comment(comment, names.get(by, by) if by else PLANNER, _identify_speaker(access))
+        if by is None:
+            remark = remark.replace(author="", voice="planner")
+        rooms = tuple(each.room for each in questions if each.message == id)
+        published.append(ProjectMessage(**dict(remark), at=message.occurred_at, number=message.version, rooms=rooms))
+    return published
+
+
+async def _follow_messages(project: str, after: int, replica: Replica, access: Access) -> AsyncGenerator[StreamEvent]:
+    """Each event has its message as it is now, so a replay shows no withdrawn words."""
+    address, store = project_address(project), MessageStore(replica.adapters.postgres, project)
+    async for _ in replica.notifier.watch(address):
+        while True:
+            episodes = await replica.adapters.journal.read(address, after=after, limit=_EVENTS_PER_READ)
+            try:
+                await access.require(in_project("id"), id=project)
+            except RequestError:
+                return
+            if not episodes:
+                break
+            changed = await _list_changed(episodes, store)
+            messages = await _publish(project, list(changed.values()), replica, access)
+            for version, message in zip(changed, messages, strict=True):
+                yield StreamEvent("message", message.model_dump(mode="json"), str(version))
+            after = episodes[-1].version
+
+
+async def _list_changed(episodes: Sequence[Episode], store: MessageStore) -> dict[int, StoredMessage]:
+    """Return the message that each event concerns, if any, by the event's version."""
+    changed = dict[int, StoredMessage]()
+    for episode in episodes:
+        if has_event(episode, MessagePosted):
+            changed[episode.version] = episode
+        elif isinstance(episode.event, MessageWithdrawn | QuestionRaised):
+            message = await store.find(episode.event.message)
+            if message:
+                changed[episode.version] = message
+    return changed

@@ -1,0 +1,107 @@
+// A project's live conversation.
+
+import { createConversation } from "../conversation/conversation.js";
+import { del, get, path, post, put, streamEvents } from "../lib/api.js";
+import { h, navigate, sleep } from "../lib/dom.js";
+import { formatDate } from "../lib/format.js";
+import { field, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
+
+const RECONNECT_MS = 2000;
+
+/** @param {ViewContext} context @param {string[]} members In the order of their colours. */
+export async function renderMessages({ me, id, signal }, members) {
+  let page = await get("/projects/{id}/messages", { id });
+  /** @type {Map<string, Api.ProjectMessage>} */
+  const known = new Map();
+  const { log, composer, show } = createConversation(me, {
+    noun: "message",
+    notice: "All members and planners see it. Your twin learns from it, and may quote it in this project’s rooms.",
+    withdrawal:
+      "It disappears for everybody. Your twin forgets what it learned from it, including any hard limit. Questions and decisions that came from it stay.",
+    post: (body) => post("/projects/{id}/messages", { id, body: { ...body, person: me.uid } }).then(showOwn),
+    correct: (message, text) => put("/projects/{id}/messages/{message}", { id, message, body: { text } }).then(showOwn),
+    withdraw: (message) => del("/projects/{id}/messages/{message}", { id, message }),
+    renderActions: (remark) => renderQuestionLinks(id, known.get(remark.id)),
+  });
+  const earlier = quietButton("Earlier messages", async () => {
+    page = await get("/projects/{id}/messages", { id, before: page.older });
+    add(page.messages);
+  });
+  const history = h(".history", { tabindex: 0, role: "group", "aria-label": "Messages" }, h(".stack", earlier, log));
+
+  /** @param {Api.ProjectMessage[]} messages New or changed ones. Those before the loaded pages are left out. */
+  const add = (messages) => {
+    for (const each of messages) {
+      if (each.number >= (page.older ?? 0)) known.set(each.id, { ...each, is_yours: each.author === me.uid });
+    }
+    const ordered = [...known.values()].sort((a, b) => a.number - b.number);
+    const lines = ordered.map((remark) => ({ remark, at: remark.at }));
+    show(lines, members, true);
+    earlier.hidden = !page.older;
+    history.hidden = !known.size;
+  };
+  /** @param {Api.ProjectMessage} message */
+  const showOwn = (message) => {
+    add([message]);
+    history.scrollTop = 0; // It scrolls from its end.
+  };
+  add(page.messages);
+  follow(id, String(page.last_event_id), add, signal);
+  return h("section.stack.messages", h("h2", "Conversation"), history, composer);
+}
+
+/**
+ * A hidden tab gives up its connection, because a browser has only six for each server.
+ * @param {string} id @param {string} position The last event that is known.
+ * @param {(messages: Api.ProjectMessage[]) => void} add @param {AbortSignal} signal
+ */
+async function follow(id, position, add, signal) {
+  let visible = new AbortController();
+  document.addEventListener("visibilitychange", () => document.hidden && visible.abort(), { signal });
+  const listen = async () => {
+    visible = new AbortController();
+    const input = { id, headers: { "last-event-id": position }, signal: AbortSignal.any([signal, visible.signal]) };
+    for await (const frame of streamEvents("get", "/projects/{id}/events", input)) {
+      position = frame.id;
+      add([frame.data]);
+    }
+  };
+  for (;;) {
+    if (!document.hidden)
+      await listen().catch((error) => error.retryable || visible.signal.aborted || Promise.reject(error));
+    await sleep(RECONNECT_MS, signal);
+  }
+}
+
+/** @param {string} id @param {Api.ProjectMessage} message */
+function renderQuestionLinks(id, message) {
+  if (!message.rooms.length) return quietButton("Put to a vote", () => raiseQuestion(id, message));
+  return message.rooms.map((room) => h("a.button.quiet", { href: path`#/rooms/${room}` }, "Open the vote"));
+}
+
+/** @param {string} id @param {Api.ProjectMessage} message */
+function raiseQuestion(id, message) {
+  /** @param {Fields} data */
+  const ask = async (data) => {
+    const body = { question: data.get("question"), wait_for_people: true };
+    const room = await post("/projects/{id}/messages/{message}/question", { id, message: message.id, body });
+    navigate(path`#/rooms/${room.room_id}`);
+  };
+  const box = h("textarea", { name: "question", rows: 3, required: true, dir: "auto" }, message.text);
+  const hint = "It should make sense without the conversation.";
+  openFormDialog("Put this to a vote", ask, field("Question", box, hint), submitButton("Ask all members"));
+}
+
+/**
+ * The message from which a room was opened, if the reader can still read it.
+ * @param {Room} room
+ */
+export function renderOrigin({ project: id, from_message: message, is_guest }) {
+  if (!message || is_guest) return null;
+  const origin = h("p.hint");
+  /** @param {Api.ProjectMessage} said */
+  const describe = ({ label, at }) =>
+    origin.append("From ", h("a", { href: path`#/projects/${id}` }, `${label}’s message of ${formatDate(at)}`));
+  get("/projects/{id}/messages/{message}", { id, message }).then(describe, () => origin.remove());
+  return origin;
+}
