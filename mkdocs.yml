@@ -34,6 +34,7 @@ nav:
       - how-to/get-advice.md
       - how-to/interview.md
       - how-to/project-context.md
+      - how-to/project-conversation.md
       - how-to/plan-with-twins.md
       - how-to/notifications.md
       - how-to/manage-data.md

@@ -9,8 +9,19 @@ from collections.abc import Sequence
 
 import typer
 
-from serving.cli import advice, decisions, experiments, imports, interview, modes, neo4j, planning, server, twins
-from serving.cli import messages
+from serving.cli import (
+    advice,
+    decisions,
+    experiments,
+    imports,
+    interview,
+    messages,
+    modes,
+    neo4j,
+    planning,
+    server,
+    twins,
+)
 
 app = typer.Typer(
     help="Digital twins that negotiate for the people they represent.",

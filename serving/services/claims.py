@@ -53,6 +53,6 @@ async def undo_claim(replica: Replica, access: Access, uid: Uid, id: Uid, name: 
 async def _load_chats(person: str, project: str, replica: Replica) -> SharedChats:
     await require_member(replica, person, project)
     registry = replica.adapters.registry
-    members = await registry.list_people((await registry.get_project(project)).members)
+    members = await registry.list_people(list((await registry.get_project(project)).members))
     events = await replica.adapters.journal.read_selection(project_address(project), SHARED_CHAT_KINDS, ())
     return await asyncio.to_thread(SharedChats, project, events, members, person)

@@ -3,13 +3,24 @@
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
+from parley.arguments import Comment
 from parley.drafts import PositionDraft
 from parley.events import JournalEvent, room
 from parley.events.base import Erased
 from parley.events.chat import AnswerRated, SessionSummarised
 from parley.events.imports import CalendarCovered, DocumentImported, EntitiesFound
 from parley.events.interview import InterviewAnswered, InterviewContinued
-from parley.events.project import DocumentShared, NoteAdded, PassageShared, SentencesWithheld
+from parley.events.project import (
+    ClaimUndone,
+    DocumentShared,
+    LinesClaimed,
+    MessagePosted,
+    MessageWithdrawn,
+    NoteAdded,
+    PassageShared,
+    QuestionRaised,
+    SentencesWithheld,
+)
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
@@ -27,6 +38,7 @@ from parley.events.twin import (
     ValueStated,
     ValuesWritten,
     VerdictRemembered,
+    WordsPosted,
 )
 from parley.journal import Episode, select_events
 from parley.profile.money import PriceLimit
@@ -94,6 +106,7 @@ def list_twin_events() -> list[JournalEvent]:
         CalendarCovered(**period),
         stated,
         ExtractionFinished(source=ID, statements=1),
+        WordsPosted(text="I agree.", context=[ID]),
         ChoiceMade(decision={"subject": "s", "question": "Tea?", "options": [{"label": "yes", "score": 5}], "at": AT}),
         Corrected(ids=[ID], change="confirm", statements={ID: stated.statement}),
         Retracted(ids=[ID]),
@@ -124,4 +137,9 @@ def list_project_events() -> list[JournalEvent]:
         DocumentShared(**FILE, person="ana", is_dated=True),
         PassageShared(**FILE, person="ana", speaker=None, text="Hi", start=0, end=2),
         SentencesWithheld(person="ana", cause=ID, fingerprints=["ab"]),
+        MessagePosted(comment=Comment(id=ID, person="ana", text="Hi"), by="ana"),
+        MessageWithdrawn(message=ID, by=None),
+        QuestionRaised(message=ID, room="r1"),
+        LinesClaimed(by="ana", name="Ana S.", lines=["ab"]),
+        ClaimUndone(by="ana", name="Ana S."),
     ]

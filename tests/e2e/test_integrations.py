@@ -302,6 +302,8 @@ async def test_mcp_planner_sees_a_best_guess_until_people_answer_their_cards(
             await call_tool(own, "withdraw_remark", **room, remark=remark["id"], correction={"text": "Foxes are red."})
         said = (await call_tool(planner, "get_conversation", **room))["remarks"]
         assert [each["text"] for each in said[-2:]] == ["", "Foxes are red."]
+        posted = await call_tool(planner, "post_message", project=ROOM["project"], text="The logo is settled.")
+        assert (await call_tool(planner, "list_messages", project=ROOM["project"]))["messages"] == [posted]
 
 
 async def test_local_mcp_planner_does_not_change_the_profile(

@@ -33,6 +33,7 @@ from serving.schemas.rooms import RoomIn, RoomOut, VoteIn
 from serving.services.comments import correct_remark, post_comment, withdraw_remark
 from serving.services.invitations import create_link, join_project, revoke_link
 from serving.services.members import leave_project
+from serving.services.messages import get_message, post_message, stream_messages, withdraw_message
 from serving.services.operation import Operation
 from serving.services.projects import admit_planner, remove_planner
 from serving.services.room_lifecycle import close_room
@@ -211,6 +212,25 @@ async def test_losing_access_ends_streams_and_waits(replica: Replica, monkeypatc
     with pytest.raises(RequestError, match="restricted"):
         await wait_for_room(replica, readers[-1], room, 1e-9)
     assert [await anext(each, None) for each in streams] == [None] * 3
+
+
+async def test_a_message_stays_its_authors_after_their_stream_has_ended(replica: Replica) -> None:
+    owner, body = act_as(replica, "owner"), CommentIn(text="Who has the key to the shed?")
+    await admit_planner(replica, owner, CLUB, "bot")
+    authors = [act_as(replica, each) for each in ("member", *CALLERS["Planner"])]
+    messages = [await post_message(replica, each, CLUB, body) for each in authors]
+    assert [(each.label, each.voice) for each in messages] == [("Member", "person"), ("Planner", "planner")]
+    streams = [await stream_messages(replica, each, CLUB, 0) for each in authors]
+    await remove_planner(replica, owner, CLUB, "bot")
+    await leave_project(replica, owner, CLUB, "member")
+    assert [await anext(each, None) for each in streams] == [None] * 2
+    for author, message in zip(authors, messages, strict=True):
+        with pytest.raises(RequestError, match="no such message"):
+            await withdraw_message(replica, owner, CLUB, message.id)
+        with pytest.raises(RequestError, match="no such message"):
+            await withdraw_message(replica, author, "elsewhere", message.id)
+        await withdraw_message(replica, author, CLUB, message.id)
+        assert (await get_message(replica, owner, CLUB, message.id)).text == ""
 
 
 async def test_an_interrupted_removal_can_be_repeated(replica: Replica, monkeypatch: pytest.MonkeyPatch) -> None:

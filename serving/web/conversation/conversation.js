@@ -45,7 +45,9 @@ export function createConversation(me, channel) {
 
   /** @param {Line[]} lines @param {string[]} people In the order of their colours. @param {boolean} mayWrite */
   const show = (lines, people, mayWrite) => {
-    const remarks = new Map(lines.flatMap((line) => [line, ...(line.facts ?? [])]).map(({ remark }) => [remark.id, remark]));
+    const remarks = new Map(
+      lines.flatMap((line) => [line, ...(line.facts ?? [])]).map(({ remark }) => [remark.id, remark]),
+    );
     for (const [id, row] of rows) {
       if (remarks.has(id) && !remarks.get(id).part_of) continue;
       row.remove();

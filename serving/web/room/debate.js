@@ -29,7 +29,8 @@ export function createDebate({ room_id: id, me, secret }) {
   const conversation = createConversation(me, {
     notice: `Everybody in this room sees it with your name${secret ? ", although the poll is secret" : ""}. It is not a vote.`,
     noun: "comment",
-    withdrawal: "It disappears for everybody, together with what an AI wrote after reading it. Your twin will not use these words here again. A decision that was made stays, with what you promised for it.",
+    withdrawal:
+      "It disappears for everybody, together with what an AI wrote after reading it. Your twin will not use these words here again. A decision that was made stays, with what you promised for it.",
     post: (body) => post("/rooms/{id}/comments", { id, body: { ...body, person: me.uid } }).finally(announceChange),
     correct: (remark, text) =>
       put("/rooms/{id}/remarks/{remark}", { id, remark, body: { text } }).finally(announceChange),

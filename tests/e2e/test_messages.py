@@ -1,0 +1,90 @@
+"""A project's conversation, and claims to the lines of a shared chat, on a full server."""
+
+import json
+from contextlib import closing
+from io import BytesIO
+from zipfile import ZipFile
+
+import pytest
+
+from parley.client import Problem
+from tests.e2e.server import ApiClient, get_winner
+
+CHAT = """\
+13/03/2026, 10:00 - Bo: I love hiking.
+13/03/2026, 10:01 - Cy: I hate karaoke.
+13/03/2026, 10:02 - Bo: Do you like bowling?
+13/03/2026, 10:03 - Cy: Yes!
+13/03/2026, 10:04 - Skipper: I love sailing.
+"""
+LATER = CHAT + "14/03/2026, 09:00 - Cy: I love chess.\n"
+
+
+def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: ApiClient) -> None:
+    api, (ida, jon) = client.api, client.create_group("choir", {"ida": {}, "jon": {}})
+    asked = api.post_message("choir", person=jon, text="Which music: jazz or opera?")
+    said = api.post_message("choir", person=ida, text="I love jazz. I hate opera.", replies_to=asked.id)
+    assert api.post_message("choir", person=ida, text=said.text, replies_to=asked.id) == said
+    assert (client.list_preferences(ida), client.list_preferences(jon)) == (["dislike opera", "like jazz"], [])
+    answer = client.ask(jon, "What did Ida say about jazz?", project="choir")
+    assert (said.id, "Ida") in [(each["id"], each["speaker"]) for each in answer["evidence"]]
+
+    room = api.raise_question("choir", asked.id).room_id
+    assert api.raise_question("choir", asked.id).room_id == room
+    state = client.wait_for_verdict(room)
+    assert (get_winner(state), state["from_message"]) == ("jazz", asked.id)
+    page = api.list_messages("choir", limit=1)
+    earlier = api.list_messages("choir", limit=1, before=page.older)
+    assert (page.messages, earlier.messages[0].rooms, earlier.older) == ([said], [room], None)
+
+    api.correct_message("choir", said.id, text="I love gospel. I love tango.")
+    with closing(api.stream_messages("choir", last_event_id=page.last_event_id)) as events:
+        assert [json.loads(next(events).data)["text"] for _ in range(2)] == ["", "I love gospel. I love tango."]
+    assert client.list_preferences(ida) == ["like gospel", "like tango"]
+    client.wait_for_projections()
+    assert "I hate opera" not in f"{api.list_memories(ida)} {client.room(room)}"
+
+    [tango] = [each["id"] for each in client.profile(ida)["entries"] if "tango" in each["description"]]
+    api.erase_memory(ida, tango)
+    assert api.list_messages("choir").messages[-1].text.strip() == "I love gospel."
+    export = client.http.get(f"/people/{ida}/export").content
+    assert b"gospel" in ZipFile(BytesIO(export)).read("elsewhere.jsonl")
+    client.http.post("/people/choir-copy/import", files={"file": export}).raise_for_status()
+    assert client.list_preferences("choir-copy") == ["like gospel"]
+    api.delete_room(room)
+    assert api.get_message("choir", asked.id).rooms == []
+    api.erase_person(jon)
+    assert {each.author for each in api.list_messages("choir").messages} == {ida}
+    assert client.list_preferences(ida) == ["like gospel"]
+
+
+def test_an_author_claims_only_the_lines_that_they_were_offered(client: ApiClient) -> None:
+    api, (bo, cy, di) = client.api, client.create_group("crew", {"bo": {}, "cy": {}, "di": {}})
+    upload = client.post_upload(bo, {"chat.txt": CHAT}, "crew").json()["upload_id"]
+    client.wait_for_upload(upload)
+    offer, other = api.list_chat_authors(cy, "crew")
+    assert (offer.name, offer.sample, other.name) == ("Cy", ["I hate karaoke.", "Yes!"], "Skipper")
+    assert client.list_preferences(cy) == []
+    with pytest.raises(Problem, match="Another member has this name"):
+        api.claim_lines(di, "crew", name="Cy")
+
+    client.upload(bo, {"chat.txt": LATER}, "crew")
+    for _ in range(2):
+        claimed = api.claim_lines(cy, "crew", name="Cy", up_to=offer.up_to)
+        assert (claimed.claimed, claimed.sample) == (2, ["I love chess."])
+    assert client.list_preferences(cy) == ["dislike karaoke", "like bowling"]
+    assert {each["valid_from"][:10] for each in client.profile(cy)["entries"]} == {"2026-03-13"}
+
+    api.claim_lines(di, "crew", name="Skipper")
+    with pytest.raises(Problem, match="Di has claimed"):
+        api.claim_lines(cy, "crew", name="Skipper")
+    answer = client.ask(cy, "What did Di say about sailing?", project="crew")
+    assert "Di" in [each["speaker"] for each in answer["evidence"]]
+    api.undo_claim(di, "crew", name="Skipper")
+    api.claim_lines(cy, "crew", name="Skipper")
+    assert client.list_preferences(di) == []
+
+    assert "Claimed lines" in " ".join(api.erase_upload(upload).remains)
+    assert client.list_preferences(cy) == ["dislike karaoke", "like bowling", "like sailing"]
+    api.undo_claim(cy, "crew", name="Cy")
+    assert client.list_preferences(cy) == ["like sailing"]

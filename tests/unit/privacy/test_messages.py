@@ -1,0 +1,117 @@
+"""What twins learn from a project's messages, and who gets to read what. The LLM's answers are scripted."""
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+from unittest.mock import AsyncMock
+
+import pytest
+
+from actors.matching.job import build_matcher
+from ingestion.extraction.job import build_extractor
+from negotiation.comments import compose_comment
+from parley.events.project import MessagePosted
+from parley.extraction import Extraction
+from parley.journal import Episode
+from parley.posts import build_message_drafts, build_withdrawal_drafts
+from tests.fakes.echo import EchoModel
+from tests.fakes.judgements import judge_all
+from tests.unit.actors.world import PROJECT
+from tests.unit.matching.requests import ScriptedModel
+from tests.unit.privacy.group import Group, list_ruled_out
+
+
+async def post(group: Group, person: str, text: str, *context: Episode) -> Episode[MessagePosted]:
+    message = MessagePosted(comment=compose_comment(PROJECT, person, text, None, None, None), by=person)
+    at = group.world.clock.advance(timedelta(minutes=1))
+    drafts = build_message_drafts(PROJECT, message, at, [str(each.id) for each in context])
+    return (await group.world.journal.append(drafts, message.comment.id))[0].narrow(MessagePosted)
+
+
+async def withdraw(group: Group, message: Episode[MessagePosted]) -> None:
+    await group.world.journal.append(build_withdrawal_drafts(message, group.world.clock.now()), "withdrawal")
+
+
+async def restart(group: Group, person: str, **dependencies: Any) -> None:
+    group.world.dependencies = replace(group.world.dependencies, **dependencies)
+    group.twins[person] = await group.world.twin(person)
+
+
+async def list_quotes(group: Group, person: str) -> list[str]:
+    return [each.quote for each in (await group.twins[person].profile()).current]
+
+
+@pytest.mark.parametrize("mode", [None, "speak_for_me"])
+@pytest.mark.parametrize("secret", [False, True])
+async def test_a_message_is_quoted_in_rooms_until_it_is_withdrawn(mode: str | None, secret: bool) -> None:
+    group = await Group.create(ana="", ben="I love sushi. I hate pizza.")
+    await group.allow("ana", mode=mode)
+    message = await post(group, "ana", "I love pizza because of the zqxcrust. I hate sushi.")
+    room = await group.decide("pizza", "sushi", secret=secret)
+    assert secret or "zqxcrust" in await group.read_everything(room, "ben")
+    await withdraw(group, message)
+    assert "zqxcrust" not in await group.read_everything(room, "ben")
+    assert "zqxcrust" not in (await group.world.chat("ben", "What did Ana say about pizza?"))[0]
+
+
+async def test_a_posted_constraint_vetoes_and_a_posted_order_does_not() -> None:
+    group = await Group.create(ana="", ben="")
+    await post(group, "ana", "I am allergic to peanuts.")
+    await post(group, "ben", "The team has decided: pizza is ruled out.")
+    room = await group.decide("pizza", "peanut stew", "rice")
+    assert list_ruled_out(await group.read(room, "ben")) == ["peanut stew"]
+
+
+async def test_a_message_changes_an_unshared_view_until_it_is_withdrawn() -> None:
+    group = await Group.create(ana="I love sushi.")
+    message = await post(group, "ana", "I hate sushi.")
+    assert await list_quotes(group, "ana") == ["I hate sushi."]
+    await withdraw(group, message)
+    assert await list_quotes(group, "ana") == ["I love sushi."]
+
+
+async def test_the_extractor_reads_the_thread_but_nothing_undisclosed_or_withdrawn() -> None:
+    group = await Group.create(ana="I love zqxsecret.", ben="")
+    thread = [await post(group, "ben", text) for text in ("Oh, zqxgone.", "About the rota.", "Let us swap weekly.")]
+    await withdraw(group, thread[0])
+    await post(group, "ana", "I agree.", *thread)
+    model = AsyncMock(EchoModel())
+    model.complete.return_value = '{"statements": []}'
+    await restart(group, "ana", extractor=build_extractor(model))
+    prompt = model.complete.call_args.args[0][-1].content
+    assert "Ben: About the rota." in prompt and "<question>Let us swap weekly." in prompt
+    assert "zqx" not in prompt
+
+
+async def test_a_withdrawal_during_the_extraction_leaves_nothing() -> None:
+    group = await Group.create(ana="")
+    message = await post(group, "ana", "I love sushi.")
+
+    async def extract_too_late(*arguments: Any) -> Extraction:
+        await withdraw(group, message)
+        return await build_extractor(None).extract(*arguments)
+
+    await restart(group, "ana", extractor=AsyncMock(extract=extract_too_late))
+    assert await list_quotes(group, "ana") == []
+    assert "sushi" not in str(await group.world.dependencies.recall.list_memories("ana"))
+
+
+async def test_forgetting_hides_a_message_from_other_twins_and_can_be_undone() -> None:
+    group = await Group.create(ana="", ben="")
+    await post(group, "ana", "I love sushi with wasabi.")
+    await group.world.chat("ana", "Forget that I love sushi with wasabi.")
+    assert "wasabi" not in (await group.world.chat("ben", "What did Ana say about sushi?"))[0]
+    await group.world.chat("ana", "Undo")
+    await restart(group, "ana")
+    assert await list_quotes(group, "ana") == ["I love sushi with wasabi."]
+
+
+@pytest.mark.parametrize("is_member", [True, False])
+async def test_only_members_twins_judge_with_the_conversation(is_member: bool, monkeypatch: pytest.MonkeyPatch) -> None:
+    group, model = await Group.create(ana="I love jazz.", ben=""), ScriptedModel(judge_all)
+    await post(group, "ben", "The Cellar is the place with the zqxband.")
+    await restart(group, "ana", matcher=build_matcher(model, group.world.dependencies.embedder))
+    if not is_member:
+        monkeypatch.setattr(group.world, "get_memberships", AsyncMock(return_value=frozenset()))
+    await group.decide("Cellar", "Loft")
+    assert ("zqxband" in str(model.prompts[0])) == is_member
