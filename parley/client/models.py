@@ -311,6 +311,26 @@ class Capacity(Model):
     per: Literal["total", "day", "week", "month"] = "total"
 
 
+class ChatAuthor(Model):
+    """A name in the chats that members have shared with a project."""
+
+    name: str
+    claimed_by: str | None
+    claimed: int
+    """The number of lines that the claimant's twin has."""
+    unclaimed: int
+    """The number of other lines, such as those of a later export."""
+    sample: list[str]
+    """The latest unclaimed lines from each member who has shared any."""
+    shared_by: list[str]
+    """The names of those members."""
+    up_to: int
+    """Pass it with a claim, which then covers no line that was shared later."""
+    is_suggested: bool
+    """The person has this name, or has claimed it before."""
+    may_claim: bool
+
+
 class ChatOut(Model):
     """A twin's stored answer."""
 
@@ -1187,6 +1207,16 @@ class MemberBrief(Model):
     """False if their twin could not be reached."""
 
 
+class MessagePage(Model):
+    """Consecutive messages, oldest first."""
+
+    messages: list[ProjectMessage]
+    older: int | None
+    """Pass it as `before` for the previous page. Null if there is none."""
+    last_event_id: int
+    """Pass it as `Last-Event-ID` to follow the conversation from now on."""
+
+
 class ModelUsage(Model):
     """A person's LLM usage and daily budget."""
 
@@ -1694,6 +1724,35 @@ class ProjectDetails(Model):
     """Without the paths of their URLs, which may be secret."""
 
 
+class ProjectMessage(Model):
+    """A remark in a project's conversation. `rooms` has the IDs of the rooms whose question it became."""
+
+    id: str
+    author: str
+    voice: Literal["person", "twin", "mediator", "planner"]
+    label: str
+    kind: (
+        Literal["propose", "amend", "argue", "inform", "ask", "answer", "object", "offer", "accept"]
+        | Literal["comment", "position"]
+    )
+    headline: str
+    text: str
+    quotes: list[str]
+    sources: list[str]
+    proposals: list[Wording]
+    option: str | None
+    candidates: list[str]
+    replies_to: list[str]
+    part_of: str | None
+    version: int | None
+    is_yours: bool
+    is_withdrawn: bool
+    at: datetime
+    number: int
+    """Orders the project's messages. There are gaps."""
+    rooms: list[str]
+
+
 class ProjectNote(Model):
     """An entry of a project's context, which all members can read."""
 
@@ -2004,23 +2063,23 @@ class Relationship(Model):
 class Remark(Model):
     """One move or comment, as far as the reader may see it.
 
-    Attributes:     id: Stays the same when the room counts again.     author: The ID of the person who speaks
-    or is spoken for. Empty for the mediator and for an anonymous move.     voice: Who chose the words.
-    label: The speaker in words, such as "Ana", "Ana's twin", "A twin" or "Mediator".     headline: What the
-    move does, worded by code. Only this can commit somebody.     text: A person's comment, or an LLM's
-    argument.     quotes: The person's own words on which a twin's argument rests.     sources: The IDs of the
-    entries and comments behind a move, for its own person only.     proposals: The written proposals that it
-    puts forward.     option: The ID of the option that it is about or puts forward.     candidates: The IDs of
-    the candidates that it is about or puts forward.     replies_to: The IDs of the earlier remarks that it
-    answers or builds on.     part_of: For a fact, the ID of the argument or comment that already has its
-    source. Show it folded under that.     version: The number of the ballot that a move follows, from 1. None
-    for a comment.     is_yours: The reader or their twin said it, so they may withdraw or correct it.
-    is_withdrawn: Its author has taken it back, so it has no content.
+    Attributes:     id: Stays the same when the room counts again.     author: The ID of who speaks or is spoken
+    for. Empty for the mediator, a planner or an anonymous move.     voice: Who chose the words.     label: The
+    speaker in words, such as "Ana", "Ana's twin", "A twin" or "Mediator".     headline: What the move does,
+    worded by code. Only this can commit somebody.     text: A person's comment, or an LLM's argument.
+    quotes: The person's own words on which a twin's argument rests.     sources: The IDs of the entries and
+    comments behind a move, for its own person only.     proposals: The written proposals that it puts forward.
+    option: The ID of the option that it is about or puts forward.     candidates: The IDs of the candidates
+    that it is about or puts forward.     replies_to: The IDs of the earlier remarks that it answers or builds
+    on.     part_of: For a fact, the ID of the argument or comment that already has its source. Show it folded
+    under that.     version: The number of the ballot that a move follows, from 1. None for a comment.
+    is_yours: The reader or their twin said it, so they may withdraw or correct it.     is_withdrawn: Its author
+    has taken it back, so it has no content.
     """
 
     id: str
     author: str
-    voice: Literal["person", "twin", "mediator"]
+    voice: Literal["person", "twin", "mediator", "planner"]
     label: str
     kind: (
         Literal["propose", "amend", "argue", "inform", "ask", "answer", "object", "offer", "accept"]
@@ -2107,6 +2166,8 @@ class RoomState(Model):
     """The room is closed, and your role lets you reopen it. So does a hard conflict."""
     is_guest: bool = False
     """You may read this room, but nothing else of its project."""
+    from_message: str | None = None
+    """The ID of the message that became this question."""
     question: str
     participants: list[str]
     names: dict[str, str] = Field(default_factory=dict)

@@ -207,6 +207,69 @@ class Operations:
         Only the project's owner may erase what others wrote.
         """
 
+    @operation("POST", "/projects/{id}/messages", headers=["idempotency_key"])
+    def post_message(
+        self,
+        id: str,
+        *,
+        text: str,
+        idempotency_key: str | None = NOT_GIVEN,
+        person: str | None = NOT_GIVEN,
+        replies_to: str | None = NOT_GIVEN,
+    ) -> models.ProjectMessage:
+        """Write to all members and planners. Your twin learns from it.
+
+        A message that has no member as its person appears as the planner's. Repeating the conversation's latest
+        message, or a request with the same `Idempotency-Key`, adds nothing.
+        """
+
+    @operation("GET", "/projects/{id}/messages", query=["limit", "before"])
+    def list_messages(self, id: str, *, limit: int = NOT_GIVEN, before: int | None = NOT_GIVEN) -> models.MessagePage:
+        """List the latest messages of a project's conversation, oldest first."""
+
+    @operation("GET", "/projects/{id}/messages/{message}")
+    def get_message(self, id: str, message: str) -> models.ProjectMessage:
+        """Get one message, such as the one that a reply or a room's `from_message` names."""
+
+    @operation("PUT", "/projects/{id}/messages/{message}")
+    def correct_message(self, id: str, message: str, *, text: str) -> models.ProjectMessage:
+        """Withdraw your message, and post other words instead. Both happen, or neither."""
+
+    @operation("DELETE", "/projects/{id}/messages/{message}")
+    def withdraw_message(self, id: str, message: str) -> None:
+        """Take back your message, also after you have left. Your twin forgets what it learned from it."""
+
+    @operation("POST", "/projects/{id}/messages/{message}/question")
+    def raise_question(
+        self,
+        id: str,
+        message: str,
+        *,
+        question: str | None = NOT_GIVEN,
+        wait_for_people: bool = NOT_GIVEN,
+        secret: bool = NOT_GIVEN,
+    ) -> models.RoomOut:
+        """Put a message to all members as a question. If it has been asked in that way, that room is returned."""
+
+    @stream("GET", "/projects/{id}/events", headers=["last_event_id"])
+    def stream_messages(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
+        """Stream each message that is new or has changed since `Last-Event-ID`, until your access ends."""
+
+    @operation("GET", "/people/{uid}/projects/{id}/claims")
+    def list_chat_authors(self, uid: str, id: str) -> list[models.ChatAuthor]:
+        """List the authors in the project's shared chats, with counts and a sample. Yours come first."""
+
+    @operation("POST", "/people/{uid}/projects/{id}/claims")
+    def claim_lines(self, uid: str, id: str, *, name: str, up_to: int | None = NOT_GIVEN) -> models.ChatAuthor:
+        """Confirm that you wrote the lines under a name. Your twin learns from them, and they count as posted.
+
+        Lines that are shared later need another claim. Repeating one adds nothing.
+        """
+
+    @operation("DELETE", "/people/{uid}/projects/{id}/claims", query=["name"])
+    def undo_claim(self, uid: str, id: str, *, name: str) -> None:
+        """Free a name that a person has claimed. Their twin forgets its lines. The owner may undo a false claim."""
+
     @operation("POST", "/upload", query=["dry_run"], files=["files"])
     def upload(
         self, *, person: str, files: list[File], dry_run: bool = NOT_GIVEN, project: str | None = NOT_GIVEN
@@ -713,7 +776,7 @@ class Operations:
     @operation("POST", "/rooms/{id}/supersessions")
     def confirm_supersession(
         self, id: str, *, decision: str, item: int | None = NOT_GIVEN, replaces: bool = NOT_GIVEN
-    ) -> None:
+    ) -> models.Understanding:
         """Say whether a room's result replaces a decision that it warns of. It reopens nothing."""
 
     @operation("POST", "/rooms/{id}/close")
