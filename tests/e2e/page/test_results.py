@@ -342,7 +342,7 @@ def test_a_related_decision_is_replaced_in_one_step(server: RunningServer, clien
     tab.page.goto(f"{server.url}/#/projects/page-log")
     decisions = tab.page.get_by_role("list", name="Decisions").get_by_role("listitem")
     expect(decisions).to_have_count(1)
-    tab.unfold("History")
+    tab.page.get_by_text("History", exact=True).click()
     tab.page.get_by_label("Include superseded decisions").check()
     tab.press("Search")
     expect(decisions).to_contain_text(["Entertainment: chess or karaoke?", "Superseded on"])
