@@ -122,7 +122,7 @@ class Dossier:
         if broken - {"verdict"}:
             causes.append("context")
         sentences = [_SUMMARIES[cause] for cause in causes]
-        if citations and not broken:
+        if citations and not causes:
             sentences.append(_DOUBT)
         changes = [each.change for each in objections if each.change]
         if causes and not changes:

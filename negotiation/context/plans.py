@@ -1,15 +1,15 @@
 """Read a project's context for the items of a plan. A revision keeps what was found about its unchanged items."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from negotiation.context.reader import ContextReader, compute_digest, fit_prompt, list_decision_ids
-from parley.context import ContextRule, ContextSource, ProjectContext
+from parley.context import ContextRule, ContextSource, DecisionSource, ProjectContext, RuleJudgement
 from parley.identity import derive_id
 from parley.options import Candidate
 from parley.proposals import Proposal
 from parley.questions.plan import Plan
-from parley.text.words import fold_text
+from parley.text.words import fold_text, split_words
 
 
 def inherit_context(revision: Proposal, previous: Proposal) -> Proposal:
@@ -43,12 +43,25 @@ async def read_plan_context(
     judged = None
     if reader.model and not (context.fallback or context.rejected):
         judged = (*map(_hash_item, plan.items), *map(_hash_source, fit_prompt(sources)))
+    answered = [x for x in _match_questions(plan, issue.name, sources) if x.to_citation() in context.unread]
     return context.replace(
-        rules=_merge_rules([*kept, *context.rules]),
+        unread=[each for each in context.unread if all(each != rule.to_citation() for rule in answered)],
+        rules=_merge_rules([*kept, *context.rules, *answered]),
         judged=judged if sources else None,
         digest=compute_digest(proposal, sources),
         group_size=len(proposal.participants),
     )
+
+
+def _match_questions(plan: Plan, issue: str, sources: Sequence[ContextSource]) -> Iterator[ContextRule]:
+    """Without an LLM, "no" to a question of the form "Should we X?" rules out an item that is exactly X."""
+    labels = {tuple(split_words(f"Should we {each.description}")): each.label for each in plan.contents}
+    for source in sources:
+        if isinstance(source, DecisionSource) and source.entry.decision.result == "no":
+            label = labels.get(tuple(split_words(source.entry.decision.question)))
+            if label:
+                judgement = RuleJudgement(label=label, status="violated")
+                yield ContextRule(**dict(source.to_citation()), issues=(issue,), judgements=(judgement,))
 
 
 def _is_standing(rule: ContextRule, sources: Sequence[ContextSource]) -> bool:

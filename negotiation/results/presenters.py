@@ -4,12 +4,14 @@ from collections.abc import Iterable
 from typing import Any
 
 from negotiation.results.head_count import AttendancePresenter
+from negotiation.results.plan import PlanPresenter
 from negotiation.results.presenter import Presenter
 from negotiation.results.ranking import RankingPresenter
 from parley.public.verdicts import VerdictSummary
 from parley.questions import Issue
 
 _PRESENTERS: dict[str, type[Presenter[Any]]] = {
+    "plan": PlanPresenter,
     "ranking": RankingPresenter,
     "attendance": AttendancePresenter,
 }

@@ -71,8 +71,8 @@ class ScriptedReviewer:
         }
 
 
-def decide_against_income(group: Group) -> Project:
-    decision = Decision(id="d", question="Should profiles show income?", result="no", valid_at=group.world.clock.now())
+def decide_against_income(group: Group, question: str = "Should profiles show income?") -> Project:
+    decision = Decision(id="d", question=question, result="no", valid_at=group.world.clock.now())
     project, entry = Project(), LogEntry(decision=decision)
     project.sources = [DecisionSource(source="d", origin="verdict", quote=entry.describe(), entry=entry)]
     return project
@@ -139,6 +139,12 @@ async def test_offline_an_allergy_concerns_only_the_food_in_a_software_plan() ->
     group = await Group.create(ana="I am allergic to peanuts.", ben="I love voice intros.")
     assert (await submit(group, "Voice intros, search filters", title="Profile page")).status == "accepted"
     assert list_causes(await submit(group, "Voice intros, satay", title="Profile page")) == {"satay": "constraint"}
+
+
+async def test_offline_the_very_thing_that_was_refused_blocks() -> None:
+    group = await Group.create(ana="I love hiking.", ben="I love hiking.")
+    review = await submit(group, "Hiking, show income", project=decide_against_income(group, "Should we show income?"))
+    assert (review.status, list_causes(review)) == ("needs_revision", {"show income": "decision"})
 
 
 async def test_offline_omissions_are_quotes() -> None:

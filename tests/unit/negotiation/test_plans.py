@@ -71,7 +71,7 @@ async def submit(
 async def test_what_a_member_reads_of_a_plan(group: Group) -> None:
     verdict = (await group.read((await submit(group, "15 June, chicken satay, hiking")).room_id, "ben")).verdict
     assert verdict and verdict.summary.lines == [
-        "Decided: no.",
+        "The plan needs changes.",
         "The plan is not possible for everybody as it stands.",
         "You settle for “no” and give up “yes”. Your twin answered for you.",
     ]
