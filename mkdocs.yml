@@ -36,6 +36,7 @@ nav:
       - how-to/project-context.md
       - how-to/project-conversation.md
       - how-to/plan-with-twins.md
+      - how-to/rank-and-invite.md
       - how-to/notifications.md
       - how-to/manage-data.md
       - how-to/deploy.md

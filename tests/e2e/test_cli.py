@@ -80,6 +80,8 @@ def test_room_that_waits_is_voted_in_closed_and_reopened(parley: Parley) -> None
     assert parley(f"rooms close {room}").startswith("Decided: green.")
     assert "The room is closed" in parley(f"rooms vote {room} cli-jo white", 2)
     assert "This public poll is open until" in parley(f"rooms reopen {room}")
+    room = json.loads(parley("decide 'Rank: roof, door' --with cli-ida --with cli-jo --wait --json"))["room_id"]
+    assert "“door” comes first" in parley(f"rooms rank {room} cli-ida door roof")
 
 
 def test_cards_are_rated_or_skipped(parley: Parley) -> None:

@@ -94,7 +94,7 @@ export function renderRanking({ items, unrated, ruled_out }) {
     );
   return h(
     ".stack",
-    h("ol.ranking", { "aria-label": "The group’s order" }, items.map(renderItem)),
+    h("ol.ranking", { "aria-label": "Result" }, items.map(renderItem)),
     unrated.length > 0 && h("p", tag("Nobody has rated", "fair"), " ", formatList(unrated)),
     ruled_out.length > 0 && h("p", tag("Ruled out", "bad"), " ", formatList(ruled_out)),
   );

@@ -1,16 +1,20 @@
 """What holds for every kind of question that a planner can ask for."""
 
-from typing import get_args
+import json
+from typing import Any, get_args
+from unittest.mock import AsyncMock
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from negotiation.parsing.interface import ParseRequest
+from negotiation.parsing.llm import LlmQuestionParser
 from parley.errors import RequestError
 from parley.proposals import Proposal
 from parley.questions import IssueKind
 from parley.questions.request import IssueRequest, OptionRequest
-from tests.fakes.room_people import make_config
+from tests.fakes.room_people import OPENED_AT, make_config
 from tests.unit.privacy.group import Group
 
 DISHES = ("Peanut satay", "Pizza", "Sushi")
@@ -66,3 +70,29 @@ def test_a_yes_no_question_must_be_possible_to_decline() -> None:
 @given(st.text(), st.lists(st.text(), max_size=20), st.sampled_from([1, 400]))
 def test_any_proposed_text_can_be_passed_to_a_parser(label: str, facts: list[str], repeats: int) -> None:
     assert OptionRequest.from_text("id", label * repeats, facts).label
+
+
+@pytest.mark.parametrize(
+    ("question", "scripted", "understood"),
+    [
+        (
+            "Was zuerst, was danach: Dach, Heizung?",
+            {"type": "choice", "name": "Umbau", "pick": "order", "options": [{"label": "Dach"}, {"label": "Heizung"}]},
+            "an order of Dach; Heizung",
+        ),
+        (
+            "Anybody up for football on 3 July 2027? We need ten.",
+            {
+                "type": "attendance",
+                "event": {"label": "football", "time": {"first_day": "2027-07-03"}},
+                "min_attendees": 10,
+            },
+            "who is coming (2027-07-03, at least 10 needed)",
+        ),
+    ],
+)
+async def test_an_llm_can_ask_for_an_order_or_a_head_count(question: str, scripted: Any, understood: str) -> None:
+    model = AsyncMock(complete=AsyncMock(return_value=json.dumps({"issues": [scripted]})))
+    request = ParseRequest(question=question, asked_at=OPENED_AT)
+    (issue,) = (await LlmQuestionParser(model).parse(request)).issues
+    assert issue.describe(request.zone) == understood

@@ -9,6 +9,9 @@ import numpy as np
 import pytest
 
 from negotiation.voting.rules import rank_schulze
+from parley.attributes import Price
+from parley.context import ContextRule, ProjectBudget, ProjectContext
+from parley.context_checks import apply_context, keeps_context
 from parley.errors import RequestError
 from parley.questions.request import IssueRequest
 from tests.unit.privacy.group import Group
@@ -100,3 +103,14 @@ async def test_a_ranking_needs_its_own_room() -> None:
     group = await Group.create(ana="")
     with pytest.raises(RequestError, match="room of its own"):
         await group.decide(issues=(IssueRequest(name="backlog", kind="ranking"), IssueRequest(name="dinner")))
+
+
+async def test_the_projects_budget_applies_to_each_item_alone() -> None:
+    group = await Group.create(ana="")
+    history = await group.get_history(await rank(group, "desk (€80), sofa (€900), lamp (€70)"))
+    budget = ProjectBudget(limit=Price(amount=100, currency="EUR"))
+    rule = ContextRule(source="note", quote="We have €100.", value=budget, issues=("ranking",))
+    proposal = apply_context(history.get_config().proposal.with_context(ProjectContext(rules=(rule,))))
+    (issue,) = proposal.issues
+    assert [each.label for each in issue.candidates] == ["desk", "lamp"]
+    assert keeps_context(proposal, [issue.choose(*issue.candidates)])
