@@ -173,6 +173,8 @@ class VotingRound:
         """Journal a large room's opinion groups and representatives, so that a resumed room has the same."""
         if len(ballots) <= MAX_SMALL_ROOM or self._record.grouping:
             return
+        if proposal.needs_own_answer:  # the groups' sizes would refine a secret head count
+            return
         voters = {who: each for who, each in positions.items() if who in ballots and self._config.is_elector(who)}
         clusters = form_clusters(Opinions(proposal, voters), {who for who, each in ballots.items() if each.secret})
         present = [who for who in ballots if who in self._record.positions]

@@ -3,10 +3,10 @@
 from typing import override
 
 from negotiation.options.solver import Solver
-from negotiation.people.replies import REPLY_SCORES
 from parley.options import Choice
 from parley.outcomes import Outcome
 from parley.questions.attendance import AttendanceIssue
+from parley.rooms.submissions import MAX_SCORE
 
 
 class AttendanceSolver(Solver[AttendanceIssue]):
@@ -36,4 +36,4 @@ class AttendanceSolver(Solver[AttendanceIssue]):
         return absent
 
     def _says_yes(self, person: str) -> bool:
-        return self.opinions.get_score(person, self.issue.name, "yes") == REPLY_SCORES["yes"]
+        return self.opinions.get_score(person, self.issue.name, "yes") == MAX_SCORE

@@ -16,7 +16,7 @@ const KINDS = [
   ["choice", "One option"],
   ["subset", "Several"],
   ["ranking", "An order"],
-  ["attendance", "Who is coming"],
+  ["attendance", "Attendance"],
   ["day", "A date"],
   ["yes_no", "Yes or no"],
   ["assignment", "Who does it"],

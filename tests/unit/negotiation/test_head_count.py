@@ -8,6 +8,7 @@ import pytest
 
 from negotiation.results.head_count import round_head_count
 from parley.errors import RequestError
+from parley.proposals import MAX_SMALL_ROOM
 from parley.rooms.submissions import CloseRequested, ProfileChanged
 from tests.unit.privacy.group import Group
 
@@ -105,3 +106,21 @@ def test_a_rounded_count_and_an_own_answer_leave_every_other_answer_open(people:
 async def test_a_secret_poll_takes_no_minimum() -> None:
     with pytest.raises(RequestError, match="can reveal"):
         await invite(await Group.create(ana="", ben=""), "Minimum: 2", secret=True)
+
+
+async def test_a_large_secret_poll_publishes_only_the_rounded_count() -> None:
+    group = await Group.create(**{f"p{number}": "" for number in range(MAX_SMALL_ROOM + 1)})
+    room = await invite(group, secret=True)
+    paper = await group.get_paper(room)
+    await group.submit(room, *(paper.parse_vote(x, "yes" if n < 14 else "no", {}) for n, x in enumerate(group.twins)))
+    state = await group.read(room, "p0")
+    assert state.verdict.summary.works_for == "At least 12 of 25 said yes."
+    assert not (state.totals or state.opinion_map)
+
+
+async def test_the_latest_answer_holds_in_whichever_form_it_is_given() -> None:
+    group = await Group.create(ana="", ben="")
+    room = await invite(group)
+    await group.vote(room, "ana", answers={"karaoke on Friday 6 pm": {"me": "no"}})
+    await reply(group, room, ana="maybe")
+    assert "Maybe: Ana." in (await group.read(room, "ben")).verdict.summary.works_for
