@@ -393,6 +393,21 @@ def disputes(
 
 
 @register
+def plans(
+    judge: Annotated[str, Option(help="The model that grades the reviews. Choose another than the one that writes.")],
+    split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
+    details: Annotated[Path | None, Option(help="Append the reviews and grades to this file, as JSON lines.")] = None,
+    slow_model: SlowModel = False,
+) -> Benchmark:
+    """Measure how many planted conflicts the review of a long plan finds. It needs an LLM."""
+    from evals.negotiation import scoring
+    from evals.negotiation.plans import runner
+
+    options = {"judge": judge, "split": split, "details": details, "slow_model": slow_model}
+    return Benchmark(runner.run, print_result=scoring.print_results, options=options)
+
+
+@register
 def manipulation() -> Benchmark:
     """Measure what a participant gains by lying."""
     from evals.negotiation import manipulation, scoring

@@ -1,0 +1,66 @@
+"""A team on a real server. Its members choose "Speak for me", and neither vote on a plan nor answer a question."""
+
+from concurrent.futures import ThreadPoolExecutor
+
+from evals.negotiation.plans.cases import EarlierDecision, PlanCase
+from parley.client.models import IssueRequest, OptionRequest, PlanReview
+from parley.records import Value
+from scenarios.temporary_server import TemporaryServer, wait_until
+
+
+class Version(Value):
+    """One review, with all of its room's LLM calls, including cache hits."""
+
+    review: PlanReview
+    calls: int
+    fell_back: bool
+
+
+class Team:
+    """The people and the project of one case. With `is_slow`, rooms get an hour."""
+
+    def __init__(self, server: TemporaryServer, case: PlanCase, *, is_slow: bool) -> None:
+        self._server, self._api, self._case = server, server.api, case
+        self._deadline_s = 3600 if is_slow else None
+        self._members = [server.create_person(f"{name.lower()}-{case.id}", name=name) for name in case.notes]
+
+    def set_up(self) -> None:
+        """Hold the earlier votes, then give each twin its person's notes."""
+        case = self._case
+        self._api.put_project(case.id, title=case.project, description=case.description, members=self._members)
+        for decision in case.decisions:
+            self._decide(decision)
+        with ThreadPoolExecutor() as threads:
+            list(threads.map(self._join, self._members, case.notes.values()))
+        self._server.wait_for_projections()
+
+    def review(self, text: str, revises: str | None) -> Version:
+        """Submit a version of the plan, and wait for its review."""
+        api, case = self._api, self._case
+        room = api.submit_plan(
+            project=case.id, title=case.title, text=text, revises=revises, deadline_s=self._deadline_s
+        ).room_id
+        api.wait_for_verdict(room)
+        wait_until(lambda: not api.get_record(room).is_pending, "the record is written", 1)
+        state = api.wait_for_verdict(room)
+        assert state.review and state.cost
+        return Version(review=state.review, calls=state.cost.calls + state.cost.cached, fell_back=bool(state.fallbacks))
+
+    def _decide(self, decision: EarlierDecision) -> None:
+        options = [OptionRequest(label=label) for label in decision.options]
+        room = self._api.open_room(
+            project=self._case.id,
+            question=decision.question,
+            issues=[IssueRequest(name=decision.question, options=options)],
+            participants=self._members,
+            mode="poll",
+            deadline_s=self._deadline_s,
+        ).room_id
+        self._api.wait_for_verdict(room)
+        scores = dict.fromkeys(decision.options, 1) | {decision.choice: 5}
+        self._api.import_votes(room, scores=dict.fromkeys(self._members, scores))
+        self._api.wait_for_verdict(room)
+
+    def _join(self, person: str, notes: str) -> None:
+        self._server.wait_for_upload(self._server.upload(person, {"notes.md": notes.encode()}))
+        self._api.change_disclosure(person, self._case.id, mode="speak_for_me")
