@@ -47,7 +47,8 @@ class DecisionGraph:
     async def write_pages(self, stored: Mapping[str, LogPage], pages: Mapping[str, LogPage]) -> None:
         """Write what differs between the `stored` pages and the new ones. Pages go last, so a retry misses no fact."""
         group = project_group(self.project)
-        old, new = self._build_facts(stored), self._build_facts(pages)
+        in_order = {stream: stored[stream] for stream in (*pages, *stored) if stream in stored}  # It breaks ties.
+        old, new = self._build_facts(in_order), self._build_facts(pages)
         outdated = {fact.evidence_id for id, fact in old.items() if id not in new}
         await self.graph.retract(group, sorted(outdated))
         changed = [fact for id, fact in new.items() if fact != old.get(id) or fact.evidence_id in outdated]

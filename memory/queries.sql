@@ -250,20 +250,24 @@ WHERE e.kind = 'opened' AND e.payload -> 'config' -> 'proposal' ->> 'project' = 
   AND e.recorded_at <= ALL(SELECT recorded_at FROM event WHERE stream = 'room/' || %(room)s AND kind = 'opened')
 ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s;
 
+-- Oldest first. Under a fixed clock (PARLEY_NOW), only the database's transaction IDs give that order.
 -- name: deciding_streams
 SELECT stream, version FROM (
-    SELECT e.stream, max(v.version) AS version, e.recorded_at,
-           (e.payload #>> '{config,proposal,issues,0,plan,version}')::int AS plan_version
+    SELECT e.stream, e.recorded_at, min(v.xmin::text::bigint) AS first_transaction,
+           (e.payload #>> '{config,proposal,issues,0,plan,version}')::int AS plan_version,
+           max(v.version) FILTER (
+               WHERE v.kind = 'supersession' OR (v.kind = 'verdict' AND v.payload ->> 'closed_by' IS NOT NULL)
+           ) AS version
     FROM event e JOIN event v ON v.stream = e.stream
     WHERE e.kind = 'opened' AND e.payload -> 'config' -> 'proposal' ->> 'project' = %(project)s
-      AND (v.kind = 'supersession' OR (v.kind = 'verdict' AND v.payload ->> 'closed_by' IS NOT NULL))
     GROUP BY e.stream, e.version
     UNION ALL
-    SELECT stream, max(version), NULL, NULL FROM event
+    SELECT stream, NULL, NULL, NULL, max(version) FROM event
     WHERE stream = 'project/' || %(project)s AND kind = 'note_added'
     GROUP BY stream HAVING bool_or(payload #>> '{value,type}' = 'decision')
 ) streams
-ORDER BY recorded_at, plan_version, stream;
+WHERE version IS NOT NULL
+ORDER BY recorded_at, first_transaction, plan_version, stream;
 
 -- name: list_open_rooms
 SELECT e.stream

@@ -30,6 +30,7 @@ from parley.events.room import (
     PositionTaken,
     RoomOpened,
     Submitted,
+    SupersessionConfirmed,
     VerdictReached,
     VotesTallied,
 )
@@ -49,7 +50,15 @@ _UNPROJECTED = (
     *get_args(ConversationEvent),
 )
 _ProjectedRoomEvent = (
-    RoomOpened | PoolBuilt | BallotCast | BallotsUnsealed | MoveMade | VotesTallied | VerdictReached | Submitted
+    SupersessionConfirmed
+    | RoomOpened
+    | PoolBuilt
+    | BallotCast
+    | BallotsUnsealed
+    | MoveMade
+    | VotesTallied
+    | VerdictReached
+    | Submitted
 )
 PROJECTED_KINDS: frozenset[str] = frozenset(
     each.get_kind() for each in get_args(TwinEvent | ProjectEvent | _ProjectedRoomEvent) if each not in _UNPROJECTED

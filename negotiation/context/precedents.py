@@ -93,10 +93,10 @@ def _list_related(sources: Sequence[DecisionSource], proposal: Proposal) -> list
     asked, overlaps = collect_stems(" ".join([proposal.question, *proposal.list_labels()])), {}
     for source in reversed(sources):
         decision = source.entry.decision
+        if source.entry.first_version and (source.item is None or proposal.tasks):
+            continue  # Only a revision replaces a whole plan, and tasks carry it out.
         if source.item is not None:
             words = collect_stems(decision.items[source.item])
-        elif source.entry.first_version:
-            continue  # Only a revision replaces a whole plan.
         else:
             words = collect_stems(" ".join([decision.question, *source.entry.options]))
         overlap = len(asked & words) / max(1, min(len(asked), len(words)))

@@ -86,7 +86,7 @@ def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
         id=str(closing.id),
         room_id=proposal.room,
         question=proposal.question,
-        result=format_result(config, verdict),
+        result=format_result(config, verdict, with_tasks=False),
         items=_list_items(proposal, verdict),
         binding=verdict.is_firm and "too_few" not in effects.values(),
         valid_at=_get_time(closing),

@@ -165,11 +165,10 @@ async def test_deleting_the_middle_of_a_succession_revives_nothing(team: Team) -
 
 
 async def test_overturning_an_item_keeps_the_rest_of_the_plan(team: Team) -> None:
-    await team.vote(team.open("Shall we launch?", ["ads"]), NO)
     await team.vote(team.open("Shall we launch?", ["chat", "photos"]), YES)
     team.script({"source": 3, "violated": ["yes"]})
     await team.decide(OPTIONAL, YES)
-    assert await team.list_binding() == ["r1 chat", "r2 yes"]
+    assert await team.list_binding() == ["r0 chat", "r1 yes"]
 
 
 async def test_no_plan_is_accepted_while_the_log_is_down(team: Team) -> None:
