@@ -16,6 +16,7 @@ from actors.moves.offline import OfflinePolicy
 from actors.moves.sources import Material, Target, gather_material
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.likings import find_ruled_out
+from actors.voting.checks import list_capacities
 from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.evidence import exclude_room_votes, find_knowledge
 from actors.voting.plans import list_quotes
@@ -103,6 +104,9 @@ class Voter:
         if proposal.plan:
             position = position.replace(quotes=list_quotes(material, proposal.plan, policy.profile))
             named |= {each.evidence_id for each in position.quotes}
+        if proposal.tasks and not position.secret:
+            position = position.replace(named_limits=_list_named_limits(policy, evaluation))
+            named |= set(position.named_limits)
         return position, _build_record(position, proposal, named, _list_checked(evaluation, policy))
 
     def get_explanations(self, proposal: Proposal) -> dict[str, dict[str, str]]:
@@ -252,6 +256,12 @@ def _list_checked(evaluation: Evaluation, policy: DisclosurePolicy) -> list[str]
 
 def _resolve_permissions(policy: DisclosurePolicy, evaluation: Evaluation) -> Permissions:
     return _narrow(policy.resolve_permissions(evaluation.cited), evaluation.proposal)
+
+
+def _list_named_limits(policy: DisclosurePolicy, evaluation: Evaluation) -> tuple[str, ...]:
+    """Limits on work act together, so none is named unless all are."""
+    limits = tuple(id for id, _ in list_capacities(evaluation.profile))
+    return limits if _narrow(policy.resolve_permissions(limits), evaluation.proposal).named.issuperset(limits) else ()
 
 
 def _narrow(permissions: Permissions, proposal: Proposal) -> Permissions:

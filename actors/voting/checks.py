@@ -23,7 +23,7 @@ from parley.profile.agenda import has_stated_hours
 from parley.profile.answers import apply_answers
 from parley.profile.assessment import Assessment
 from parley.profile.base import NOT_FREE, CheckContext
-from parley.profile.conditions import Conditional
+from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.entries import Profile
 from parley.profile.work import Capacity
 from parley.proposals import Proposal
@@ -81,14 +81,24 @@ def _settle(
     missed = None
     if proposal.may_miss(profile.person, issue):
         checks, missed = _excuse_absence(checks, profile)
-    if isinstance(issue, AssignmentIssue) and issue.hours is None:
-        limits = [id for id, capacity in list_capacities(profile) if capacity.unit == "hours"]
+    if isinstance(issue, AssignmentIssue):
+        limits = _list_unplanned_limits(issue, profile)
         checks = [*checks, *(ConstraintCheck(evidence_id=id, status="unknown") for id in limits)]
     return Assessment(
         checks=tuple(apply_answers(check, subject, profile, proposal.asked_at) for check in checks),
         estimate=missed or matched.estimate,
         displaced_hours=matched.displaced_hours,
     )
+
+
+def _list_unplanned_limits(task: AssignmentIssue, profile: Profile) -> Iterator[str]:
+    """Yield the limits that a solver cannot keep: hours for a task without any, and times that are only words."""
+    if task.hours is None:
+        yield from (id for id, capacity in list_capacities(profile) if capacity.unit == "hours")
+    if task.period and not task.is_fixed:
+        yield from (
+            x.id for x in profile.constraints if isinstance(x.value, TextConstraint) and x.value.topic == "time"
+        )
 
 
 def _excuse_absence(checks: Checks, profile: Profile) -> tuple[Checks, Estimate | None]:

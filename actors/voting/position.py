@@ -111,7 +111,7 @@ def build_position(evaluation: Evaluation, permissions: Permissions, *, has_news
         fallback=evaluation.evidence.fallback,
         rejected=dict(evaluation.evidence.rejected),
     )
-    return add_limits(position, evaluation.profile, evaluation.proposal, permissions)
+    return add_limits(position, evaluation.profile, evaluation.proposal)
 
 
 def _propose_options(evaluation: Evaluation) -> tuple[Option, ...]:

@@ -6,7 +6,6 @@ from itertools import product
 from actors.voting.checks import list_capacities
 from parley.ballots import SealedPosition
 from parley.bands import round_to_scale
-from parley.disclosure import Permissions
 from parley.options import Choice
 from parley.profile.entries import Profile
 from parley.profile.hours import compute_working_hours
@@ -19,9 +18,7 @@ _DAYS = {"day": 1, "week": 7, "month": 30}
 _TOLERANCE_HOURS = 0.01
 
 
-def add_limits(
-    position: SealedPosition, profile: Profile, proposal: Proposal, permissions: Permissions
-) -> SealedPosition:
+def add_limits(position: SealedPosition, profile: Profile, proposal: Proposal) -> SealedPosition:
     """Return the position with the person's limits. Without a period, one week's or month's bounds all the work."""
     if not proposal.tasks:
         return position
@@ -34,14 +31,12 @@ def add_limits(
         working = compute_working_hours(profile, period, 7 * MAX_EXTRA_WEEKS).replace(evidence=())
         coarse = compute_working_hours(_round_limits_down(profile), period, 7 * MAX_EXTRA_WEEKS).replace(evidence=())
         hours = None if hours is None else working.total
-    is_named = permissions.open_ballot and proposal.disclosure == "reasons" and permissions.named.issuperset(limits)
     return position.replace(
         hours=hours,
         max_tasks=0 if hours == 0 and not period else tasks,
         working_hours=working,
         coarse_hours=coarse,
         needs_period=not period and any(each.unit == "hours" and each.per != "total" for each in binding),
-        named_limits=tuple(limits) if is_named else (),
     )
 
 

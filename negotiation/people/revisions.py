@@ -45,8 +45,8 @@ class Listing(NamedTuple):
     def terms(self) -> str:
         """A hash of what is typed about it, such as its time, price and ingredients."""
         typed = self.subject.with_attributes(categories=()).model_dump_json(exclude={"id", "label", "facts"})
-        hours = self.issue.hours if isinstance(self.issue, AssignmentIssue) else None
-        return derive_id("terms", typed, hours, self.issue.goal).hex
+        demands = self.issue.demands if isinstance(self.issue, AssignmentIssue) else None
+        return derive_id("terms", typed, demands, self.issue.goal).hex
 
     @property
     def is_only_a_time(self) -> bool:

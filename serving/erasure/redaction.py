@@ -110,6 +110,8 @@ class RoomRedaction:
             part |= {name: [] if isinstance(part[name], list) else ERASED for name in _TEXT_FIELDS if part.get(name)}
             if part.get("fact"):
                 part["fact"] = None
+            if self._pseudonym and part.get("working_hours"):
+                part["working_hours"] = part["coarse_hours"] = None
         for candidate in list(_find_candidates(payload)):
             if candidate["id"] in self._ids:
                 candidate["text"] = candidate.get("text", "") and LOST_WORDING

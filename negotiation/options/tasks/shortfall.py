@@ -78,7 +78,7 @@ class Diagnosis:
 
     def _find_later_end(self) -> str:
         period = self._proposal.period
-        if period is None:
+        if period is None or len(period.list_days()) <= 2:  # A longer one may have other working days.
             return ""
 
         def fits(weeks: int) -> bool:
