@@ -44,6 +44,7 @@ nav:
       - how-to/sign-in.md
       - how-to/manage-accounts.md
       - how-to/monitor.md
+      - how-to/plan-tasks.md
       - how-to/large-rooms.md
       - how-to/run-a-study.md
       - how-to/add-a-voting-rule.md
@@ -89,6 +90,7 @@ nav:
       - Only closing decides: decisions/lifecycle.md
       - Provisional verdicts: decisions/provisional-verdicts.md
       - decisions/voting.md
+      - decisions/solver.md
       - decisions/conversation-windows.md
       - decisions/erasure.md
       - decisions/web-page.md

@@ -10,6 +10,7 @@ import { renderCommitments } from "./debate.js";
 import { hasKind, renderPictures } from "./kinds.js";
 import { changeRoom, closeRoom, renderAssumption } from "./manage.js";
 import { describeStatus } from "./status.js";
+import { renderTaskPlan } from "./task_plan.js";
 import { describeTime, isDated } from "./times.js";
 
 /** @type {Record<string, TagStyle>} */
@@ -36,7 +37,7 @@ export function renderStanding(state) {
       verdict.summary.wording &&
       h("p.proposal-text", verdict.summary.wording),
     turnout?.expected > 0 && bar(Math.min(1, turnout.answered / turnout.expected)),
-    verdict && renderPictures(state),
+    verdict && [renderPictures(state), renderTaskPlan(state)],
     hasSummary && [
       renderSummary(verdict),
       renderAssumption(state, verdict.summary.assumption),
@@ -61,6 +62,7 @@ export function renderDecision(state) {
     renderWinner(state),
     renderPictures(state),
     earlier && h("p", `The vote was reopened. This replaces the earlier decision: ${earlier.winner}.`),
+    renderTaskPlan(state),
     verdict.summary.tasks.length > 0 && renderTasks(state, verdict.summary.tasks),
     tone === "good" ? summary : h(".card.notice.stack", { class: tone }, h("h2", title), summary),
     renderAssumption(state, verdict.summary.assumption),

@@ -106,3 +106,22 @@ def test_the_assumption_is_reversed_in_the_preview_and_after_the_result(
     tab.press("Ask for advice")
     tab.press("Reverse")
     expect(tab.page.get_by_role("heading", level=3).first).to_have_text('dropping "sushi"')
+
+
+def test_tasks_get_a_period_and_rules_and_then_a_timeline(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    notes = {"notes.md": "I can work at most 10 hours a week."}
+    people = client.create_group("page-tasks", {"rae-tasks": notes, "sol-tasks": notes})
+    tab.open_as(people[0], f"{server.url}/#/projects/page-tasks")
+    tab.type("What shall we decide?", "Split: sand the boat (12 h), then paint it (14 h)")
+    tab.press("Continue")
+    tab.expect_text("over which period?")
+    tab.type("Work starts", "2026-07-06")
+    tab.type("Work ends", "2026-07-31")
+    tab.page.get_by_role("group", name="paint it").get_by_label("Not the same person as").fill("sand the boat")
+    tab.check_layout("task-form")
+    tab.press("Ask the group")
+
+    rows = tab.page.get_by_role("list", name="Timeline").get_by_role("listitem")
+    expect(rows).to_contain_text(["6 Jul to 13 Jul", "14 Jul to 22 Jul · 14 h · after sand the boat"])
+    assert client.room(tab.last_segment)["understanding"]["issues"][1]["not_same_person"] == ["sand the boat"]
+    tab.check_layout("task-timeline")
