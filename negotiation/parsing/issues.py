@@ -29,7 +29,6 @@ type Hours = tuple[int, int]
 """Start and end in minutes since midnight."""
 
 _DEFAULT_WINDOW = timedelta(days=27)
-_MAX_SHIFT = timedelta(days=4)  # Some hours of work within a longer time do not take all of it.
 _WORKING_DAY = (9 * 60, 17 * 60)
 _AFTER_WORK = 19 * 60
 _MAX_MEETING_MINUTES = 4 * 60
@@ -110,10 +109,7 @@ def make_task(task: Candidate, hours: float | None, people: Iterable[str], reque
     uids = sorted(set(people) or request.participants)
     candidates = tuple(Candidate(id=uid, label=request.participants[uid]) for uid in uids)
     subject = _make_subject(task).with_attributes(categories=("task",))
-    issue = AssignmentIssue(name=task.label[:190], candidates=candidates, hours=hours, subject=subject)
-    if hours and issue.time and issue.time.end - issue.time.start > _MAX_SHIFT:
-        return issue.replace(subject=subject.replace(start=None, end=None), period=issue.find_fixed_days(request.zone))
-    return issue
+    return AssignmentIssue(name=task.label[:190], candidates=candidates, hours=hours, subject=subject)
 
 
 def make_yes_no(plan: Candidate) -> YesNoIssue:

@@ -1,14 +1,17 @@
 """Settle what a room's tasks say about each other and about their period, however they were given."""
 
-from collections.abc import Iterable, Sequence
-from datetime import date
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date, timedelta
 from graphlib import CycleError, TopologicalSorter
+from zoneinfo import ZoneInfo
 
 from negotiation.parsing.interface import ParseRequest
 from parley.errors import RequestError
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
 from parley.schedule import SERIES_HORIZON, Period
+
+_MAX_SHIFT = timedelta(days=4)
 
 
 def link_tasks(
@@ -24,7 +27,9 @@ def link_tasks(
         RequestError: A name is unknown, the order is impossible, or the days are past or too many (400).
     """
     tasks = [each for each in issues if isinstance(each, AssignmentIssue)]
-    period, due = given or _join_periods(tasks) or default, [task.due for task in tasks if task.due]
+    stated = given or _join_periods(tasks) or default
+    tasks = list(_release_times(tasks, stated, request.zone))
+    period, due = stated or _join_periods(tasks), [task.due for task in tasks if task.due]
     if due and period is None:
         period = make_period(request.today, max(due))
     linked, apart = dict[str, AssignmentIssue](), set[frozenset[str]]()
@@ -46,6 +51,25 @@ def make_period(start: date, end: date) -> Period:
             f"tasks cannot be planned from {start} to {end}", what_to_do="give an end within a year after the start"
         )
     return Period(start=start, end=end)
+
+
+def _release_times(
+    tasks: Sequence[AssignmentIssue], period: Period | None, zone: ZoneInfo
+) -> Iterator[AssignmentIssue]:
+    """Keep a time that was read from the text only for a shift.
+
+    Beside a period, a time that all tasks share is the occasion that they prepare. Hours of work within a longer time
+    do not take all of it, so that is their period.
+    """
+    is_occasion = period is not None and period.start < period.end and len({task.subject.timing for task in tasks}) == 1
+    for task in tasks:
+        undated = task.replace(subject=task.subject.replace(start=None, end=None))
+        if is_occasion:
+            yield undated
+        elif task.hours and task.time and task.time.end - task.time.start > _MAX_SHIFT:
+            yield undated.replace(period=task.period or task.find_fixed_days(zone))
+        else:
+            yield task
 
 
 def _join_periods(tasks: Iterable[AssignmentIssue]) -> Period | None:

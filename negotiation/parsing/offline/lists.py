@@ -78,16 +78,17 @@ def split_items(text: str) -> list[ListItem]:
     "And" separates only the last two items, and only if there is no "or": "fish and chips".
     """
     if len(parts := split("•" if "•" in text else r";| / | \| ", text)) > 1:
-        return [_parse_item(remove(rf"^(?:{OR}|and )", part)) for part in parts]
+        return [parse_item(remove(rf"^(?:{OR}|and )", part)) for part in parts]
     parts = split(rf",? ?{OR}|,(?! (?:{_DETAIL}|which |with |but |no ))", text)
     if all(parse_prices(part) and len(split_words(part)) <= 4 for part in split(f",|{OR}", text)):
         parts = split(f",|{OR}", text)
     if parts and not has_alternatives(text):
         parts[-1:] = [parts[-1][4:]] if parts[-1].startswith("and ") else split(_AND, parts[-1], 1)
-    return [_parse_item(part) for part in parts]
+    return [parse_item(part) for part in parts]
 
 
-def _parse_item(text: str) -> ListItem:
+def parse_item(text: str) -> ListItem:
+    """Separate an entry's label, without its article, from what is written about it."""
     bracketed = [fact for match in _BRACKETS.finditer(text) for fact in split("[,;]", match[1])]
     label, *facts = split(
         rf"[,:]| [-\u2013\u2014] |(?<=[^\W\d])(?<!\bthe)(?<!\ba) (?={_DETAIL})", _BRACKETS.sub("", text), 1

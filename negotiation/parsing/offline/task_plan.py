@@ -5,7 +5,8 @@ from typing import NamedTuple
 
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.issues import make_candidate, make_task
-from negotiation.parsing.offline.lists import ListItem, split, split_items
+from negotiation.parsing.offline.lists import ListItem, parse_item, split, split_items
+from negotiation.parsing.offline.outline import build_outline
 from negotiation.parsing.offline.times import find_window
 from negotiation.parsing.tasks import make_period
 from parley.attributes import OptionAttributes
@@ -38,19 +39,25 @@ def read_task_plan(sentences: list[str], request: ParseRequest) -> TaskPlan | No
     unused = sentences[1:]
     if unused and not listed.strip():  # a bulleted list
         listed = unused.pop(0)
-    if heading.casefold().split()[:1] != ["split"]:
-        return None
     items = split_items(listed.strip(" .?"))
     if not any(parse_minutes(fact) for item in items for fact in item.facts):
+        return None
+    is_plain_split = any(topic.kind == "tasks" for topic in build_outline([heading], request.today).topics)
+    if not (is_plain_split or heading.casefold().split()[:1] == ["split"]):
         return None
     tasks = list[AssignmentIssue]()
     for item in items:
         if tasks and item.label.casefold().startswith(_THEN):
-            item = ListItem(item.label[len(_THEN) :], (*item.facts, _AFTER + tasks[-1].name))
+            item = ListItem(parse_item(item.label[len(_THEN) :]).label, (*item.facts, _AFTER + tasks[-1].name))
         task, unread = _read_task(item, request)
         tasks.append(task)
         unused += unread
-    return TaskPlan(tasks, read_period(heading, request), unused)
+    if is_plain_split and not any(task.after or task.not_same_person or task.due for task in tasks):
+        return None  # The general parser also reads shifts and other issues.
+    period = read_period(heading, request)
+    if not (period or is_plain_split) and heading.split()[1:]:
+        unused.append(heading)
+    return TaskPlan(tasks, period, unused)
 
 
 def _read_task(item: ListItem, request: ParseRequest) -> tuple[AssignmentIssue, list[str]]:
@@ -61,9 +68,9 @@ def _read_task(item: ListItem, request: ParseRequest) -> tuple[AssignmentIssue, 
         deadline = read_period(f"by {fact[len(_DUE) :]}", request) if words.startswith(_DUE) else None
         named = [request.find_participant(name) for name in split(" or ", fact)]
         if words.startswith(_AFTER):
-            after.append(fact[len(_AFTER) :])
+            after.append(parse_item(fact[len(_AFTER) :]).label)
         elif words.startswith(_APART):
-            apart.append(fact[len(_APART) :])
+            apart.append(parse_item(fact[len(_APART) :]).label)
         elif deadline:
             due = deadline.end
         elif minutes and hours is None:

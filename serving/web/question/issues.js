@@ -2,11 +2,12 @@
 
 import { fill, findAll, h } from "../lib/dom.js";
 import { renderFallbacks } from "../lib/fallbacks.js";
-import { capitalise, formatInterval, getViewerZone, joinParts, pluralise } from "../lib/format.js";
+import { capitalise, formatInterval, getViewerZone, joinParts } from "../lib/format.js";
 import { actions, field, iconButton, input, quietButton, select } from "../lib/widgets.js";
 import { createDatePicker } from "./dates.js";
 import { createGoalSwitch } from "./goal.js";
 import { createEventEditor, createOptionList } from "./options.js";
+import { createPeriodFields, createTaskFields } from "./tasks.js";
 
 /** @typedef {{ question: string, zone: string, now: string }} Setting `zone` is the room's time zone. */
 /** @typedef {Omit<Api.SubsetIssue, "kind"> & Omit<Api.TimeIssue, "kind"> & Omit<Api.AssignmentIssue, "kind">} Fields */
@@ -35,6 +36,7 @@ export function createIssueEditor(understanding, setting) {
     const block = createBlock(issue, setting, Boolean(understanding.assumption), () => {
       blocks.delete(block);
       block.element.remove();
+      showPlanning();
       findAll(additions, "button").at(-1).focus();
     });
     blocks.add(block);
@@ -49,17 +51,24 @@ export function createIssueEditor(understanding, setting) {
       class: "quiet add",
     }),
   );
+  const period = createPeriodFields(understanding.issues);
+  const addTask = () => append({ kind: "assignment", name: "" }).focus();
+  const planning = h(".stack", actions(quietButton("Add a task", addTask, { class: "quiet add" })), period.element);
+  const showPlanning = () => (planning.hidden = ![...blocks].some((block) => block.getKind() === "assignment"));
+  list.addEventListener("change", showPlanning);
   const read = () => {
     const isTimeOpen = [...blocks].some((block) => block.getKind() === "day");
-    return [...blocks].map((block) => block.read(isTimeOpen));
+    const issues = [...blocks].map((block) => block.read(isTimeOpen));
+    return issues.map((each) => (each.kind === "assignment" ? { ...each, period: period.read(each.period) } : each));
   };
 
   for (const issue of understanding.issues) if (issue.kind !== "plan") append(issue);
+  showPlanning();
   const original = JSON.stringify(read());
   const element = h(
     ".stack",
     renderUnused(understanding.unused),
-    blocks.size ? [list, additions] : h("p", "This is a whole proposal, which everybody accepts or rejects."),
+    blocks.size ? [list, planning, additions] : h("p", "This is a whole proposal, which everybody accepts or rejects."),
     renderNotes(understanding, setting.zone),
     renderFallbacks(understanding),
   );
@@ -68,7 +77,7 @@ export function createIssueEditor(understanding, setting) {
 
 /** @param {AnyIssue} issue @param {Setting} setting @param {boolean} isAssumed @param {Action} remove */
 function createBlock(issue, setting, isAssumed, remove) {
-  const { attendees, hours, seats, personal } = issue;
+  const { attendees, seats, personal } = issue;
   const name = input("", {
     required: true,
     maxlength: 200,
@@ -82,6 +91,7 @@ function createBlock(issue, setting, isAssumed, remove) {
   const list = createOptionList(listOptions("choice", "subset", "ranking"), setting.zone);
   const event = createEventEditor(issue.subject && toOptionRequest(issue.subject), setting.zone);
   const minimum = input("", { type: "number", min: 0, value: issue.min_attendees || "" });
+  const task = createTaskFields(issue);
   const about = describeSubject(issue, setting.zone);
   /** @type {Record<AnyIssue["kind"], { element: Child, read: (isTimeOpen: boolean) => Api.OptionRequest[] }>} */
   const editors = {
@@ -95,7 +105,7 @@ function createBlock(issue, setting, isAssumed, remove) {
     day: createDatePicker(listOptions("day"), issue, setting),
     yes_no: { element: h("small", joinParts("Everybody answers yes or no", about)), read: () => listOptions("yes_no") },
     assignment: {
-      element: h("small", joinParts("One of you takes this on", about)),
+      element: [h("small", joinParts("One of you takes this on", about)), task.element],
       read: () => listOptions("assignment"),
     },
   };
@@ -114,16 +124,17 @@ function createBlock(issue, setting, isAssumed, remove) {
   const read = (isTimeOpen) => {
     const options = editors[getKind()].read(isTimeOpen);
     const min_attendees = getKind() === "attendance" ? Number(minimum.value) : undefined;
+    const rules = getKind() === "assignment" ? task.read() : {};
     return {
       name: name.value.trim(),
       kind: getKind(),
       goal: goal.read(),
       options,
       attendees,
-      hours,
       seats,
       personal,
       min_attendees,
+      ...rules,
     };
   };
   const element = h(
@@ -153,10 +164,10 @@ const toOptionRequest = ({ id, label, start, end, facts, fallback, attributes })
 });
 
 /** @param {AnyIssue} issue @param {string} zone */
-function describeSubject({ subject, occasion, candidates, hours }, zone) {
+function describeSubject({ subject, occasion, candidates }, zone) {
   const time = subject ?? (!candidates?.length && occasion); // Listed options show their own time.
   const when = time && "start" in time && time.start && formatInterval(time.start, time.end, zone);
-  return joinParts(when, hours && pluralise(hours, "hour"));
+  return when || "";
 }
 
 /** @param {string[]} parts */

@@ -34,7 +34,11 @@ export function createTaskFields(task) {
   const hours = input("", { type: "number", min: 0.01, max: 10000, step: "any", value: task.hours });
   const due = input("", { type: "date", value: task.due });
   const [after, apart] = [task.after, task.not_same_person].map((names) =>
-    h("textarea", { rows: Math.max(1, names?.length ?? 0), placeholder: "Other tasks, one on each line" }, names?.join("\n")),
+    h(
+      "textarea",
+      { rows: Math.max(1, names?.length ?? 0), placeholder: "Other tasks, one on each line" },
+      names?.join("\n"),
+    ),
   );
   const element = [
     h(".fields", field("Hours", hours), field("Due", due)),

@@ -26,7 +26,12 @@ export function renderTaskPlan({ verdict, participants }) {
       h("b", capitalise(task)),
       h(
         "small",
-        joinParts(name, formatDays(start, end), hours && `${formatNumber(hours)} h`, after.length && `after ${formatList(after)}`),
+        joinParts(
+          name,
+          formatDays(start, end),
+          hours && `${formatNumber(hours)} h`,
+          after.length && `after ${formatList(after)}`,
+        ),
       ),
       h("span.track", {
         class: hue(participants.indexOf(person)),

@@ -196,6 +196,25 @@ def test_impossible_rules_are_refused(tasks: list[IssueRequest], message: str) -
         configure(*tasks, period=TWO_WEEKS)
 
 
+@pytest.mark.parametrize(
+    "terms",
+    [
+        {"question": "Who does what for the launch on 25 January?", "period": TWO_WEEKS},
+        {"question": "Who does what from 7 January to 20 January?"},
+    ],
+)
+def test_a_date_in_the_question_does_not_make_shifts_of_the_tasks(terms: dict[str, Any]) -> None:
+    tasks = configure(task("posters", 3), task("slides", 2), **terms).proposal.tasks
+    assert [(each.time, each.period) for each in tasks] == [(None, TWO_WEEKS)] * 2
+
+
+@pytest.mark.parametrize(("heading", "unused"), [("Who does what", ()), ("Split soonish", ("Split soonish",))])
+def test_offline_neither_an_order_nor_an_unread_period_is_lost(heading: str, unused: tuple[str, ...]) -> None:
+    config = configure(question=f"{heading}: the walls (2 h), then the roof (3 h), doors (1 h, after the roof)")
+    assert [each.after for each in config.proposal.tasks] == [(), ("walls",), ("roof",)]
+    assert config.unused == unused
+
+
 async def test_the_offline_form_and_its_correction() -> None:
     config = configure(
         question="Split by 20 January:\n- Sand (4 h, Ana, due 10 January)\n"
