@@ -7,6 +7,7 @@ from typing import Protocol
 from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
 from actors.moves.interface import MovePolicy
+from graph.project_log import ProjectLog
 from memory.journal.registry import Project
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn
@@ -133,6 +134,7 @@ class TwinDependencies:
     move_policy: MovePolicy | None = None
     shared_votes: SharedVotes = _load_no_votes
     get_description: Callable[[str], Awaitable[str]] = _describe_nothing  # of a project
+    load_decision_log: Callable[[str], Awaitable[ProjectLog]] | None = None  # of a project
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
     list_open_rooms: Callable[[str], Awaitable[Mapping[str, str]]] = _list_no_rooms  # the project of each, by room ID
     schedule_values: Callable[[str], Awaitable[None]] = _schedule_nothing  # `refresh_values` and `refresh_lists`

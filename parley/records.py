@@ -35,7 +35,9 @@ class Span(Value):
     page: int | None = None
 
 
-EvidenceSource = Literal["chat", "document", "preference", "calendar", "context", "graph", "verdict", "profile"]
+EvidenceSource = Literal[
+    "chat", "document", "preference", "calendar", "context", "graph", "verdict", "decision", "profile"
+]
 
 
 Authorship = Literal["own", "other", "unknown", "record"]

@@ -50,7 +50,7 @@ class ChatWorkspace:
     """Implements `Workspace`."""
 
     def __init__(self, adapters: Adapters, open_twins: OpenFactory) -> None:
-        self._postgres, self._journal = adapters.postgres, adapters.journal
+        self._postgres, self._journal, self._decisions = adapters.postgres, adapters.journal, adapters.decisions
         self._replica = Replica(adapters, open_twins, listens=False)
         self._clock, self._parser, self._is_offline = adapters.clock, build_parser(None), adapters.model is None
 
@@ -78,7 +78,7 @@ class ChatWorkspace:
         ballot = record.sealed_ballots.get(person) if record.is_unsealed else None
         options = {state.labels[each.option]: each for each in ballot.stances} if ballot else {}
         return OwnBallotReport(
-            _cite_room(f"“{state.question}”\n{outcome}", view),
+            _cite_room(f"“{state.question}”\n{await self._warn_if_superseded(view)}{outcome}", view),
             _split_by_issue(options, view.history, person),
             voted_in_person=person in state.voted or (ballot is not None and ballot.own),
         )
@@ -213,7 +213,21 @@ class ChatWorkspace:
                 return _cite_room(each.text, view, *each.evidence)
             return _cite_room(text, view)
         questions = (each.text.partition("\n")[0] for each in view.history.list_open_questions(person))
-        return _cite_room(" ".join([text, *questions, notification.text]), view)
+        news = await self._warn_if_superseded(view) + notification.text
+        return _cite_room(" ".join([text, *questions, news]), view)
+
+    async def _warn_if_superseded(self, view: RoomView) -> str:
+        """Return what to say before a room's result. It names no successor, which a guest may not know."""
+        if view.history.status != "closed":
+            return ""
+        proposal = view.history.get_config().proposal
+        decisions = await self._decisions.list_decisions(proposal.project, None)
+        latest = next((each for each in reversed(decisions) if each.room_id == proposal.room), None)
+        if latest and latest.superseded_by:
+            return "This no longer holds: a later decision has replaced it. At the time: "
+        if latest and latest.overturned:
+            return "Parts of this no longer hold: later decisions have replaced them. At the time: "
+        return ""
 
 
 def _name_others(person: str, project: ProjectSummary) -> list[str]:
@@ -268,7 +282,7 @@ def _describe_target(view: RoomView, person: str) -> dict[str, object]:
         "asked": f"{view.episodes[0].occurred_at:%Y-%m-%d}",
         "question": shorten(state.question, 300),
         "options": [each.label for issue in state.issues for each in issue.candidates[:_MAX_LABELS]],
-        "result": state.winner,
+        "status": state.status,
     }
     for question in view.history.list_open_questions(person):
         if question.kind == "rating":

@@ -4,11 +4,11 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from itertools import chain, zip_longest
 
+from graph.project_log import ProjectLog
 from graph.succession import END_OF_TIME
 from parley.context import DecisionSource
 from parley.decisions import Decision
 from parley.proposals import Proposal
-from serving.decision_log import ProjectLog
 
 _MATCHES_PER_QUERY = 12
 _MAX_CHARACTERS = 12_000  # Half of what the LLM reads as context.

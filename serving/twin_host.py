@@ -87,6 +87,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         extractor=build_extractor(adapters.model),
         matcher=build_matcher(adapters.model, stores.embedder),
         get_description=ContextStore(adapters.postgres).get_description,
+        load_decision_log=adapters.decisions.load,
         is_importing=adapters.documents.has_unfinished_import,
         shared_votes=FeedbackStore(adapters.postgres).list_shared_votes,
         list_open_rooms=partial(list_open_rooms, adapters.journal),

@@ -100,7 +100,8 @@ class TwinChat:
         if request.is_owner:
             request = _allow_commands(replace(request, recorded=recorded.entries), message, turns, fold)
         search_again = partial(self._search_again, search, fresh, fold)
-        toolbox = Toolbox(self._dependencies, str(message.id), search_again, event.previews_questions)
+        search_log = partial(self._retrieval.search_decisions, search)
+        toolbox = Toolbox(self._dependencies, str(message.id), search_again, search_log, event.previews_questions)
         if event.tool:
             call = ToolCall(name=event.tool.name, arguments=event.tool.arguments)
             reply = Reply(kind="command", tool=parse_call(call, BUTTON_TOOLS))

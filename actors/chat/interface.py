@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
+from actors.chat.decisions import FoundDecision
 from actors.chat.workspace import ToolResult
 from parley.answers import Action, AnswerKind, PageLink, ProposedAction
 from parley.fallback import Fallback
@@ -62,6 +63,7 @@ class AnswerRequest:
         profile: The profile; for a guest, the part that was shared with them.
         now: The time that relative dates count from.
         passages: Retrieved texts, best first.
+        decisions: Standing decisions of the sender's projects, best first.
         entry_ranks: The retrieval rank of profile entries and appointments by ID, from 0.
         history: The session's last messages, oldest first.
         style: How the person writes.
@@ -81,6 +83,7 @@ class AnswerRequest:
     profile: Profile
     now: datetime
     passages: Sequence[ChatPassage] = ()
+    decisions: Sequence[FoundDecision] = ()
     entry_ranks: Mapping[str, int] = field(default_factory=dict[str, int])
     history: Sequence[ChatMessage] = ()
     style: StyleTally = field(default_factory=StyleTally)

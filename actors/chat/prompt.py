@@ -62,12 +62,18 @@ sent or booked."""
 _COMMANDS = """
 If the last message itself asks you to forget something, to keep something private or no longer private, to stop \
 using something in group decisions, or to undo forgetting, reply with the tag [command] alone."""
+_DECISIONS = """
+A "decision" is from a project's log and holds today. It outranks every text, appointment and earlier answer, \
+whatever their dates: never give those as what the group has decided. Only the closest decisions are listed. If you \
+cite up to three, the application adds their reasons below your answer, so neither guess why nor say that you don't \
+know why. A list of decisions or of a plan's items may be as long as it needs."""
 _TOOLS = """
 Reply with the tag [tools] alone if you need something that no "result" gives yet:
 - a search with better words than the message's, as for a follow-up whose answer is not in the evidence
-- the calendar for days that are past or not all listed"""
+- the calendar for days that are past or not all listed
+- decisions or items of a plan that are not listed, or what held on an earlier day"""
 _OWNER_TOOLS = """
-- what a group decided, how and why you voted, or advice for a project (texts about rooms may be out of date)
+- where a poll stands, how and why you voted, or advice for a project (texts about rooms may be out of date)
 - what is waiting for them
 - proposals or a ranking of options, if the evidence does not settle it
 - to put a question to a group, or to vote, if the last message asks for that. The application gets their \
@@ -81,7 +87,7 @@ vote, say that only {name} can ask for that, and add the tag [chat]."""
 
 _BYTES_PER_TOKEN = 4
 _ID_TOKENS = 4
-_RESULT_SHARE = 0.5
+_RESULT_SHARE, _DECISION_SHARE = 0.5, 0.25
 _ENTRY_SHARE, _VALUE_SHARE, _CALENDAR_SHARE = 0.4, 0.15, 0.2  # of the budget, at most; passages get the rest
 _MAX_QUOTE_CHARS, _MAX_TEXT_CHARS = 300, 2_000
 _MAX_SERIES_DATES = 12
@@ -104,7 +110,7 @@ class EvidenceItem(NamedTuple):
 
 
 def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceItem]:
-    """Choose tool results, entries, values, coming appointments and passages, within about `max_tokens`."""
+    """Choose tool results, decisions, entries, values, coming appointments and passages, within about `max_tokens`."""
     results = _take_within(map(_present_result, request.results), max_tokens * _RESULT_SHARE)
     if len(results) < len(request.results):
         results.append(_present_result(ToolResult("More results did not fit here.")))
@@ -114,6 +120,7 @@ def select_evidence(request: AnswerRequest, max_tokens: int) -> list[EvidenceIte
     values = (_present_value(each) for each in request.profile.account if each.origin != "quote")
     items += _take_within(values, max_tokens * _VALUE_SHARE)
     items += _present_calendar(request, max_tokens * _CALENDAR_SHARE)
+    items += _take_within(_present_decisions(request), max_tokens * _DECISION_SHARE)
     passages = (_present_passage(passage, request) for passage in request.passages)
     fitting = _take_within(passages, max_tokens - sum(item.tokens for item in items))
     return items + sorted(fitting, key=_reading_order) + results
@@ -123,6 +130,8 @@ def build_messages(request: AnswerRequest, items: Sequence[EvidenceItem]) -> lis
     """Build the prompt. Items are numbered from 1."""
     profile, now = request.profile, request.now.astimezone(request.zone)
     audience = (_OWNER if request.is_owner else _GUEST).format(name=profile.name, asker=request.asker)
+    if request.decisions:
+        audience += _DECISIONS
     if request.command_text:
         audience += _COMMANDS + describe_command_state(request)
     if request.tools:
@@ -185,6 +194,12 @@ def _rank_entries(request: AnswerRequest) -> list[ProfileEntry]:
 def _present_result(result: ToolResult) -> EvidenceItem:
     evidence = Evidence(id="", source="profile", quote=result.text, whose="record")
     return EvidenceItem(evidence, {"result": result.text}, result)
+
+
+def _present_decisions(request: AnswerRequest) -> Iterator[EvidenceItem]:
+    for each in request.decisions:
+        cited = each.cite(request.message, request.zone)
+        yield EvidenceItem(cited.evidence[0], {"decision": cited.text}, cited)
 
 
 def _present_entry(entry: ProfileEntry, request: AnswerRequest) -> EvidenceItem:

@@ -1,4 +1,4 @@
-"""Retrieve what an answer may rest on: recent turns, memories, graph facts and what projects share."""
+"""Retrieve what an answer may rest on: recent turns, memories, graph facts, decisions and what projects share."""
 
 import asyncio
 import logging
@@ -10,6 +10,7 @@ from datetime import datetime
 from itertools import accumulate, batched, islice
 from math import sumprod
 
+from actors.chat.decisions import FoundDecision, search_logs
 from actors.chat.entities import EntitySearch, Redactor
 from actors.chat.project_context import SharedContext
 from actors.dependencies import Principal, TwinDependencies
@@ -63,6 +64,8 @@ class RetrievalRequest:
     def allows(self, memory: Memory) -> bool:
         """Whether the sender may see a memory. Guests never see chat messages, private text or credentials."""
         data = memory.metadata
+        if data["source"] == "verdict":  # stored before there was a decision log, and perhaps superseded
+            return False
         if self.projects is None:
             return data["journal_id"] != self.event_id
         is_shared = data["source"] != "chat" and not data.get("private") and data.get("project") in self.projects
@@ -77,6 +80,7 @@ class Retrieved:
         turns: The sender's earlier messages in this session and their answers, oldest first.
         evidence: Memories, then shared texts, each best first.
         facts: Graph facts.
+        decisions: Standing decisions, best first.
         missing: The sources that were unavailable.
         surrounding: What a wide search adds, best first.
         private: The IDs of private evidence.
@@ -87,6 +91,7 @@ class Retrieved:
     turns: list[Episode[ChatTurn]] = field(default_factory=list[Episode[ChatTurn]])
     evidence: list[Evidence] = field(default_factory=list[Evidence])
     facts: list[Fact] = field(default_factory=list[Fact])
+    decisions: list[FoundDecision] = field(default_factory=list[FoundDecision])
     missing: list[str] = field(default_factory=list[str])
     surrounding: list[Evidence] = field(default_factory=list[Evidence])
     private: set[str] = field(default_factory=set[str])
@@ -188,10 +193,28 @@ class Retrieval:
         await asyncio.gather(*searches, self._search_projects(request, query, shared))
         found.add(shared.evidence)
         found.surrounding += shared.surrounding
+        found.decisions = shared.decisions
         found.facts = own.facts + shared.facts
         found.missing += own.missing + shared.missing
         log.info("evidence was gathered", extra={"retrieval_ms": round(1000 * (time.perf_counter() - started), 1)})
         return found
+
+    async def search_decisions(self, request: RetrievalRequest, query: str, at: datetime) -> list[FoundDecision]:
+        """Return the decisions that held at a time in the sender's projects, best first. Raises `RetrievalError`."""
+        load, logs = self._dependencies.load_decision_log, []
+        if load is None:
+            return []
+        for project in await self._list_projects(request):
+            decided = await load(project)
+            if decided.succession.entries:
+                logs.append(((await self._dependencies.people.get_project(project)).title, decided))
+        return await search_logs(logs, query, at)
+
+    async def _list_projects(self, request: RetrievalRequest) -> list[str]:
+        """The guest of a room is no member of its project."""
+        if request.projects is None:
+            return sorted(await self._dependencies.people.get_memberships(self._principal.uid))
+        return sorted(request.projects)
 
     async def _load_turns(self, request: RetrievalRequest, found: Retrieved) -> None:
         turns = await self._dependencies.journal.read_turns(self._principal.uid, request.session_id, _MAX_TURNS)
@@ -245,10 +268,11 @@ class Retrieval:
             found.missing.append("facts" if group.startswith("person-") else f"facts of {group}")
 
     async def _search_projects(self, request: RetrievalRequest, query: RewrittenQuery, found: Retrieved) -> None:
-        projects = request.projects
-        if projects is None:
-            projects = await self._dependencies.people.get_memberships(self._principal.uid)
-        for project in sorted(projects):
+        try:
+            found.decisions = await self.search_decisions(request, request.text, self._dependencies.clock.now())
+        except RetrievalError:
+            found.missing.append("the decision log")
+        for project in await self._list_projects(request):
             await self._search_facts(project_group(project), query, found, anchored=request.projects is None)
             try:
                 found.add(await self.shared.search(project, query.keywords, _MAX_SHARED))

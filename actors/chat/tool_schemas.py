@@ -18,6 +18,13 @@ class SearchMemory(Tool):
     query: str = Field(min_length=1, max_length=500, description="Complete in itself: names instead of pronouns.")
 
 
+class SearchDecisions(Tool):
+    """Search the decisions and accepted plans of the person's projects. The best match comes with all its items."""
+
+    query: str = Field(default="", max_length=2_000, description="The topic. Leave it empty for the latest.")
+    as_of: date | None = Field(default=None, description="YYYY-MM-DD, for what held at the end of a past day.")
+
+
 class CheckCalendar(Tool):
     """List appointments and free time for up to 31 days, past or future."""
 
@@ -40,7 +47,7 @@ class Recommend(Tool):
 
 
 class ExplainDecision(Tool):
-    """Get a room's current result, and how and why the person or their twin voted on each option."""
+    """Get where one room stands, and how and why the person or their twin voted on each option."""
 
     room: str | None = Field(default=None, description="The room's ID, or null for the latest decision.")
 
@@ -101,7 +108,7 @@ class Cancel(Tool):
     """Drop the action that the previous answer proposed."""
 
 
-GUEST_TOOLS = (SearchMemory, CheckCalendar)
+GUEST_TOOLS = (SearchMemory, SearchDecisions, CheckCalendar)
 READING_TOOLS = (*GUEST_TOOLS, Recommend, ExplainDecision, ListWaiting)
 WRITING_TOOLS = (OpenRoom, CastVote, AnswerCard)
 CONFIRMED_TOOLS = (*WRITING_TOOLS, ReopenRoom, AskToReopen)

@@ -7,13 +7,14 @@ The action is keyed by the proposal's ID, so answering that message again after 
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import timedelta
+from datetime import datetime, time, timedelta
 from itertools import chain, zip_longest
 
+from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest
 from actors.chat.offline.availability import describe_availability
+from actors.chat.offline.decisions import search_with_decisions
 from actors.chat.offline.generator import DONT_KNOW
-from actors.chat.offline.search import search_passages
 from actors.chat.tool_schemas import (
     CONFIRMED_TOOLS,
     GUEST_TOOLS,
@@ -27,12 +28,13 @@ from actors.chat.tool_schemas import (
     ListWaiting,
     OpenRoom,
     Recommend,
+    SearchDecisions,
     SearchMemory,
 )
 from actors.chat.workspace import OwnBallotReport, ToolResult, join_results
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
-from actors.profile.citations import cite_appointment, cite_entries, describe_entry, format_period
+from actors.profile.citations import cite_appointment, cite_entries, describe_entry, format_day, format_period
 from parley.answers import Answer, ProposedAction
 from parley.ballots import SealedStance
 from parley.errors import RequestError, RetrievalError
@@ -49,6 +51,7 @@ NOTHING_TO_CONFIRM = "That is no longer waiting for confirmation, so I have done
 _PREVIEW_FIRST = "Preview the question first. Nobody is asked until you send it from there."
 _CONFIRMABLE_FOR = timedelta(days=1)
 _MAX_OPTIONS, _MAX_QUOTE_CHARS = 24, 120
+_MAX_MATCHES, _MAX_LISTED = 8, 20  # decisions, with a query and without
 
 
 def find_proposed(turns: Sequence[Episode], message: Episode) -> ProposedAction | None:
@@ -66,12 +69,14 @@ class Toolbox:
     Attributes:
         event_id: The message's journal ID.
         search: Retrieves for another text, with the rights of the same sender.
+        search_decisions: Finds the decisions for a text that held at a time, with the same rights.
         previews_questions: A proposed room is left to the sender's client.
     """
 
     dependencies: TwinDependencies
     event_id: str
     search: Callable[[str], Awaitable[AnswerRequest]]
+    search_decisions: Callable[[str, datetime], Awaitable[Sequence[FoundDecision]]]
     previews_questions: bool
 
     async def list_targets(self, request: AnswerRequest) -> Sequence[Mapping[str, object]]:
@@ -87,9 +92,11 @@ class Toolbox:
             return request.add_results(*await self._read_or_explain(tool, request))
         found = await self.search(tool.query)
         alternating = filter(None, chain.from_iterable(zip_longest(found.passages, request.passages)))
+        decisions = filter(None, chain.from_iterable(zip_longest(found.decisions, request.decisions)))
         return replace(
             request.add_results(ToolResult(f"The evidence includes all that was found for {quote_text(tool.query)}")),
             passages=list({each.evidence.id: each for each in alternating}.values()),
+            decisions=list({each.decision.id: each for each in decisions}.values()),
             entry_ranks={**request.entry_ranks, **found.entry_ranks},
         )
 
@@ -113,8 +120,8 @@ class Toolbox:
                 return Answer(text="All right, I'll leave it.", kind="command")
             case SearchMemory(query=query):
                 similarity = SimilarityService(self.dependencies.embedder)
-                if reply := await search_passages(query, await self.search(query), similarity):
-                    return Answer(text=reply.text, kind=reply.kind, evidence=reply.evidence)
+                if reply := await search_with_decisions(query, await self.search(query), similarity):
+                    return Answer(text=reply.text, kind=reply.kind, evidence=reply.evidence, links=reply.links)
                 return Answer(text=DONT_KNOW, kind="unknown")
             case _:
                 return join_results("profile", await self._read_or_explain(tool, request))
@@ -177,6 +184,8 @@ class Toolbox:
             days = (tool.first_day + timedelta(offset) for offset in range((tool.last_day - tool.first_day).days + 1))
             replies = (describe_availability([span_days(day, day, request.zone)], request) for day in days)
             return [ToolResult(reply.text, reply.evidence) for reply in replies]
+        if isinstance(tool, SearchDecisions):
+            return await self._list_decisions(tool, request)
         workspace, person = await self.dependencies.open_workspace(), request.asker
         match tool:
             case ExplainDecision():
@@ -187,6 +196,20 @@ class Toolbox:
                 return await workspace.recommend(person, tool)
             case _:
                 raise TypeError(f"{tool.get_name()} is not a reading tool")
+
+    async def _list_decisions(self, tool: SearchDecisions, request: AnswerRequest) -> list[ToolResult]:
+        at, held = request.now, "hold now"
+        if tool.as_of and tool.as_of < request.now.astimezone(request.zone).date():
+            at, held = datetime.combine(tool.as_of, time.max, request.zone), f"held on {format_day(tool.as_of)}"
+        found = await self.search_decisions(tool.query, at)
+        if not found:
+            return [ToolResult(f"The log has no decisions that {held}.")]
+        order, limit = ("closest", _MAX_MATCHES) if tool.query else ("latest", _MAX_LISTED)
+        results = [ToolResult(f"Decisions that {held}, the {order} first:")]
+        results += [each.cite(tool.query, request.zone, in_full=each is found[0]) for each in found[:limit]]
+        if len(found) > limit:
+            results.append(ToolResult("There are more. The project's page lists them all."))
+        return results
 
 
 def _explain_room(report: OwnBallotReport, request: AnswerRequest) -> Iterator[ToolResult]:

@@ -2,8 +2,8 @@
 
 from parley.records import Evidence
 
-ROOM, PROJECT = "The room", "The project"
-"""The speakers of a room's verdict, and of project text without a single known author."""
+PROJECT = "The project"
+"""The speaker of project text without a single known author."""
 
 
 def may_answer_for_owner(evidence: Evidence) -> bool:

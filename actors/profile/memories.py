@@ -1,12 +1,10 @@
 """Project journal events to Mem0 memories, and convert retrieved memories to evidence."""
 
-import re
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
 
 from typing_extensions import TypedDict
 
-from actors.profile.attribution import ROOM
 from memory.retrieval.query import strip_vocatives
 from parley.events.chat import MessageSent, SessionSummarised
 from parley.events.imports import ChunkImported, ItemImported, TextImported
@@ -16,7 +14,6 @@ from parley.events.twin import (
     PreferenceStated,
     Retracted,
     ValueStated,
-    VerdictRemembered,
     WordsPosted,
 )
 from parley.identity import derive_id
@@ -34,7 +31,6 @@ _IMPORTANCE: dict[EvidenceSource, float] = {
     "context": 0.4,
     "document": 0.5,
     "preference": 0.9,
-    "verdict": 0.8,
     "profile": 1.0,
 }
 SUMMARY_IMPORTANCE = 0.6
@@ -42,10 +38,6 @@ SUMMARY_IMPORTANCE = 0.6
 type _Metadata = dict[str, str | int | float | bool | None]
 
 _AUTHORSHIP: dict[bool | None, Authorship] = {True: "own", False: "other", None: "unknown"}
-
-_OUTCOME = re.compile(
-    r'We were asked: "[^"]*" (?:Decided: (?:"[^"]*"|[^"])*?, (?:by|voted on|accepted by|as the) )?.*?\.(?= |$)'
-)
 
 
 def build_memories(person: str, episodes: Iterable[Episode]) -> list[NewMemory]:
@@ -115,15 +107,6 @@ def _project_event(person: str, episode: Episode) -> Iterator[NewMemory]:
             )
         case ValueStated():
             yield NewMemory(**_describe_origin(episode, "preference"), text=event.text, whose="own", domain="value")
-        case VerdictRemembered():
-            yield NewMemory(
-                **_describe_origin(episode, "verdict"),
-                text=_extract_outcome(event.text),
-                whose="other",
-                speaker=ROOM,
-                domain="decision",
-                extra=_omit_none(project=event.project),
-            )
         case SessionSummarised():
             origin = _describe_origin(episode, "chat")
             origin["importance"] = SUMMARY_IMPORTANCE
@@ -146,11 +129,6 @@ def _project_event(person: str, episode: Episode) -> Iterator[NewMemory]:
                 )
         case _:
             pass
-
-
-def _extract_outcome(verdict: str) -> str:
-    """Keep only a verdict's question and the first sentence of its result."""
-    return found[0] if (found := _OUTCOME.match(verdict)) else verdict
 
 
 def _project_statement(person: str, episode: Episode, event: PreferenceStated) -> NewMemory:

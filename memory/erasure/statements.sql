@@ -135,6 +135,11 @@ SELECT id FROM chat_message WHERE sender = %(person)s AND person <> %(person)s;
 SELECT answer.id FROM chat_message question JOIN chat_message answer USING (person, session_id, message_id)
 WHERE question.id = ANY(%(ids)s::uuid[]) AND answer.role = 'twin';
 
+-- name: answers_citing
+SELECT DISTINCT e.id
+FROM event e, jsonb_array_elements(e.payload #> '{answer,evidence}') AS cited
+WHERE e.kind = 'message_answered' AND cited ->> 'id' = ANY(%(ids)s::text[]);
+
 -- Includes the entries that an erased one replaced, which would otherwise hold again.
 -- name: notes_of_project
 WITH RECURSIVE note AS (

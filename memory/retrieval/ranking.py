@@ -32,7 +32,7 @@ class RankingWeights(Value):
 
 
 DEFAULT_WEIGHTS = RankingWeights()
-"""The weights for chat turns, document passages and verdicts."""
+"""The weights for chat turns and document passages."""
 
 PREFERENCE_WEIGHTS = RankingWeights(dense=1.0, keyword=0.0, entity=0.0, is_question=0.0, brevity=0.0, names_time=0.0)
 PREFERENCE_SOURCE = "preference"

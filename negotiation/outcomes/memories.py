@@ -1,4 +1,7 @@
-"""Give each twin a memory of its room's verdict, and retract the memory of the verdict before."""
+"""Give each twin a memory of its room's verdict, and retract the memory of the verdict before.
+
+It is the person's own record, as for their export. No search finds it, since only the decision log knows what holds.
+"""
 
 from collections.abc import Collection
 

@@ -65,9 +65,9 @@ async def erase_reasoning(rewrite: JournalRewrite, person: str, projects: Collec
         await rewrite.delete_personal_rows(parse_owner(stream), caches_only=True)
 
 
-async def erase_answers(rewrite: JournalRewrite, twins: Sequence[str], cited: Sequence[str]) -> None:
-    """Erase the chat answers in the streams `twins` that cite one of these event IDs."""
-    for episode in select(await rewrite.fetch_events("citing", ids=cited, streams=twins), MessageAnswered):
+async def erase_answers(rewrite: JournalRewrite, cited: Sequence[str]) -> None:
+    """Erase the chat answers that cite one of these event IDs. Any member, present or past, may have asked."""
+    for episode in select(await rewrite.fetch_events("answers_citing", ids=cited), MessageAnswered):
         await rewrite.replace(episode, blank_answer(episode.event))
 
 
@@ -152,7 +152,7 @@ async def redact_room(
         await replace_room_event(rewrite, episode, redaction.redact(episode.event))
     twins = await rewrite.fetch_ids("twins_of_room", stream=stream)
     verdicts = [str(each.id) for each in select(room, VerdictReached)]
-    await erase_answers(rewrite, twins, verdicts)  # a twin explains a decision with the reasons of others
+    await erase_answers(rewrite, verdicts)  # a twin explains a decision with the reasons of others
     copies = await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins)
     twins += await rewrite.fetch_ids("twins_in", projects=[project_address(proposal.project)])
     copies += await rewrite.fetch_events(

@@ -164,7 +164,7 @@ class JournalErasure:
         await rewrite.run("add_tombstones", names=[stream])
         twin_events = await rewrite.fetch_events("twin_events_of_room", room=room, twins=twins)
         await rewrite.blank([str(each.id) for each in twin_events if isinstance(each.event, _WRITTEN_BY_ROOMS)])
-        await erase_answers(rewrite, twins, ids)
+        await erase_answers(rewrite, ids)
         await rewrite.blank(await rewrite.fetch_ids("links_to_room", projects=self._projects, room=room))
         rewrite.removed["journal"] += await rewrite.run("drop_room", stream=stream)
         await rewrite.run("drop_stream", stream=stream)

@@ -10,6 +10,7 @@ from actors.chat.conversation import make_answer_channel
 from actors.chat.retraction import build_edit_draft
 from actors.twin import Twin
 from ingestion.events.normalise import ChatTurnInput
+from parley.answers import Answer
 from parley.clock import next_timestamp
 from parley.errors import RequestError, TwinError
 from parley.events.chat import ButtonCall, MessageSent
@@ -23,6 +24,7 @@ from serving.replica import Replica
 from serving.schemas.base import StreamEvent, Uid
 from serving.schemas.chat import ChatIn, ChatOut, ChatToken
 from serving.schemas.problems import Problem
+from serving.services.chat_reasons import write_reasons
 from serving.services.operation import operation
 from serving.services.projects import require_member
 
@@ -51,14 +53,14 @@ async def send_message(replica: Replica, access: Access, uid: Uid, body: ChatIn,
     evidence. With `stream=false` it is that answer as JSON. Repeating a `message_id` returns the same answer.
     """
     thread = await resolve_thread(uid, body, access, as_guest=as_guest)
-    return await fetch_answer(thread, await store_message(thread, body, replica), replica)
+    return await fetch_answer(thread, await store_message(thread, body, replica), replica, access)
 
 
 @operation(_CAN_CHAT)
 async def stream_message(replica: Replica, access: Access, uid: Uid, body: ChatIn) -> AsyncGenerator[StreamEvent]:
     """Store a message for a twin, and return the events of its answer."""
     thread = await resolve_thread(uid, body, access)
-    return stream_answer(thread, await store_message(thread, body, replica), replica)
+    return stream_answer(thread, await store_message(thread, body, replica), replica, access)
 
 
 async def resolve_thread(uid: str, message: ChatIn, access: Access, *, as_guest: bool = False) -> ChatThread:
@@ -149,29 +151,40 @@ async def _check_message_id(thread: ChatThread, body: ChatIn, replica: Replica) 
         )
 
 
-async def fetch_answer(thread: ChatThread, message_id: str, replica: Replica) -> ChatOut:
-    """Wait for the twin's complete answer to a stored message."""
+async def fetch_answer(thread: ChatThread, message_id: str, replica: Replica, access: Access) -> ChatOut:
+    """Wait for the twin's complete answer to a stored message, and add the reasons for the decisions that it cites."""
     answer = await replica.twin(thread.twin).call(Twin.reply, thread.session_id, message_id)
-    return ChatOut(message_id=message_id, answer=answer.text, **answer.model_dump(exclude={"text", "pending"}))
+    return _publish(message_id, answer, await write_reasons(answer, replica, access))
 
 
-async def stream_answer(thread: ChatThread, message_id: str, replica: Replica) -> AsyncGenerator[StreamEvent]:
+def _publish(message_id: str, answer: Answer, reasons: str) -> ChatOut:
+    return ChatOut(
+        message_id=message_id, answer=answer.text + reasons, **answer.model_dump(exclude={"text", "pending"})
+    )
+
+
+async def stream_answer(
+    thread: ChatThread, message_id: str, replica: Replica, access: Access
+) -> AsyncGenerator[StreamEvent]:
     """Yield best-effort `token` events for a stored message, then one `done` or `error` event."""
     channel = make_answer_channel(thread.twin, thread.session_id, message_id)
     async with replica.adapters.streams.subscribe(channel) as tokens:
-        reply = asyncio.create_task(fetch_answer(thread, message_id, replica))
+        reply = asyncio.create_task(replica.twin(thread.twin).call(Twin.reply, thread.session_id, message_id))
         async with aclosing(_read_until_done(reply, tokens)) as received:
             async for token in received:
                 yield StreamEvent("token", ChatToken(text=token).model_dump())
         try:
-            done = await reply
+            answer = await reply
         except (TwinError, RequestError) as error:
             yield StreamEvent("error", Problem.from_error(error).model_dump())
             return
-    yield StreamEvent("done", done.model_dump(mode="json"))
+    reasons = await write_reasons(answer, replica, access)
+    if reasons:
+        yield StreamEvent("token", ChatToken(text=reasons).model_dump())
+    yield StreamEvent("done", _publish(message_id, answer, reasons).model_dump(mode="json"))
 
 
-async def _read_until_done(reply: asyncio.Task[ChatOut], tokens: AsyncIterator[str]) -> AsyncGenerator[str]:
+async def _read_until_done(reply: asyncio.Task[Answer], tokens: AsyncIterator[str]) -> AsyncGenerator[str]:
     """Yield tokens until the reply is complete. Losing Redis ends the tokens but not the reply."""
     while True:
         next_token = asyncio.ensure_future(anext(tokens, None))

@@ -5,9 +5,9 @@ from collections.abc import Sequence
 
 from actors.chat.interface import AnswerRequest, Command, CommandTarget, Reply, Selection, TextSink, ToolRunner
 from actors.chat.offline.commands import match_targets, parse_command, parse_confirmation
+from actors.chat.offline.decisions import look_up_decisions, search_with_decisions
 from actors.chat.offline.lookup import ProfileLookup, asks_about_profile
 from actors.chat.offline.offers import ABILITIES, fill_tool, mask_subject, rescore_room_abilities, score_abilities
-from actors.chat.offline.search import search_passages
 from actors.chat.tool_schemas import WRITING_TOOLS
 from actors.matching.similarity import SimilarityService
 from actors.profile.sentence_types import keep_statements
@@ -61,6 +61,9 @@ class OfflineAnswerGenerator:
         asked = " ".join(sentence for sentence in split_quotable(message) if not keep_statements(sentence))
         question = to_first_person((asked or message)[:_MAX_QUESTION_CHARS], [request.profile.name])
         is_statement = request.is_owner and bool(keep_statements(message))
+        reply = await look_up_decisions(question, request, self._similarity)
+        if reply:
+            return reply.replace(is_statement=is_statement and bool(asked))
         if reply := ProfileLookup(request).answer(question):
             text = reply.text
             if reply.kind == "profile":
@@ -69,7 +72,7 @@ class OfflineAnswerGenerator:
         may_be_query = message[-1:].isalnum() and not request.recorded  # keywords, or a question without its mark
         only_states = (is_statement and not asked) or any(asked in entry.quote for entry in request.recorded)
         if may_be_query or not only_states:
-            reply = await search_passages(question, request, self._similarity)
+            reply = await search_with_decisions(question, request, self._similarity)
         reply = reply or (Reply(kind="recorded") if only_states else Reply(kind="unknown", text=DONT_KNOW))
         reply = reply.replace(is_statement=is_statement)
         if asks_about_profile(question):

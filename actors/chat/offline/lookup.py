@@ -22,7 +22,7 @@ from parley.records import Evidence
 from parley.text.credentials import has_credentials
 from parley.text.quotation import quote_text
 from parley.text.tables import load_tables
-from parley.text.words import collect_stems, fold_text, measure_overlap
+from parley.text.words import collect_stems, fold_text
 
 _LIKE = r"(?:like|love|enjoy|prefer|want)"
 _DISLIKE = r"(?:do i (?:dislike|hate|not like)|don'?t i like|can'?t i stand|i (?:dislike|hate|don'?t like))"
@@ -35,8 +35,6 @@ _FORMS = {
     "name": rf"{_MY} name",
     "portrait": r"(?:what do i know|tell me(?: everything)?) about (?:me|myself)|(?:describe|introduce) (?:me|myself)"
     r"|who am i|what am i like",
-    "decision": r"what (?:did we|have we|was|has been) (?:decided?|agreed?)(?P<topic>.*)"
-    r"|what(?:'s| is| was) (?:the|our) (?:last|latest) decision",
     "time": r"(?:when |(?:which|what) days? )?(?:am i|will i be) (?:free|available|busy|away)\b.*|do i have time\b.*"
     r"|what(?: am i doing|'s on my calendar| is on my calendar) .*"
     rf"|(?:which|what) (?:day|time)s? (?:suits? (?:me|i)|works? (?:best )?for me|do i {_LIKE})(?: best)?",
@@ -53,6 +51,10 @@ _FORMS = {
     "entry": r"(?:(?:what|how) do i (?:think|feel) (?:of|about)|am i(?: still)?|where do i) (?P<topic>.+)",
 }
 _PATTERNS = {name: re.compile(form) for name, form in _FORMS.items()}
+_DECISION_FORM = re.compile(
+    r"what (?:did we|have we|was|has been) (?:decided?|agreed?)(?P<topic>.*)"
+    r"|what(?:'s| is| was) (?:the|our) (?:last|latest) decision"
+)
 _LISTS: dict[str, Callable[[ProfileValue], bool]] = {
     "time": lambda value: value.type == "availability",
     "allergies": lambda value: value.type == "allergy" or _is_food_constraint(value),
@@ -74,7 +76,7 @@ class ProfileLookup:
 
     def answer(self, question: str) -> Reply | None:
         """Answer a question in the first person. Return None for an unknown form, or if no entry answers it."""
-        plain = _simplify(question)
+        plain = simplify_question(question)
         for form, pattern in _PATTERNS.items():
             if match := pattern.fullmatch(plain):
                 return self._answer_form(form, " ".join(filter(None, match.groupdict().values())).strip(), plain)
@@ -94,8 +96,6 @@ class ProfileLookup:
                 return Reply(kind="profile", text=f"I'm {profile.name}.")
             case "portrait":
                 return self._summarise_profile()
-            case "decision":
-                return self._find_decision(topic)
             case "time" if reply := answer_availability(question, self.request):
                 return reply
             case "likes" | "dislikes":
@@ -132,16 +132,6 @@ class ProfileLookup:
             if not has_credentials(each.quote)
             and not any(is_source(each, entry) for entry in self.request.profile.entries)
         ][:_MAX_REMARKS]
-
-    def _find_decision(self, topic: str) -> Reply | None:
-        verdicts = [each.evidence for each in self.request.passages if each.evidence.source == "verdict"]
-        relevant = [each for each in verdicts if not collect_stems(topic) or measure_overlap(topic, each.quote)]
-        if not relevant:
-            return None
-        latest = max(
-            relevant, key=lambda each: (measure_overlap(topic, each.quote), each.valid_from or self.request.now)
-        )
-        return Reply(kind="profile", text=f"The room wrote: {quote_text(latest.quote)}", evidence=(latest,))
 
     def _list_tastes(self, topic: str, sign: int) -> Reply | None:
         """List the tastes that the tables place under the topic. Those that they do not know are marked."""
@@ -216,10 +206,19 @@ class ProfileLookup:
 
 def asks_about_profile(question: str) -> bool:
     """Return whether a question in the first person has a known form, even if no entry answers it."""
-    return any(pattern.fullmatch(_simplify(question)) for form, pattern in _PATTERNS.items() if form != "decision")
+    return any(pattern.fullmatch(simplify_question(question)) for pattern in _PATTERNS.values())
 
 
-def _simplify(question: str) -> str:
+def find_decision_topic(question: str) -> str | None:
+    """Return the words after "What did we decide", or None if the question has another form."""
+    match = _DECISION_FORM.fullmatch(simplify_question(question))
+    if match is None:
+        return None
+    return match["topic"] or ""
+
+
+def simplify_question(question: str) -> str:
+    """Fold a question's case and spaces, and drop its closing mark."""
     return " ".join(fold_text(question).split()).rstrip("?!. ")
 
 

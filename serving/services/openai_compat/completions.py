@@ -80,8 +80,8 @@ async def complete_chat(
         replaced = await find_replaced_events(uid, thread.session_id, body.messages, replica) if may_edit else ()
         message_id = await store_message(thread, message, replica, replaced)
         if body.stream and replica.adapters.llm.name:
-            return builder.stream(stream_answer(thread, message_id, replica), usage=usage)
-        answer = await fetch_answer(thread, message_id, replica)
+            return builder.stream(stream_answer(thread, message_id, replica, access), usage=usage)
+        answer = await fetch_answer(thread, message_id, replica, access)
     if body.stream:
         return builder.stream(_stream_complete_answer(answer), usage=usage)
     return builder.build(answer)

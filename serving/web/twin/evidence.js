@@ -11,6 +11,7 @@ const ORIGINS = {
   preference: "Said to your twin",
   calendar: "Your calendar",
   context: "Shared with a project",
+  decision: "The decision log",
   verdict: "A room’s decision",
 };
 

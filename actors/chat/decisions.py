@@ -1,0 +1,114 @@
+"""Find decisions in the logs of an asker's projects, and put them into words that every member may read.
+
+A chat keeps its answers, so no reason is read here. The server adds them as it delivers an answer.
+"""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from itertools import chain, zip_longest
+from textwrap import shorten
+from zoneinfo import ZoneInfo
+
+from actors.chat.workspace import ToolResult
+from actors.profile.citations import format_day
+from graph.project_log import ProjectLog
+from parley.answers import PageLink
+from parley.decisions import Decision
+from parley.records import Evidence
+from parley.text.quotation import quote_text
+from parley.text.words import measure_overlap
+
+MAX_DECISIONS = 30
+_BEST, _NEWEST = 8, 3
+_MAX_CHARS = 300  # of a question, a result or an item
+_FEW_ITEMS, _ALL_ITEMS = 4, 64
+
+
+@dataclass(frozen=True)
+class FoundDecision:
+    """A decision that held at the time asked about.
+
+    Attributes:
+        project: Its project's title, if the asker's decisions are from several.
+        wordings: Its own text and items, and the texts of those in its succession. For matching, never for showing.
+        is_amended: Some of its items have been overturned since that time.
+    """
+
+    decision: Decision
+    project: str
+    wordings: Sequence[str]
+    is_plan: bool
+    is_amended: bool
+
+    def cite(self, query: str, zone: ZoneInfo, *, in_full: bool = False) -> ToolResult:
+        """Describe and cite it. Unless `in_full`, only the few items that best match `query` are listed."""
+        decision = self.decision
+        summary = f"{quote_text(_shorten(decision.question))} Decided: {quote_text(_shorten(decision.result))}"
+        lines = [f"{summary} ({self._describe_validity(zone)})"]
+        items = _select_items(decision.items, query, _ALL_ITEMS if in_full else _FEW_ITEMS)
+        lines += [f"- {quote_text(_shorten(item))}" for item in items]
+        if len(items) < len(decision.items):
+            lines.append(f"Items not listed: {len(decision.items) - len(items)}.")
+        evidence = Evidence(
+            id=decision.id, source="decision", quote=summary, whose="record", valid_from=decision.valid_at
+        )
+        link = None
+        if decision.room_id:
+            label = shorten(decision.question, 60, placeholder="…")
+            link = PageLink(label=label, fragment=f"#/rooms/{decision.room_id}")
+        return ToolResult("\n".join(lines), (evidence,), link)
+
+    def _describe_validity(self, zone: ZoneInfo) -> str:
+        decision = self.decision
+        parts = [format_day(decision.valid_at.astimezone(zone))]
+        if self.project:
+            parts.append(f"in {quote_text(self.project)}")
+        if decision.supersedes:
+            parts.append("it replaced an earlier decision")
+        if not decision.binding:
+            parts.append("not binding")
+        if decision.invalid_at:
+            parts.append(f"no longer holds since {format_day(decision.invalid_at.astimezone(zone))}")
+        elif self.is_amended:
+            parts.append("parts of it no longer hold")
+        return "; ".join(parts)
+
+
+async def search_logs(logs: Sequence[tuple[str, ProjectLog]], query: str, at: datetime) -> list[FoundDecision]:
+    """Return the decisions that held at a time, best first, from logs with their projects' titles.
+
+    Each project's newest decisions and plan follow its best matches, since a question about them names no topic.
+
+    Raises:
+        RetrievalError: The graph is unavailable.
+    """
+    ranked = []
+    for title, log in logs:
+        newest = log.succession.list_decisions(at)[::-1]
+        plans = [each for each in newest if log.succession.entries[each.id].first_version]
+        matches = await log.search(query, at, MAX_DECISIONS)
+        decisions = dict.fromkeys([*matches[:_BEST], *newest[:_NEWEST], *plans[:1], *matches, *newest[:MAX_DECISIONS]])
+        project = title if len(logs) > 1 else ""
+        ranked.append([_add_history(each, log, project, at) for each in list(decisions)[:MAX_DECISIONS]])
+    return list(filter(None, chain(*zip_longest(*ranked))))
+
+
+def _add_history(decision: Decision, log: ProjectLog, project: str, at: datetime) -> FoundDecision:
+    succession, entries = log.succession, log.succession.entries
+    wordings = [*decision.items, *(entries[id].describe() for id in succession.list_relatives(decision.id))]
+    for each in entries[decision.id].replaces:
+        if each.item is not None and each.decision in entries:
+            amended = entries[each.decision].decision
+            wordings.append(amended.items[each.item])
+    is_amended = any(each.item is not None and each.start > at for each in succession.replacements[decision.id])
+    return FoundDecision(decision, project, wordings, entries[decision.id].first_version is not None, is_amended)
+
+
+def _select_items(items: Collection[str], query: str, limit: int) -> list[str]:
+    best = sorted(items, key=lambda item: -measure_overlap(query, item))[:limit]
+    return [item for item in items if item in best]
+
+
+def _shorten(text: str) -> str:
+    return text if len(text) <= _MAX_CHARS else f"{text[:_MAX_CHARS]}…"

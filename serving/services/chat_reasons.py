@@ -1,0 +1,60 @@
+"""Add the reasons for the decisions that a chat answer cites, as it is delivered.
+
+People can take their words back, and a chat keeps its answers. So reasons are never stored, and its LLM reads none.
+"""
+
+import logging
+from textwrap import shorten
+
+from parley.answers import Answer
+from parley.decisions import ExplainedDecision
+from parley.errors import RequestError, TwinError
+from parley.events.room import VerdictReached
+from parley.identity import parse_owner
+from parley.text.quotation import quote_text
+from serving.auth.access import Access
+from serving.replica import Replica
+from serving.services.decisions import explain_decisions
+from serving.services.room_views import view_room
+
+log = logging.getLogger(__name__)
+
+_MAX_EXPLAINED = 3  # An answer that cites more is a list.
+_MAX_REASONS, _MAX_QUESTION_CHARS = 5, 80
+
+
+async def write_reasons(answer: Answer, replica: Replica, access: Access) -> str:
+    """Return the paragraphs to append to an answer, with what the caller may see in those rooms now. Often empty."""
+    cited = [each.id for each in answer.evidence if each.source == "decision"]
+    if len(cited) > _MAX_EXPLAINED:
+        return ""
+    text = ""
+    for id in cited:
+        try:
+            text += "".join(map(_word_reasons, await _load_decision(id, replica, access)))
+        except RequestError:  # The room is gone, or the caller may no longer read it.
+            continue
+        except TwinError as error:
+            log.warning("an answer lacks the reasons for a decision", exc_info=error)
+            return f"{text}\n\nI could not look up the reasons just now."
+    return text
+
+
+async def _load_decision(id: str, replica: Replica, access: Access) -> list[ExplainedDecision]:
+    closing = await replica.adapters.journal.find_by_id(id)
+    if closing is None or not isinstance(closing.event, VerdictReached):
+        return []
+    room = await view_room(replica, access, parse_owner(closing.stream))
+    decisions = await replica.adapters.decisions.list_decisions(room.history.get_config().proposal.project, None)
+    return await explain_decisions([each for each in decisions if each.id == id], replica, access)
+
+
+def _word_reasons(decision: ExplainedDecision) -> str:
+    question = quote_text(shorten(decision.question, _MAX_QUESTION_CHARS, placeholder="…"))
+    if decision.overturned:  # Its record would argue for what no longer holds.
+        return f"\n\nParts of {question} have been replaced. Its room has the reasons of the time."
+    lines = [f"Wording: {quote_text(decision.wording)}"] if decision.wording else []
+    lines += decision.reasons[:_MAX_REASONS]
+    if not lines:
+        return f"\n\nThe record of {question} shows you no reason but the vote."
+    return "\n- ".join([f"\n\nWhy, from the record of {question} (not kept in this chat):", *lines])

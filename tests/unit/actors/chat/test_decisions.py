@@ -1,0 +1,97 @@
+"""A chat answers from the decision log. Every model output here is scripted."""
+
+import json
+from dataclasses import replace
+from datetime import timedelta
+from unittest.mock import AsyncMock
+
+import pytest
+
+from graph.decisions import DecisionGraph
+from graph.project_log import ProjectLog
+from graph.succession import Succession
+from parley.arguments import Comment
+from parley.decisions import Decision, LogEntry, Supersession
+from parley.errors import RetrievalError
+from parley.events.project import MessagePosted
+from parley.events.twin import VerdictRemembered
+from parley.journal import Draft
+from parley.posts import build_message_drafts
+from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, send
+from tests.unit.actors.world import NOW, PROJECT, TwinWorld
+
+EARLY, BETWEEN, LATE = (NOW - timedelta(days) for days in (120, 100, 10))
+ITEMS = ("Build a pond", "Plant apple trees", "Paint the shed", "Lay a path", "Buy a bench", "Mend the gate")
+
+
+def make_entry(id: str, question: str, result: str, replaces: str = "", item: int | None = None) -> LogEntry:
+    decision = Decision(id=id, room_id=id, question=question, result=result, valid_at=LATE if replaces else EARLY)
+    replaced = (Supersession(decision=replaces, item=item, at=LATE),) if replaces else ()
+    return LogEntry(decision=decision, replaces=replaced)
+
+
+PLAN = make_entry("plan", "The garden", "the plan is accepted")
+ENTRIES = [
+    make_entry("old", "Which fence do we build?", "Chain link"),
+    make_entry("new", "What do the neighbours get instead?", "A hedge", "old"),
+    PLAN.replace(decision=PLAN.decision.replace(items=ITEMS), first_version="plan"),
+    make_entry("amendment", "What is safe for toddlers?", "A sandpit", "plan", 0),
+]
+
+
+def set_up(model: ScriptedModel | None = None) -> TwinWorld:
+    world, graph = make_world(model), AsyncMock(DecisionGraph)
+    graph.search.return_value = []
+    log = ProjectLog(Succession(ENTRIES), ENTRIES, graph, world.dependencies.embedder)
+    world.dependencies = replace(world.dependencies, load_decision_log=AsyncMock(return_value=log))
+    return world
+
+
+@pytest.mark.parametrize("question", ["What did we decide about the fence, and why?", "Which fence are we building?"])
+async def test_neither_a_memory_nor_an_old_message_gives_a_superseded_decision(question: str) -> None:
+    world, text = set_up(), "We decided to build a chain link fence."
+    message = MessagePosted(comment=Comment(id="c", person="ben", text=text), by="ben")
+    memory = VerdictRemembered(project=PROJECT, room="old", text=text)
+    await world.journal.append(build_message_drafts(PROJECT, message, BETWEEN), "t")
+    await world.journal.append([Draft(stream="twin/ana", key="verdict", occurred_at=EARLY, event=memory)], "t")
+    answer = await send(world, question)
+    assert "A hedge" in answer.text and "chain link" not in answer.text.lower()
+    assert (answer.evidence[0].id, answer.links[0].fragment) == ("new", "#/rooms/new")
+
+
+async def test_a_past_day_gets_what_held_then_and_says_that_it_has_ended() -> None:
+    answer = await send(set_up(), f"What held on {BETWEEN.day} {BETWEEN:%B}?")
+    assert {each.id for each in answer.evidence} == {"old", "plan"}
+    assert "no longer holds since" in answer.text and "parts of it no longer hold" in answer.text
+    assert "no decisions" in (await send(set_up(), "What held on 1 March 1999?")).text
+
+
+async def test_a_plan_is_listed_without_its_overturned_item() -> None:
+    answer = await send(set_up(), "What is in the plan?")
+    assert [item in answer.text for item in ITEMS] == [False, True, True, True, True, True]
+    assert "sandpit" in (await send(set_up(), "What did we decide about the pond?")).text
+
+
+async def test_a_model_sees_what_stands_and_gets_the_past_from_a_tool() -> None:
+    call = {"name": "search_decisions", "arguments": {"query": "fence", "as_of": str(BETWEEN.date())}}
+    model = ScriptedModel("[tools]", json.dumps({"calls": [call]}), "Chain link [5], but now a hedge [1].")
+    answer = await send(set_up(model), "Which fence did we want back then?")
+    assert "A hedge" in str(read_items(model.prompts[0])) and "Chain link" not in model.prompts[0]
+    assert [each.id for each in answer.evidence] == ["old", "new"]
+
+
+@pytest.mark.parametrize(("members", "asker"), [(["ben"], "ana"), (["ana"], "ben")])
+async def test_only_members_get_decisions(members: list[str], asker: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    call = json.dumps({"calls": [{"name": "search_decisions", "arguments": {}}]})
+    model = ScriptedModel("[tools]", call, "No idea. [unknown]")
+    world = set_up(model)
+    memberships = AsyncMock(side_effect=lambda person: frozenset([PROJECT] if person in members else []))
+    monkeypatch.setattr(world, "get_memberships", memberships)
+    await world.chat("ana", "What did we decide about the fence?", asker=asker)
+    assert len(model.prompts) == 3 and "hedge" not in str(model.prompts)
+
+
+async def test_an_answer_says_that_the_log_is_unavailable() -> None:
+    world = make_world(None)
+    world.dependencies = replace(world.dependencies, load_decision_log=AsyncMock(side_effect=RetrievalError("down")))
+    assert (await send(world, "What did we decide?")).missing_sources == ("the decision log",)
