@@ -194,6 +194,19 @@ def chat(
 
 
 @register
+def decision_log(
+    split: Split = "dev",
+    decisions: Annotated[int, Option(min=0, help="Add routine decisions up to this number.")] = 200,
+    messages: Annotated[int, Option(min=0, help="Messages in the project's conversation.")] = 5_000,
+) -> Benchmark:
+    """Ask a twin what a large project has decided, and what held earlier."""
+    from evals.decision_log import runner
+
+    options = {"split": split, "decisions": decisions, "messages": messages}
+    return Benchmark(runner.run, runner.DATA, _omit_baselines(runner.print_figures), options)
+
+
+@register
 def ner(
     data: Data,
     publish: Annotated[str | None, Option(metavar="URL", help="Publish F1 to this server's /metrics.")] = None,
