@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
+from functools import lru_cache
 from itertools import batched
 
 from graph.ontology import Label, Relation
@@ -10,12 +11,14 @@ from graph.projection import EPOCH
 from graph.rows import derive_fact_id
 from graph.succession import END_OF_TIME, Succession
 from parley.decisions import Decision, LogEntry
-from parley.identity import project_group
+from parley.identity import derive_id, project_group
 from parley.ports import FactGraph
 from parley.records import Entity, Fact, Value
 
 _BATCH_FACTS = 200
-_READ_PAGES = "MATCH (p:LogPage {group_id: $group}) RETURN collect([p.key, p.content]) AS pages"
+_CACHED_PROJECTS = 64
+_READ_DIGESTS = "MATCH (p:LogPage {group_id: $group}) RETURN collect([p.key, p.digest]) AS pages"
+_READ_PAGES = "MATCH (p:LogPage {group_id: $group}) WHERE p.digest IN $digests RETURN p.digest AS id, p.content AS page"
 
 
 class LogPage(Value):
@@ -27,7 +30,7 @@ class LogPage(Value):
 
 def join_pages(pages: Iterable[LogPage]) -> Succession:
     """Return the decisions of all these pages."""
-    return Succession(entry for page in pages for entry in page.entries)
+    return _join_entries(tuple(entry for page in pages for entry in page.entries))
 
 
 @dataclass(frozen=True)
@@ -38,11 +41,16 @@ class DecisionGraph:
     project: str
 
     async def read_pages(self) -> dict[str, LogPage]:
-        """Return the stored pages by the address of their stream."""
-        pages = {}
-        for row in await self.graph.cypher(project_group(self.project), _READ_PAGES):
-            pages |= {stream: LogPage.model_validate_json(content) for stream, content in sorted(row["pages"])}
-        return pages
+        """Return the stored pages by the address of their stream. Only those that have changed are transferred."""
+        group, cache = project_group(self.project), _get_page_cache(self.project)
+        digests = dict[str, str]()
+        for row in await self.graph.cypher(group, _READ_DIGESTS):
+            digests.update(sorted(row["pages"]))
+        missing = [each for each in digests.values() if each not in cache]
+        if missing:
+            for row in await self.graph.cypher(group, _READ_PAGES, digests=missing):
+                cache[row["id"]] = LogPage.model_validate_json(row["page"])
+        return {stream: cache[digest] for stream, digest in digests.items() if digest in cache}
 
     async def write_pages(self, stored: Mapping[str, LogPage], pages: Mapping[str, LogPage]) -> None:
         """Write what differs between the `stored` pages and the new ones. Pages go last, so a retry misses no fact."""
@@ -54,11 +62,7 @@ class DecisionGraph:
         changed = [fact for id, fact in new.items() if fact != old.get(id) or fact.evidence_id in outdated]
         for facts in batched(changed, _BATCH_FACTS):
             await self.graph.put_facts(facts)
-        nodes = [
-            Entity(label=Label.LOG_PAGE, key=stream, name=stream, attributes={"content": page.model_dump_json()})
-            for stream, page in pages.items()
-            if page != stored.get(stream)
-        ]
+        nodes = [_build_page_node(stream, page) for stream, page in pages.items() if page != stored.get(stream)]
         await self.graph.put_entities(group, nodes)
 
     async def search(self, query: str, limit: int) -> list[Fact]:
@@ -113,6 +117,23 @@ class DecisionGraph:
             invalid_at=decision.invalid_at,
             evidence_id=decision.id,
         )
+
+
+@lru_cache(maxsize=_CACHED_PROJECTS)
+def _join_entries(entries: tuple[LogEntry, ...]) -> Succession:
+    return Succession(entries)
+
+
+@lru_cache(maxsize=_CACHED_PROJECTS)
+def _get_page_cache(project: str) -> dict[str, LogPage]:
+    """Pages by digest, since an erasure changes a page but not its version. `clear_caches` drops them."""
+    return {}
+
+
+def _build_page_node(stream: str, page: LogPage) -> Entity:
+    content = page.model_dump_json()
+    digest = derive_id("log page", content).hex
+    return Entity(label=Label.LOG_PAGE, key=stream, name=stream, attributes={"content": content, "digest": digest})
 
 
 def _build_node(decision: Decision, item: int | None = None) -> Entity:

@@ -10,13 +10,13 @@ from negotiation.context.reader import ContextReader
 from negotiation.tally.turn_taking import count_concessions
 from parley.context import UNCHECKED_DECISIONS, ContextSource
 from parley.errors import RetrievalError
+from parley.events.project import PassageShared, SentencesWithheld
 from parley.identity import project_address
 from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
 from serving.composition import Adapters
 from serving.decision_log import find_first_version
 from serving.decision_sources import DecisionQuery, list_search_texts, select_sources
-from serving.projection.recounts import read_stream
 
 log = logging.getLogger(__name__)
 
@@ -87,5 +87,5 @@ class ProjectContextService:
             return [UNCHECKED_DECISIONS]
 
     async def _search_documents(self, project: str, question: str) -> list[ContextSource]:
-        events = await read_stream(self._journal, project_address(project))
+        events = await self._journal.read_kinds(project_address(project), [PassageShared, SentencesWithheld])
         return await asyncio.to_thread(search_shared_documents, events, question, _MAX_PASSAGES)

@@ -4,7 +4,7 @@ import asyncio
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
-from functools import partial
+from functools import lru_cache, partial
 
 from actors.chat.claimed_lines import Claims
 from actors.dependencies import TwinDependencies
@@ -228,15 +228,21 @@ def search_shared_documents(events: Sequence[Episode], query: str, limit: int) -
     latest = {(each.person, each.cause): each.fingerprints for each in select_events(events, SentencesWithheld)}
     withheld = set[str]().union(*latest.values())
     texts = {str(each.id): each for each in select(events, PassageShared)}
-    index = KeywordIndex()
-    for id, each in texts.items():
-        index.add(id, each.event.text)
+    index = _index_passages(tuple((id, each.event.text) for id, each in texts.items()))
     found = list(dict.fromkeys([*index.search(query, limit=limit), *reversed(texts)]))[:limit]
     return [
         ContextSource(source=str(each.id), quote=text, origin="document", source_file=each.event.name)
         for each in sorted((texts[id] for id in found), key=lambda each: (each.occurred_at, each.version))
         if (text := remove_withheld(_read_passage(each.event), withheld))
     ]
+
+
+@lru_cache(maxsize=8)
+def _index_passages(texts: tuple[tuple[str, str], ...]) -> KeywordIndex:
+    index = KeywordIndex()
+    for id, text in texts:
+        index.add(id, text)
+    return index
 
 
 def _split_paragraphs(text: str) -> Iterator[str]:
