@@ -154,7 +154,7 @@ async def _check_message_id(thread: ChatThread, body: ChatIn, replica: Replica) 
 async def fetch_answer(thread: ChatThread, message_id: str, replica: Replica, access: Access) -> ChatOut:
     """Wait for the twin's complete answer to a stored message, and add the reasons for the decisions that it cites."""
     answer = await replica.twin(thread.twin).call(Twin.reply, thread.session_id, message_id)
-    return _publish(message_id, answer, await write_reasons(answer, replica, access))
+    return _publish(message_id, answer, await write_reasons(answer, thread.sender, replica, access))
 
 
 def _publish(message_id: str, answer: Answer, reasons: str) -> ChatOut:
@@ -178,7 +178,7 @@ async def stream_answer(
         except (TwinError, RequestError) as error:
             yield StreamEvent("error", Problem.from_error(error).model_dump())
             return
-    reasons = await write_reasons(answer, replica, access)
+    reasons = await write_reasons(answer, thread.sender, replica, access)
     if reasons:
         yield StreamEvent("token", ChatToken(text=reasons).model_dump())
     yield StreamEvent("done", _publish(message_id, answer, reasons).model_dump(mode="json"))

@@ -10,9 +10,10 @@ from parley.answers import Answer
 from parley.decisions import ExplainedDecision
 from parley.errors import RequestError, TwinError
 from parley.events.room import VerdictReached
-from parley.identity import parse_owner
+from parley.identity import is_planner_id, parse_owner
 from parley.text.quotation import quote_text
 from serving.auth.access import Access
+from serving.auth.tokens import Caller
 from serving.replica import Replica
 from serving.services.decisions import explain_decisions
 from serving.services.room_views import view_room
@@ -23,11 +24,17 @@ _MAX_EXPLAINED = 3  # An answer that cites more is a list.
 _MAX_REASONS, _MAX_QUESTION_CHARS = 5, 80
 
 
-async def write_reasons(answer: Answer, replica: Replica, access: Access) -> str:
-    """Return the paragraphs to append to an answer, with what the caller may see in those rooms now. Often empty."""
+async def write_reasons(answer: Answer, sender: str, replica: Replica, access: Access) -> str:
+    """Return the paragraphs to append to an answer, with what the caller may see in those rooms now. Often empty.
+
+    Args:
+        sender: The ID of the person or planner who asked. Without sign-in, a person gets only their own rights.
+    """
     cited = [each.id for each in answer.evidence if each.source == "decision"]
     if len(cited) > _MAX_EXPLAINED:
         return ""
+    if cited and access.caller.owner and not is_planner_id(sender):
+        access = Access(Caller(sender, sender), replica.adapters.postgres, replica.adapters.journal, replica.limiter)
     text = ""
     for id in cited:
         try:

@@ -58,6 +58,28 @@ def test_an_explanation_copies_no_reason_that_could_be_withdrawn(client: ApiClie
     assert "easy to share" not in client.http.get(f"/twin/{piet}/sessions/tools").text
 
 
+def test_reasons_are_delivered_but_not_kept_and_a_superseded_room_says_so(client: ApiClient) -> None:
+    notes = {"rita": {"notes.md": "I love pizza because it is easy to share."}, "sam": {"notes.md": "I like pizza."}}
+    rita, sam, absent = client.create_group("chat-log", notes | {"tess": {}})
+    client.opt_in(rita, "chat-log")
+    room = client.decide("chat-log", "Dinner: pizza or sushi?", [rita, sam])["room_id"]
+
+    def ask_why(person: str) -> dict[str, Any]:
+        return client.ask(person, "What did we decide about dinner, and why?", session_id="why", message_id="m1")
+
+    assert "easy to share" in ask_why(sam)["answer"]
+    assert 'Decided: "pizza"' in ask_why(absent)["answer"] and "easy to share" not in str(ask_why(absent))
+    assert "easy to share" not in client.http.get(f"/twin/{sam}/sessions/why").text
+    client.api.change_disclosure(rita, "chat-log", mode="only_vote")
+    assert "easy to share" not in str(ask_why(sam))
+
+    client.decide("chat-log", "Supper: pizza or stew?", [rita, sam], supersedes=[ask_why(sam)["evidence"][0]["id"]])
+    assert "This no longer holds" in use(client, sam, "explain_decision", room=room)["answer"]
+    assert "sushi" not in use(client, sam, "search_decisions", query="sushi")["answer"]
+    client.api.delete_room(room)
+    assert "sushi" not in client.http.get(f"/twin/{absent}/sessions/why").text
+
+
 def test_a_vote_on_several_issues_is_explained_as_it_was_marked(client: ApiClient) -> None:
     people = client.create_group("chat-marks", {"mira": {"notes.md": "I'm allergic to peanuts."}, "noel": {}})
     labels = {"food": ["Peanut satay", "Pizza", "Sushi"], "film": ["Alien", "Heat", "Up"]}

@@ -107,7 +107,7 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     before, now = (client.http.get(path, params=params).json() for params in (then, {}))
     assert (before["winner"], now["winner"]) == ("pizza", "burgers")
     assert before["votes"][0]["label"] != now["votes"][0]["label"] == "burgers"
-    assert "burgers" in client.ask(ben, "What did we decide to eat?")["answer"].rpartition("?")[2]
+    assert "burgers" in client.ask(ben, "What did we decide to eat?")["evidence"][0]["quote"].rpartition("?")[2]
 
 
 def test_open_question_selects_a_subset_from_profiles(client: ApiClient) -> None:

@@ -7,6 +7,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from graph.project_log import ProjectLog
 from graph.succession import END_OF_TIME, Succession
 from negotiation.context.reader import ContextReader
 from negotiation.record.log import list_room_entries
@@ -17,7 +18,6 @@ from parley.proposals import Proposal
 from parley.questions.plan import Plan, PlanIssue
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Reopened
-from serving.decision_log import ProjectLog
 from serving.decision_sources import DecisionQuery, select_sources
 from serving.schemas.rooms import RoomState
 from serving.views.room_view import RoomView

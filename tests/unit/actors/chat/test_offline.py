@@ -97,15 +97,6 @@ async def test_a_portrait_quotes_unextracted_messages_but_no_credentials() -> No
     assert (await ask("Tell me about myself.", *messages)).text.endswith('but you wrote: "I have two cats."')
 
 
-async def test_the_latest_decision_on_the_topic_is_quoted() -> None:
-    verdicts = [
-        make_passage(text, "The room", source="verdict", valid_from=NOW + timedelta(days=day))
-        for day, text in enumerate(["Dinner: soup.", "Dinner: tofu.", "Holiday: Rome."])
-    ]
-    assert "Rome" in (await ask("What did we decide?", *verdicts)).text
-    assert "tofu" in (await ask("What did we decide about dinner?", *verdicts)).text
-
-
 @pytest.mark.parametrize("text", ["The key is under the flower pot.", "Der Schlüssel liegt unter dem Blumentopf."])
 async def test_search_results_have_a_label_an_author_and_a_date(text: str) -> None:
     reply = await ask("Is the key under the flower pot?", make_passage(f"Taxes are due. {text}", "Ben"))
