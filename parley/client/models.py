@@ -1039,6 +1039,7 @@ class ItemFinding(Model):
 class ItemOrigin(Model):
     """The numbers of an item's `sentences` in the text, from 1, or a `digest` of its typed form."""
 
+    item: str
     sentences: list[int] = Field(default_factory=list)
     digest: str = ""
 
@@ -1504,8 +1505,8 @@ class Plan(Model):
 
     Attributes:     text: What the planner wrote.     items: What people would do, eat or use, then the plan's
     dates and total price.     unread: The parts of the text that no twin can check.     period: When its work
-    is done. Unlike during its dates, nobody has to be free throughout.     origins: By item ID. They tell which
-    items a revision leaves unchanged.     revises: The room of the previous version.
+    is done. Unlike during its dates, nobody has to be free throughout.     origins: They tell which items a
+    revision leaves unchanged.     revises: The room of the previous version.
     """
 
     text: str = ""
@@ -1514,7 +1515,7 @@ class Plan(Model):
     revises: str | None = None
     version: int = 1
     period: parley.schedule.Period | None = None
-    origins: dict[str, ItemOrigin] = Field(default_factory=dict)
+    origins: list[ItemOrigin] = Field(default_factory=list)
 
 
 class PlanIssue(Model):
@@ -1538,7 +1539,7 @@ class PlanReview(Model):
     revises: str | None = None
     version: int = 1
     period: parley.schedule.Period | None = None
-    origins: dict[str, ItemOrigin] = Field(default_factory=dict)
+    origins: list[ItemOrigin] = Field(default_factory=list)
     room_id: str
     title: str
     status: Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"] = "in_review"
@@ -2453,8 +2454,8 @@ class ToolIn(Model):
     """A direct call of one of the twin's tools."""
 
     name: str
-    """One of: search_memory, check_calendar, recommend, explain_decision, list_waiting, open_room, cast_vote,
-    answer_card, confirm, cancel.
+    """One of: search_memory, search_decisions, check_calendar, recommend, explain_decision, list_waiting,
+    open_room, cast_vote, answer_card, confirm, cancel.
     """
     arguments: dict[str, str | list[str] | bool | None] = Field(default_factory=dict)
 
