@@ -223,7 +223,7 @@ class FactGraph(Protocol):
         """
         ...
 
-    async def cypher(self, group: str, query: str) -> list[dict[str, Any]]:
+    async def cypher(self, group: str, query: str, **params: Any) -> list[dict[str, Any]]:
         """Run a read-only Cypher query, which must filter by `$group`, and return its rows.
 
         Args:
