@@ -1,5 +1,6 @@
 """The decision log: read from the graph, and completed with what the projector has yet to write there."""
 
+import logging
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
@@ -7,6 +8,7 @@ from datetime import datetime
 from graph.decisions import DecisionGraph, LogPage, join_pages
 from graph.project_log import ProjectLog
 from memory.journal.events import PostgresJournal
+from memory.journal.rows import InvalidEventError
 from negotiation.journal import find_opening
 from negotiation.record.log import list_context_entries, list_room_entries
 from parley.decisions import Decision, LogEntry
@@ -15,7 +17,8 @@ from parley.events.room import RoomOpened
 from parley.identity import project_address, room_address
 from parley.ports import Embedder, FactGraph
 from parley.proposals import Proposal
-from serving.projection.recounts import read_listed_room
+
+log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True)
@@ -77,16 +80,20 @@ async def _update_pages(
     for stream, version in versions.items():
         page = stored.get(stream)
         if page is None or page.version != version:
-            page = LogPage(version=version, entries=tuple(await _read_entries(journal, project, stream)))
+            page = LogPage(version=version, entries=tuple(await _read_entries(journal, project, stream, version)))
         pages[stream] = page
     return pages
 
 
-async def _read_entries(journal: PostgresJournal, project: str, stream: str) -> list[LogEntry]:
+async def _read_entries(journal: PostgresJournal, project: str, stream: str, version: int) -> list[LogEntry]:
     if stream == project_address(project):
         return list_context_entries(await journal.read_kinds(stream, [NoteAdded]))
-    episodes = await read_listed_room(journal, stream)
-    if not episodes:
+    try:
+        episodes = await journal.read(stream, limit=version)
+    except InvalidEventError as error:  # It must not stop the project's other rooms.
+        log.warning("%s; its room is left out", error)
+        return []
+    if not episodes:  # It was deleted meanwhile.
         return []
     proposal = episodes[0].narrow(RoomOpened).event.config.proposal
     return list_room_entries(episodes, await find_first_version(journal, proposal))
