@@ -10,7 +10,6 @@ from pydantic.alias_generators import to_snake
 
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
 from parley.debate import Speech, Turn
-from parley.decisions import Decision
 from parley.journal import Draft, Episode
 from parley.options import Option
 from parley.proposals import Proposal
@@ -282,21 +281,6 @@ class FactGraph(Protocol):
 
     async def compact(self) -> bool:
         """Rewrite the database's files without deleted data. Return False if that is not possible."""
-        ...
-
-
-class DecisionLog(Protocol):
-    """The decisions of projects, read from the graph. All methods raise `RetrievalError`."""
-
-    async def list_decisions(self, project: str, at: datetime | None) -> list[Decision]:
-        """List the decisions that held at a time, oldest first. With None, list all that were ever made."""
-        ...
-
-    async def search_decisions(self, project: str, query: str, at: datetime, *, limit: int = 8) -> list[Decision]:
-        """Search the decisions that held at a time, best first.
-
-        A match on one that did not hold then stands for the one of its succession that did.
-        """
         ...
 
 

@@ -23,7 +23,7 @@ log = logging.getLogger(__name__)
 
 @dataclass(frozen=True)
 class GraphDecisionLog:
-    """Implements `DecisionLog`. All methods raise `RetrievalError` if the graph fails, `SyncError` if Postgres does."""
+    """The decisions of projects. Methods raise `RetrievalError` if the graph fails, `SyncError` if Postgres does."""
 
     journal: PostgresJournal
     graph: FactGraph
