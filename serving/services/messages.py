@@ -193,7 +193,8 @@ async def _publish(
     published = []
     for message in messages:
         id, by = str(message.id), message.event.by
-        comment = message.event.comment.replace(id=id, is_withdrawn=id in withdrawn)
+        is_erased = message.event.text.isspace()
+        comment = message.event.comment.replace(id=id, is_withdrawn=is_erased or id in withdrawn)
         remark = publish_comment(comment, names.get(by, by) if by else PLANNER, _identify_speaker(access))
         if by is None:
             remark = remark.replace(author="", voice="planner")
