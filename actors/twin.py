@@ -78,6 +78,7 @@ from parley.style import StyleTally, describe_style
 from parley.text.quotation import sanitise_name
 
 _BATCH_SIZE = 1000
+_MAX_AWAITED_LINES = 50  # Chats and rooms do not wait for a larger claim, which counts as an import.
 _SNAPSHOT_INTERVAL = 200  # events
 _SNAPSHOT_SCHEMA = "profile-7"  # Change it when the fold changes, so that older snapshots are ignored.
 
@@ -129,7 +130,7 @@ class Twin:
         self._unprojected: list[Episode] = []  # read, but not yet projected
         self._skipped_to, self._backlog_lock = 0, asyncio.Lock()  # see `_load_backlog`
         self._profile_texts: dict[str, str] = {}  # of the stored memories of style and values, by their IDs
-        self._values_lock = asyncio.Lock()
+        self._values_lock, self._claims_lock = asyncio.Lock(), asyncio.Lock()
         self._position = self._snapshot_position = 0  # the last journal version in the projections, and in the snapshot
         self._fence: Fence | None = None
 
@@ -217,8 +218,16 @@ class Twin:
             async with self._extraction_lock:
                 if event_id in self._fold.unextracted:
                     await self._apply_written(await self._recorder.record(event_id, self.fence))
+        if len(self._fold.state.unread_lines) <= _MAX_AWAITED_LINES:
+            await self._read_claimed_lines()
         if self._fold.state.unposted:
             await self._apply_written(await self._recorder.retract_unposted(self.fence))
+
+    async def _read_claimed_lines(self) -> None:
+        for event_id in self._fold.state.unread_lines:
+            async with self._claims_lock:
+                if event_id in self._fold.state.unread_lines:
+                    await self._apply_written(await self._recorder.record(event_id, self.fence))
 
     async def _apply_written(self, written: Sequence[Episode]) -> None:
         """Fold the events that this twin has just appended, if possible without reading them back."""
@@ -247,6 +256,7 @@ class Twin:
             SyncError: A store is unavailable, or the journal does not have the batch yet. Retry later.
         """
         await self._refresh()
+        await self._read_claimed_lines()
         if batch and batch[-1].version > self._fold.position:
             raise SyncError(f"{self._stream} has no event {batch[-1].version} yet", retryable=True)
         async with self._projection_lock:

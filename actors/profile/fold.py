@@ -94,6 +94,7 @@ class FoldState(BaseModel):
     last_message: _LastMessage | None = None
     confidential_transactions: frozenset[str] = frozenset()
     unextracted: tuple[str, ...] = ()
+    unread_lines: tuple[str, ...] = ()  # claimed ones that wait for extraction, oldest first
     posts: dict[str, str] = Field(default_factory=dict)  # the `WordsPosted` that state each entry
     unposted: frozenset[str] = frozenset()  # entries that went with their post, and that the projections still hold
     has_deferred_items: bool = False
@@ -262,12 +263,14 @@ class ProfileFold:
                 post = event.post or state.posts.get(event.copy_of or "")
                 if post:
                     state.posts[event_id] = post
+            case WordsPosted(is_claimed=True) if event.project:
+                state.unread_lines += (event_id,)
             case WordsPosted() if event.project:
                 state.unextracted += (event_id,)
             case MessageSent(role="person"):
                 self._add_message(episode, event)
             case ExtractionFinished(source=source):
-                state.unextracted = tuple(each for each in state.unextracted if each != source)
+                self._stop_waiting({source})
             case ItemImported(deferred=True):
                 state.has_deferred_items = True
             case AppointmentImported(busy=busy, revision=revision):
@@ -420,9 +423,14 @@ class ProfileFold:
             )
         state.forgotten |= ids
         state.silenced |= frozenset(request.silenced)
-        state.unextracted = tuple(each for each in state.unextracted if each not in ids)
+        self._stop_waiting(ids)
         self._remove(ids)
         self._unpost({entry for entry, post in state.posts.items() if post in ids} - ids)
+
+    def _stop_waiting(self, ids: Collection[str]) -> None:
+        state = self.state
+        state.unextracted = tuple(each for each in state.unextracted if each not in ids)
+        state.unread_lines = tuple(each for each in state.unread_lines if each not in ids)
 
     def _unpost(self, entries: set[str]) -> None:
         self.state.forgotten |= entries

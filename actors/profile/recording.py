@@ -79,11 +79,13 @@ class Recorder:
         return await self._journal.append(drafts, first.transaction_id, fence=fence)
 
     async def _read_posts(self, first: Episode[WordsPosted]) -> list[Episode[WordsPosted]]:
-        posts, waiting = [first], set(self._fold.unextracted)
+        posts, waiting = (
+            [first],
+            set(self._fold.state.unread_lines if first.event.is_claimed else self._fold.unextracted),
+        )
         following = await self._journal.read(self._stream, after=first.version, limit=_POSTS_PER_COMMIT - 1)
         for post in select(following, WordsPosted):
-            is_alike = post.event.project == first.event.project and post.event.is_claimed == first.event.is_claimed
-            if is_alike and str(post.id) in waiting:
+            if post.event.project == first.event.project and str(post.id) in waiting:
                 posts.append(post)
         return posts
 

@@ -277,7 +277,7 @@ class DocumentStore:
         )
 
     async def has_unfinished_import(self, person: str) -> bool:
-        """Return whether any of the person's files is queued or still being read."""
+        """Return whether any of the person's files or claimed lines is queued or still being read."""
         return bool(await self._postgres.fetch_batched("person_has_unread", person=person))
 
     async def count_by_source(self, person: str) -> list[SourceProgress]:

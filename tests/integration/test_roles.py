@@ -217,12 +217,15 @@ async def test_losing_access_ends_streams_and_waits(replica: Replica, monkeypatc
 async def test_a_message_stays_its_authors_after_their_stream_has_ended(replica: Replica) -> None:
     owner, body = act_as(replica, "owner"), CommentIn(text="Who has the key to the shed?")
     await admit_planner(replica, owner, CLUB, "bot")
-    authors = [act_as(replica, each) for each in ("member", *CALLERS["Planner"])]
+    await replica.adapters.registry.put_person(Person(uid="writer", name="Writer", timezone="UTC"), "test")
+    link = await create_link(replica, owner, CLUB, LinkIn(), "")
+    await join_project(replica, act_as(replica, "writer"), CLUB, "writer", JoinIn(token=link.url.rpartition("/")[2]))
+    authors = [act_as(replica, each) for each in ("writer", *CALLERS["Planner"])]
     messages = [await post_message(replica, each, CLUB, body) for each in authors]
-    assert [(each.label, each.voice) for each in messages] == [("Member", "person"), ("Planner", "planner")]
+    assert [(each.label, each.voice) for each in messages] == [("Writer", "person"), ("Planner", "planner")]
     streams = [await stream_messages(replica, each, CLUB, 0) for each in authors]
     await remove_planner(replica, owner, CLUB, "bot")
-    await leave_project(replica, owner, CLUB, "member")
+    await leave_project(replica, owner, CLUB, "writer")
     assert [await anext(each, None) for each in streams] == [None] * 2
     for author, message in zip(authors, messages, strict=True):
         with pytest.raises(RequestError, match="no such message"):

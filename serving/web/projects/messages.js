@@ -46,13 +46,13 @@ export async function renderMessages({ me, id, signal }, members) {
     history.scrollTop = 0; // It scrolls from its end.
   };
   add(page.messages);
-  follow(id, String(page.last_event_id), add, signal);
+  follow(id, page.last_event_id, add, signal);
   return h("section.stack.messages", h("h2", "Conversation"), history, composer);
 }
 
 /**
  * A hidden tab gives up its connection, because a browser has only six for each server.
- * @param {string} id @param {string} position The last event that is known.
+ * @param {string} id @param {number} position The last event that is known.
  * @param {(messages: Api.ProjectMessage[]) => void} add @param {AbortSignal} signal
  */
 async function follow(id, position, add, signal) {
@@ -62,7 +62,7 @@ async function follow(id, position, add, signal) {
     visible = new AbortController();
     const input = { id, headers: { "last-event-id": position }, signal: AbortSignal.any([signal, visible.signal]) };
     for await (const frame of streamEvents("get", "/projects/{id}/events", input)) {
-      position = frame.id;
+      position = Number(frame.id);
       add([frame.data]);
     }
   };

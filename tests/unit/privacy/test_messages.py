@@ -11,9 +11,10 @@ from actors.matching.job import build_matcher
 from ingestion.extraction.job import build_extractor
 from negotiation.comments import compose_comment
 from parley.events.project import MessagePosted
+from parley.events.twin import WordsPosted
 from parley.extraction import Extraction
 from parley.journal import Episode
-from parley.posts import build_message_drafts, build_withdrawal_drafts
+from parley.posts import build_message_drafts, build_post_draft, build_withdrawal_drafts
 from tests.fakes.echo import EchoModel
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT
@@ -94,6 +95,19 @@ async def test_a_withdrawal_during_the_extraction_leaves_nothing() -> None:
     await restart(group, "ana", extractor=AsyncMock(extract=extract_too_late))
     assert await list_quotes(group, "ana") == []
     assert "sushi" not in str(await group.world.dependencies.recall.list_memories("ana"))
+
+
+async def test_a_large_claim_does_not_keep_a_twin_from_vetoing() -> None:
+    group = await Group.create(ana="I am allergic to peanuts.", ben="")
+    extract = AsyncMock(return_value=Extraction())
+    await restart(group, "ana", extractor=AsyncMock(extract=extract))
+    line, now = WordsPosted(project=PROJECT, text="Noted.", is_claimed=True), group.world.clock.now()
+    await group.world.journal.append([build_post_draft("ana", str(at), line, now) for at in range(120)], "claim")
+    room = await group.decide("peanut stew", "rice")
+    assert list_ruled_out(await group.read(room, "ben")) == ["peanut stew"]
+    assert not extract.called
+    await group.twins["ana"].observe([])
+    assert [len(call.args[0]) for call in extract.call_args_list] == [100, 20]
 
 
 async def test_forgetting_hides_a_message_from_other_twins_and_can_be_undone() -> None:
