@@ -223,7 +223,7 @@ SELECT person FROM invitation WHERE project = %(project)s ORDER BY person;
 -- name: latest_messages
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event
 WHERE stream = %(stream)s AND kind = 'message_posted' AND (%(before)s::bigint IS NULL OR version < %(before)s)
-ORDER BY version DESC LIMIT %(limit)s;
+ORDER BY version DESC LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: message_updates
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event

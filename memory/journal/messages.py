@@ -18,9 +18,11 @@ class MessageStore:
     def __init__(self, postgres: Postgres, project: str) -> None:
         self._postgres, self._stream = postgres, project_address(project)
 
-    async def list_latest(self, limit: int, before: int | None = None) -> list[StoredMessage]:
-        """Return the last messages, or the last ones `before` a stream version, oldest first."""
-        return select(reversed(await self._read("latest_messages", limit=limit, before=before)), MessagePosted)
+    async def list_latest(self, limit: int, before: int | None = None, offset: int = 0) -> list[StoredMessage]:
+        """Return the last messages, or those `before` a stream version, oldest first, less the newest `offset`."""
+        return select(
+            reversed(await self._read("latest_messages", limit=limit, before=before, offset=offset)), MessagePosted
+        )
 
     async def find(self, id: str) -> StoredMessage | None:
         """Return the message with this journal ID. None if the project has none, or if `id` is no UUID."""

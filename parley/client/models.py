@@ -1213,7 +1213,7 @@ class MessagePage(Model):
 
     messages: list[ProjectMessage]
     older: int | None
-    """Pass it as `before` for the previous page. Null if there is none."""
+    """Pass it as `offset` for the previous page. Null if there is none."""
     last_event_id: int
     """Pass it as `Last-Event-ID` to follow the conversation from now on."""
 

@@ -223,9 +223,9 @@ class Operations:
         message, or a request with the same `Idempotency-Key`, adds nothing.
         """
 
-    @operation("GET", "/projects/{id}/messages", query=["limit", "before"])
-    def list_messages(self, id: str, *, limit: int = NOT_GIVEN, before: int | None = NOT_GIVEN) -> models.MessagePage:
-        """List the latest messages of a project's conversation, oldest first."""
+    @operation("GET", "/projects/{id}/messages", query=["limit", "offset"])
+    def list_messages(self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.MessagePage:
+        """List the latest messages of a project's conversation, oldest first. `offset` counts from the newest."""
 
     @operation("GET", "/projects/{id}/messages/{message}")
     def get_message(self, id: str, message: str) -> models.ProjectMessage:

@@ -35,16 +35,16 @@ def post_message(
 @messages.command("list")
 def list_messages(
     project: _Project,
-    before: Annotated[int | None, Option(help="Show an earlier page.")] = None,
+    offset: Annotated[int, Option(help="Skip this many of the newest.")] = 0,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
     """Show the latest messages."""
     with open_client(url) as client:
-        page = client.list_messages(project, before=before)
+        page = client.list_messages(project, offset=offset)
     lines = list(map(_describe_message, page.messages)) or ["Nobody has written yet."]
     if page.older:
-        lines.insert(0, f"For earlier messages, add --before {page.older}")
+        lines.insert(0, f"For earlier messages, add --offset {page.older}")
     report(as_json, page, *lines)
 
 

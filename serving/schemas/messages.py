@@ -23,7 +23,7 @@ class MessagePage(Schema):
     """Consecutive messages, oldest first."""
 
     messages: list[ProjectMessage]
-    older: int | None = Field(description="Pass it as `before` for the previous page. Null if there is none.")
+    older: int | None = Field(description="Pass it as `offset` for the previous page. Null if there is none.")
     last_event_id: int = Field(description="Pass it as `Last-Event-ID` to follow the conversation from now on.")
 
 

@@ -2,9 +2,6 @@
 
 import asyncio
 from collections.abc import AsyncGenerator, Sequence
-from typing import Annotated
-
-from pydantic import Field
 
 from memory.journal.messages import MessageStore, StoredMessage
 from negotiation.comments import build_reply_error, compose_comment
@@ -21,7 +18,7 @@ from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, if_present, in_project, is_self
 from serving.auth.tokens import identify_caller
 from serving.replica import Replica
-from serving.schemas.base import Limit, StreamEvent, Uid
+from serving.schemas.base import Limit, Offset, StreamEvent, Uid
 from serving.schemas.comments import CommentIn, RemarkIn
 from serving.schemas.messages import MAX_QUESTION_LENGTH, MessagePage, MessageQuestionIn, ProjectMessage
 from serving.schemas.rooms import RoomOut
@@ -33,8 +30,6 @@ from serving.services.rooms import create_room, load_history
 from serving.shared_chats import find_pasted
 
 _EVENTS_PER_READ = 200
-
-Before = Annotated[int | None, Field(ge=1, lt=2**63, description="The `older` of the page after this one.")]
 
 
 @operation(in_project("id") & if_present(is_self, "body.person"), limit="messages")
@@ -54,14 +49,14 @@ async def post_message(
 
 @operation(in_project("id"))
 async def list_messages(
-    replica: Replica, access: Access, id: Uid, limit: Limit = 50, before: Before = None
+    replica: Replica, access: Access, id: Uid, limit: Limit = 50, offset: Offset = 0
 ) -> MessagePage:
-    """List the latest messages of a project's conversation, oldest first."""
+    """List the latest messages of a project's conversation, oldest first. `offset` counts from the newest."""
     await replica.adapters.registry.get_project(id)
     head = await replica.adapters.journal.head(project_address(id))
-    latest = await MessageStore(replica.adapters.postgres, id).list_latest(limit + 1, before)
+    latest = await MessageStore(replica.adapters.postgres, id).list_latest(limit + 1, offset=offset)
     messages = await _publish(id, latest[-limit:], replica, access)
-    older = messages[0].number if len(latest) > limit else None
+    older = offset + limit if len(latest) > limit else None
     return MessagePage(messages=messages, older=older, last_event_id=head)
 
 

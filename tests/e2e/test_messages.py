@@ -34,7 +34,7 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     state = client.wait_for_verdict(room)
     assert (get_winner(state), state["from_message"]) == ("jazz", asked.id)
     page = api.list_messages("choir", limit=1)
-    earlier = api.list_messages("choir", limit=1, before=page.older)
+    earlier = api.list_messages("choir", limit=1, offset=page.older)
     assert (page.messages, earlier.messages[0].rooms, earlier.older) == ([said], [room], None)
 
     api.correct_message("choir", said.id, text="I love gospel. I love tango.")

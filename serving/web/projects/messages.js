@@ -24,15 +24,16 @@ export async function renderMessages({ me, id, signal }, members) {
     renderActions: (remark) => renderQuestionLinks(id, known.get(remark.id)),
   });
   const earlier = quietButton("Earlier messages", async () => {
-    page = await get("/projects/{id}/messages", { id, before: page.older });
+    page = await get("/projects/{id}/messages", { id, offset: known.size });
     add(page.messages);
   });
   const history = h(".history", { tabindex: 0, role: "group", "aria-label": "Messages" }, h(".stack", earlier, log));
 
   /** @param {Api.ProjectMessage[]} messages New or changed ones. Those before the loaded pages are left out. */
   const add = (messages) => {
+    const oldest = page.older ? page.messages[0].number : 0;
     for (const each of messages) {
-      if (each.number >= (page.older ?? 0)) known.set(each.id, { ...each, is_yours: each.author === me.uid });
+      if (each.number >= oldest) known.set(each.id, { ...each, is_yours: each.author === me.uid });
     }
     const ordered = [...known.values()].sort((a, b) => a.number - b.number);
     const lines = ordered.map((remark) => ({ remark, at: remark.at }));
