@@ -79,15 +79,10 @@ class Recorder:
         return await self._journal.append(drafts, first.transaction_id, fence=fence)
 
     async def _read_posts(self, first: Episode[WordsPosted]) -> list[Episode[WordsPosted]]:
-        posts, waiting = (
-            [first],
-            set(self._fold.state.unread_lines if first.event.is_claimed else self._fold.unextracted),
-        )
+        waiting = set(self._fold.state.unread_lines if first.event.is_claimed else self._fold.unextracted)
         following = await self._journal.read(self._stream, after=first.version, limit=_POSTS_PER_COMMIT - 1)
-        for post in select(following, WordsPosted):
-            if post.event.project == first.event.project and str(post.id) in waiting:
-                posts.append(post)
-        return posts
+        posts = [each for each in select(following, WordsPosted) if str(each.id) in waiting]
+        return [first, *(each for each in posts if each.event.project == first.event.project)]
 
     async def _extract(self, sources: Sequence[SourceText], known: Sequence[ProfileEntry]) -> Extraction:
         person = self._person
