@@ -322,7 +322,7 @@ def task_plans() -> Benchmark:
     """Compare task plans with brute force, and measure the solver on 60 tasks for 12 people."""
     from evals import task_plans
 
-    return Benchmark(task_plans.run)
+    return Benchmark(task_plans.run, print_result=_omit_baselines(task_plans.print_results))
 
 
 @register

@@ -6,11 +6,12 @@ from math import inf, isclose
 from random import Random
 from statistics import fmean, median
 from time import process_time
+from typing import TextIO
 
 from evals.bench import Bench
 from negotiation.options.tasks.problem import Days, Owners, Problem, Task, Worker
 from negotiation.options.tasks.search import Search
-from scenarios.reporting import Figures, Progress
+from scenarios.reporting import Figures, Progress, print_table
 
 _WEEKS = 8
 
@@ -104,7 +105,7 @@ def _list_timelines(problem: Problem) -> Iterator[dict[str, Days]]:
 
 
 def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str, dict[str, Figures]]]:
-    """Return the figures of 1,000 small cases, and of five large ones at each load. There are no baselines."""
+    """Return the figures of 1,000 small cases, and of four large ones at each load. There are no baselines."""
     small = [generate_small(bench.seed + number) for number in range(1000)]
     figures: dict[str, Figures] = {
         "small": {
@@ -114,9 +115,16 @@ def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str,
         }
     }
     for load in (0.5, 0.7, 0.85):
-        large = [generate_large(bench.seed + number, load) for number in range(bench.limit or 5)]
+        large = [generate_large(bench.seed + number, load) for number in range(bench.limit or 4)]
         figures[f"60 x 12, {load:.0%} load"] = _measure(large)
     return figures, {}
+
+
+def print_results(title: str, figures: Mapping[str, Figures], stream: TextIO) -> None:
+    """Print one table for the small cases, and one for the large ones."""
+    rows = {name: {"": row} for name, row in figures.items()}
+    print_table(title, {"small": rows.pop("small")}, stream)
+    print_table("", rows, stream)
 
 
 def _measure(problems: list[Problem]) -> Figures:

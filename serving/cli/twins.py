@@ -470,9 +470,11 @@ def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Ta
     else:
         yield from filter(None, (summary.decision, summary.wording))
         if summary.timeline:
-            dated = ((x.task, x.name, str(x.start), str(x.end), ", ".join(x.after)) for x in summary.timeline)
-            yield build_table(("Task", "Owner", "From", "To", "After"), dated)
-        if summary.tasks:
+            dated = (
+                (x.task, x.name, f"{x.hours:g}" if x.hours else "", str(x.start), str(x.end)) for x in summary.timeline
+            )
+            yield build_table(("Task", "Owner", "Hours", "From", "To"), dated)
+        elif summary.tasks:
             rows = (
                 (each.name, "\n".join(each.tasks) or "-", f"{each.hours:g}" if each.hours else "")
                 for each in summary.tasks

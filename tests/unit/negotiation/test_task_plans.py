@@ -24,7 +24,9 @@ from parley.public.verdicts import VerdictSummary
 from parley.questions.request import IssueRequest
 from parley.rooms.config import RoomConfig
 from parley.rooms.pool import Pool
+from parley.rooms.submissions import IssuesReviewed
 from parley.schedule import Period, Recurrence, load_zone, span_days
+from serving.erasure.redaction import RoomRedaction
 from tests.unit.privacy.group import Group
 
 NOW = datetime(2030, 1, 6, tzinfo=UTC)
@@ -104,6 +106,20 @@ async def test_dates_keep_absences_order_due_dates_and_different_people() -> Non
     summary = await plan(group, *tasks, task("backend check", 2, after=["Draft"], not_same_person=["draft"]))
     assert list_rows(summary) == [("permit", "ana", 10, 10), ("draft", "ana", 11, 14), ("backend check", "ben", 15, 15)]
     assert "No working hours are known for Ben, so 8 h a working day were assumed." in summary.why
+
+
+async def test_a_period_can_be_added_later_and_a_no_moves_the_task() -> None:
+    group = await Group.create(ana=ANA, ben=BEN)
+    room = await group.decide(question="Who does what?", issues=[task("backend", 16)])
+    await group.submit(room, IssuesReviewed(issues=configure(task("backend", 16), period=TWO_WEEKS).proposal.issues))
+    assert list_rows((await group.read(room, "ben")).verdict.summary) == [("backend", "ana", 7, 16)]
+    await group.vote(room, "ana", answers={"backend": {"me": "no"}})
+    assert list_rows((await group.read(room, "ben")).verdict.summary) == [("backend", "ben", 7, 17)]
+
+    episodes = (await group.view(room, "ben")).episodes
+    erasure = RoomRedaction(episodes, "ben", lambda _: False, "gone")
+    assert any("1.8,1.8" in each.event.model_dump_json() for each in episodes)
+    assert not any("1.8,1.8" in erasure.redact(each.event).model_dump_json() for each in episodes)
 
 
 async def test_a_missing_period_is_asked_for() -> None:
