@@ -8,7 +8,7 @@ import { field, input } from "../lib/widgets.js";
 
 /** @param {Api.Understanding["issues"]} issues */
 export function createPeriodFields(issues) {
-  const periods = issues.flatMap((each) => (each.kind === "assignment" && each.period) || []);
+  const periods = issues.map((each) => each.kind === "assignment" && each.period).filter(Boolean);
   const days = periods.flatMap(({ start, end }) => [start, end]).sort();
   const oninput = () => {
     first.required = last.required = Boolean(days.length || first.value || last.value);
