@@ -81,6 +81,9 @@ class Work(BaseModel):
 class NeedsPeople(Exception):
     """Only the team can take the next step."""
 
+    def __init__(self, reason: str, room: Json) -> None:
+        super().__init__(f"{reason} See: parley rooms show {room['room_id']}")
+
 
 class Planner:
     """The LLM, which remembers its earlier steps."""
@@ -105,7 +108,7 @@ class Team:
     project: str
 
     async def send(self, skill: str, **arguments: object) -> StreamResponse:
-        """Call one of Parley's skills, and wait until the twins have done their part."""
+        """Call one of Parley's skills. Sending the same message again would be safe."""
         message = new_data_message({"skill": skill, **arguments}, role=Role.ROLE_USER)
         [response] = [each async for each in self.parley.send_message(SendMessageRequest(message=message))]
         return response
@@ -116,11 +119,15 @@ class Team:
         return get_data_parts(response.message.parts)[0]
 
     async def decide(self, skill: str, **arguments: object) -> Json:
-        """Call a skill that opens a room, and return the room's result."""
+        """Call a skill that opens a room, and return the room once it has been counted."""
         task = (await self.send(skill, project=self.project, **arguments)).task
-        if not task.artifacts:
-            raise NeedsPeople(f"The twins could not decide alone. See: parley rooms show {task.id}")
-        return get_data_parts(task.artifacts[0].parts)[0]
+        while True:
+            response = await self.send("get_room", room_id=task.id, wait_s=50)
+            [room] = get_data_parts(response.message.parts)
+            if room["verdict"]:
+                return room
+            if room["status"] != "open":
+                raise NeedsPeople("A room has no result.", room)
 
 
 async def pursue(goal: str, today: date, planner: Planner, team: Team) -> None:
@@ -149,19 +156,20 @@ async def consult(preparation: Preparation, members: list[str], team: Team) -> J
 
 async def agree(plan: Plan, planner: Planner, team: Team) -> Plan:
     """Revise a plan until the twins accept it, and close its room."""
-    room = None
-    for version in range(1, MAX_VERSIONS + 1):
+    previous = None
+    while True:
         items = [f"- {each}" for each in plan.items]
-        review = await team.decide("submit_plan", title=plan.title, text="\n".join(items), revises=room)
-        room = review["room_id"]
-        show(f"{plan.title}, version {version}", [*items, *review["report"]])
+        room = await team.decide("submit_plan", title=plan.title, text="\n".join(items), revises=previous)
+        review, previous = room["review"], room["room_id"]
+        show(f"{plan.title}, version {review['version']:g}: {review['status']}", [*items, *review["report"]])
         if review["status"] == "accepted":
-            await team.send("close_room", room_id=room)
+            await team.send("close_room", room_id=room["room_id"])
             return plan
-        if review["status"] != "needs_revision" or version == MAX_VERSIONS:
-            break
+        if review["status"] != "needs_revision":
+            raise NeedsPeople("The twins cannot accept this plan without their people.", room)
+        if review["version"] >= MAX_VERSIONS:
+            raise NeedsPeople(f"None of {MAX_VERSIONS} versions was accepted.", room)
         plan = await planner.write(Plan, REVISE, review=review["report"])
-    raise NeedsPeople(f"The plan is not accepted, and people must answer. See: parley rooms show {room}")
 
 
 async def schedule(title: str, work: Work, members: list[str], team: Team) -> None:
@@ -178,9 +186,7 @@ async def schedule(title: str, work: Work, members: list[str], team: Team) -> No
     if timeline:
         show("Timeline", ["{start} to {end}  {name}: {task} ({hours:g} h)".format(**x) for x in timeline])
     if not timeline or room["verdict"]["provisional"]:
-        raise NeedsPeople(
-            f"The plan is accepted, but its tasks are not settled. See: parley rooms show {room['room_id']}"
-        )
+        raise NeedsPeople("The plan is accepted, but its tasks are not settled.", room)
 
 
 def summarise(room: Json) -> list[str]:

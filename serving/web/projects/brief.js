@@ -26,7 +26,7 @@ export function renderBrief(id) {
       input("inquiry", { required: true, minlength: 3, maxlength: 500 }),
       "Each twin answers from what it may repeat. Members can see what you asked.",
     ),
-    submitButton("Get the twins’ answers"),
+    submitButton("Get answers"),
   );
   return section(
     "Brief",

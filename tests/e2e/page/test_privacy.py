@@ -44,6 +44,14 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
         page.get_by_role("combobox", name="peanuts").select_option("unused")
     project = page.url.rpartition("/")[2]
     client.opt_in("tess", project)
+    page.goto(f"{server.url}/#/projects/{project}")
+    tab.press("Get the brief")
+    tab.expect_text("No decision stands yet.")
+    tab.type("What else do you need to know?", "Who likes pizza?")
+    tab.press("Get answers")
+    tab.expect_text("Sam: Their twin does not know, or may not say.")
+    expect(page.get_by_text("I love pizza.")).to_have_count(2)  # only Tess's, in the brief and in her answer
+    tab.check_layout("brief")
 
     issues = [{"name": "dinner", "options": make_options("Pizza with peanuts", "Shrimp salad", "Soup")}]
     room = client.decide(project, "What shall we eat?", ["rosa", *others], issues=issues)["room_id"]
