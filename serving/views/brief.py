@@ -64,10 +64,9 @@ def _build_section(title: str, items: list[ReportItem], if_empty: str) -> Report
 
 def _word_decision(decision: ExplainedDecision) -> ReportItem:
     status = "Decided" if decision.binding else "Not binding"
-    details = list(filter(None, (decision.wording, *decision.items, *decision.reasons)))
-    return ReportItem(
-        text=f"{decision.question} {status}: {decision.result}", details=details, room_id=decision.room_id
-    )
+    details = [f"{status}: {decision.result}", decision.wording, *decision.items]
+    details += [f"Reason: {each}" for each in decision.reasons]
+    return ReportItem(text=decision.question, details=[each for each in details if each], room_id=decision.room_id)
 
 
 def _explain_decisions(brief: BriefFacts) -> str:
@@ -83,8 +82,9 @@ def _explain_decisions(brief: BriefFacts) -> str:
 def _word_point(point: BriefPoint, names: Mapping[str, str]) -> ReportItem:
     details = []
     for side in point.sides:
-        quotes = [f"{names[each.person]}: {quote_text(each.text)}" for each in side.quotes]
-        details.append(" — ".join(filter(None, (side.view, " ".join(quotes)))))
+        holders = ", ".join(dict.fromkeys(names[each.person] for each in side.quotes))
+        details.append(f"{side.view or 'One view'} ({holders})")
+        details += [f"{names[each.person]}: {quote_text(each.text)}" for each in side.quotes]
     if point.settled_by:
         details.append("A standing decision settles this.")
     elif point.question:
@@ -112,7 +112,7 @@ def _build_work_section(members: Sequence[MemberBrief]) -> ReportSection:
     without_hours = [each.name for each in members if not each.hours]
     for part, names in ("skills", without_skills), ("hours", without_hours):
         if names:
-            notes.append(f"No {part} have been shared by {', '.join(names)}.")
+            notes.append(f"No {part} shared: {', '.join(names)}.")
     if notes:
         notes.append(_HOW_TO_SPEAK)
     return ReportSection(title="Skills and hours", items=items, note=" ".join(notes))
@@ -132,9 +132,10 @@ def _word_members(brief: BriefFacts) -> list[ReportItem]:
     quoted = {(quote.person, quote.text) for side in sides for quote in side.quotes}
     items = []
     for member in brief.members:
-        words = dict.fromkeys([*(each.words for each in member.wants), *(each.text for each in member.posts)])
+        said = [each.words for each in member.needs if each.words != each.description]
+        said += [*(each.words for each in member.wants), *(each.text for each in member.posts)]
         details = [f"Hard constraint: {each}" for each in _describe_entries(member.needs)]
-        details += [quote_text(each) for each in words if (member.person, each) not in quoted]
+        details += [quote_text(each) for each in dict.fromkeys(said) if (member.person, each) not in quoted]
         details += _explain_gaps(member)
         if details:
             items.append(ReportItem(text=member.name, details=details))

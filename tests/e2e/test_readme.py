@@ -1,45 +1,119 @@
 """The examples in the README and the tutorial work as written."""
 
+import os
 import re
 import shlex
 import subprocess
 import sys
+from collections.abc import Iterator
+from contextlib import chdir, redirect_stderr, redirect_stdout
+from doctest import ELLIPSIS, OutputChecker
+from io import StringIO
 from pathlib import Path
+from typing import Any
+from unittest.mock import patch
 
 import pytest
 
-from parley.settings import REPOSITORY
+from examples import planner
+from parley.settings import REPOSITORY, load_settings
+from serving.runtime.record import find_server
 from tests.cli import run_cli
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.server import JUNE, SINGLE_PROCESS, server_environment
+from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
 
 
 def read_blocks(page: str, language: str) -> str:
     return "".join(re.findall(rf"```{language}\n(.*?)```", (REPOSITORY / page).read_text(), re.DOTALL))
 
 
-def test_readme_example_prints_what_it_shows(tmp_path: Path) -> None:
-    """The example starts its own server. The shared one has the demo's Ana and Ben."""
-    environment = server_environment(tmp_path / "state", JUNE, SINGLE_PROCESS | NO_ENTITIES)
-
-    def run(arguments: str) -> str:
-        command = [Path(sys.executable).with_name("parley"), *shlex.split(arguments)]
-        result = subprocess.run(command, cwd=REPOSITORY, env=environment, capture_output=True, text=True)
-        assert result.returncode == 0, result.stderr
-        return result.stdout
-
-    before, *steps = read_blocks("README.md", "console").split("$ parley ")
+def list_steps(page: str) -> list[tuple[list[str], str]]:
+    """Return each command of a page's console blocks, with the output that it shows."""
+    before, *steps = f"\n{read_blocks(page, 'console')}".rstrip().split("\n$ ")
     assert steps and not before
-    try:
-        for step in steps:
-            arguments, _, expected = step.partition("\n")
-            assert run(arguments) == expected
-    finally:
-        run("stop")
+    parts = (step.partition("\n") for step in steps)
+    return [(shlex.split(command), f"{output}\n") for command, _, output in parts]
 
 
-def test_tutorial_shows_the_same_example() -> None:
-    assert read_blocks("docs/tutorial.md", "console") == read_blocks("README.md", "console")
+def run_process(arguments: list[str]) -> str:
+    result = subprocess.run([Path(sys.executable).with_name("parley"), *arguments], capture_output=True, text=True)
+    assert result.returncode == 0, result.stderr
+    return result.stdout
+
+
+@pytest.fixture(scope="module")
+def shell(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """A reader's shell, whose first command starts a server. The shared one has the demo's Ana and Ben."""
+    environment = server_environment(tmp_path_factory.mktemp("readme"), JUNE, SINGLE_PROCESS | NO_ENTITIES)
+    with patch.dict(os.environ, environment | {"COLUMNS": "100"}, clear=True), chdir(REPOSITORY):
+        yield
+        run_process(["stop"])
+
+
+@pytest.fixture(scope="module")
+def tutorial(shell: None) -> list[tuple[str, str]]:
+    """Follow the tutorial. Returns what it shows for each command, and what that printed."""
+    outputs, room = [], ""
+    for (program, *arguments), shown in list_steps("docs/tutorial.md"):
+        if program == "cat":
+            outputs.append((shown, Path(*arguments).read_text()))
+            continue
+        with redirect_stdout(StringIO()) as printed, redirect_stderr(StringIO()) as notes:
+            code = run_cli([each.replace("ROOM", room) for each in arguments])
+        assert (program, code) == ("parley", 0), notes.getvalue()
+        room = notes.getvalue().partition("Room: ")[2].strip() or room
+        outputs.append((shown, printed.getvalue()))
+    return outputs
+
+
+def test_tutorial_prints_what_it_shows(tutorial: list[tuple[str, str]]) -> None:
+    for shown, printed in tutorial:
+        assert OutputChecker().check_output(shown, printed, ELLIPSIS), f"It shows:\n{shown}\nIt printed:\n{printed}"
+
+
+@pytest.mark.usefixtures("shell")
+def test_readme_example_prints_what_it_shows() -> None:
+    for (program, *arguments), shown in list_steps("README.md"):
+        assert (program, run_process(arguments)) == ("parley", shown)
+
+
+async def run_planner(*scripted: dict[str, Any]) -> list[str]:
+    """Run the tutorial's planner command on an LLM with these scripted answers, and return its prompts."""
+    _, script, *arguments = shlex.split(read_blocks("docs/tutorial.md", "sh").splitlines()[-1])
+    assert Path(script).samefile(planner.__file__)
+    with ModelEndpoint(map(ChatReply, scripted)) as llm, patch.dict(os.environ, OPENAI_BASE_URL=llm.base_url):
+        await planner.main([*arguments, "--url", find_server(load_settings()).url])
+    return [each.prompt for each in llm.requests]
+
+
+@pytest.mark.usefixtures("tutorial")
+async def test_the_planner_revises_its_plan_and_gets_a_timeline(capsys: pytest.CaptureFixture[str]) -> None:
+    tasks = [{"name": "Design", "hours": 6, "after": []}, {"name": "Backend", "hours": 8, "after": ["Design"]}]
+    prompts = await run_planner(
+        {"inquiries": ["Who can do testing?"], "votes": ["Should we send push notifications?"]},
+        {"title": "Second release", "items": ["Shopping lists", "Video ads"]},
+        {"title": "Second release", "items": ["Shopping lists", "Dark mode"]},
+        {"start": "2026-07-06", "end": "2026-08-14", "tasks": tasks},
+    )
+    printed = capsys.readouterr().out
+    assert "version 1: needs_revision" in printed and "version 2: accepted" in printed
+    assert printed.index("Omar: Design (6 h)") < printed.index("Mia: Backend (8 h)")
+    assert "people forget to shop" in prompts[0] and "Decided: no." in prompts[1]
+    assert "Must change: Video ads" in prompts[2]
+    assert "good at testing" not in prompts[-1].lower(), "Priya has not allowed that"
+
+
+@pytest.mark.usefixtures("tutorial")
+async def test_the_planner_stops_when_no_twin_can_judge_its_plan() -> None:
+    with pytest.raises(SystemExit, match="without their people"):
+        await run_planner({"inquiries": [], "votes": []}, {"title": "Office", "items": ["Granite doorstop"]})
+
+
+@pytest.mark.usefixtures("shell")
+async def test_the_planner_says_what_to_set_without_an_llm() -> None:
+    with pytest.raises(SystemExit, match="Set OPENAI_API_KEY"):
+        await planner.main(["recipes", "Anything"])
 
 
 @pytest.mark.parametrize("line", [line.split("#")[0].strip() for line in read_blocks("README.md", "sh").splitlines()])

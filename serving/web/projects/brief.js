@@ -47,5 +47,5 @@ const renderItem = ({ text, details, room_id }) =>
   h(
     "li",
     h("p", room_id ? h("a", { href: path`#/rooms/${room_id}` }, text) : text),
-    details.map((line) => h("p.support", line)),
+    details.map((line) => h("p", line)),
   );
