@@ -10,6 +10,7 @@ import argparse
 import asyncio
 import json
 import sys
+import warnings
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -24,7 +25,7 @@ from autogen_core.model_context import UnboundedChatCompletionContext
 from autogen_core.models import ChatCompletionClient, ModelInfo
 from autogen_ext.models.openai import OpenAIChatCompletionClient
 from openai import OpenAIError
-from pydantic import BaseModel
+from pydantic import BaseModel, ValidationError
 
 from parley.settings import Settings, load_settings
 
@@ -42,7 +43,7 @@ that names its options. Each list may be empty, and has at most {MAX_QUESTIONS} 
 DRAFT = """Draft the plan: a short title, and up to 16 items that say what the team will make or do. Each is one
 concrete thing in at most twelve words. Leave out owners, hours and what will not be done."""
 REVISE = """The plan was not accepted. Replace or drop each item that blocks it, and add what it omits if that serves
-the goal. Return the whole plan, with all other items word for word."""
+the goal and has not been refused before. Return the whole plan, with all other items word for word."""
 SPLIT = """The plan is accepted. Break it into tasks for one person each, with short distinct names, realistic hours,
 and in `after` the names of the tasks that must be done first. Give the first and last day of the work: as the goal
 says, or else from tomorrow for as long as the team's hours require. A solver will choose owners and dates."""
@@ -228,11 +229,12 @@ async def main(arguments: list[str]) -> None:
         async with httpx.AsyncClient(headers=headers, timeout=600) as http:
             parley = await create_client(options.url, ClientConfig(httpx_client=http, streaming=False))
             await pursue(options.goal, settings.clock.now().date(), Planner(model), Team(parley, options.project))
-    except (NeedsPeople, A2AError, OpenAIError) as error:
+    except (NeedsPeople, A2AError, OpenAIError, ValidationError) as error:
         sys.exit(f"Stopped: {error}")
     finally:
         await model.close()
 
 
 if __name__ == "__main__":
+    warnings.filterwarnings("ignore", "Pydantic serializer warnings")  # AutoGen 0.7 causes one per structured answer.
     asyncio.run(main(sys.argv[1:]))

@@ -8,6 +8,7 @@ from actors.briefing.inquiries import TwinAnswer
 from actors.briefing.members import MemberBrief
 from actors.twin import Twin
 from negotiation.names import distinguish_names
+from parley.context import ProjectDecision
 from parley.decisions import Decision
 from parley.errors import RequestError, RetrievalError
 from parley.text.quotation import sanitise_name
@@ -41,9 +42,10 @@ async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) ->
     )
     decisions, left_out = await _select_decisions(id, topic, replica)
     compared = await COMPARE_VIEWS.run(model, ComparisonRequest(topic, description, members, decisions))
+    notes = await list_context(replica, access, id)
     facts = BriefFacts(
         description=description,
-        context=await list_context(replica, access, id),
+        context=[each for each in notes if not isinstance(each.value, ProjectDecision)],
         decisions=await explain_decisions(decisions, replica, access),
         decisions_left_out=left_out,
         open_questions=await list_open_proposals(replica, access, id),

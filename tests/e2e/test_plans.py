@@ -75,6 +75,16 @@ async def send(agent: Client, message: types.Message) -> types.StreamResponse:
     return [each async for each in agent.send_message(types.SendMessageRequest(message=message))][-1]
 
 
+def test_a_brief_has_open_rooms_and_the_relevant_ones_of_many_decisions(client: ApiClient, family: str) -> None:
+    for topic in ("Holiday destination", *(f"Invoice {number}" for number in range(21))):
+        client.api.add_context(family, value={"type": "decision", "topic": topic, "choice": "Nice"})
+    room = client.api.open_room(project=family, participants=list_members(family), question="Tea or cake?", expected=3)
+    brief = client.api.get_brief(family, topic="Where we spend our vacation")
+    assert (len(brief.decisions), brief.decisions_left_out, brief.context) == (20, 2, [])
+    assert "Holiday destination" in str(brief.decisions)
+    assert [each.room_id for each in brief.open_questions] == [room.room_id]
+
+
 def test_proposals_asked_as_questions_are_reviewed_and_linked(client: ApiClient, family: str) -> None:
     members = list_members(family)
     client.opt_in(members[1], family)

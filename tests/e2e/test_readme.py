@@ -99,7 +99,7 @@ async def test_the_planner_revises_its_plan_and_gets_a_timeline(capsys: pytest.C
     printed = capsys.readouterr().out
     assert "version 1: needs_revision" in printed and "version 2: accepted" in printed
     assert printed.index("Omar: Design (6 h)") < printed.index("Mia: Backend (8 h)")
-    assert "people forget to shop" in prompts[0] and "Decided: no." in prompts[1]
+    assert "people forget to shop" in prompts[0] and "There is no majority for it." in prompts[1]
     assert "Must change: Video ads" in prompts[2]
     assert "good at testing" not in prompts[-1].lower(), "Priya has not allowed that"
 
