@@ -63,7 +63,7 @@ def _build_section(title: str, items: list[ReportItem], if_empty: str) -> Report
 
 
 def _word_decision(decision: ExplainedDecision) -> ReportItem:
-    status = "Decided" if decision.binding else "Not binding"
+    status = "Decided" if decision.binding else "Result, which does not bind"
     details = [f"{status}: {decision.result}", decision.wording, *decision.items]
     details += [f"Reason: {each}" for each in decision.reasons]
     return ReportItem(text=decision.question, details=[each for each in details if each], room_id=decision.room_id)
