@@ -36,10 +36,18 @@ def list_steps(page: str) -> list[tuple[list[str], str]]:
     return [(shlex.split(command), f"{output}\n") for command, _, output in parts]
 
 
-def run_process(arguments: list[str]) -> str:
-    result = subprocess.run([Path(sys.executable).with_name("parley"), *arguments], capture_output=True, text=True)
-    assert result.returncode == 0, result.stderr
-    return result.stdout
+def follow(page: str) -> Iterator[tuple[str, str]]:
+    """Run a page's commands. Yields what it shows for each, and what that printed."""
+    room = ""
+    for (program, *arguments), shown in list_steps(page):
+        if program == "cat":
+            yield shown, Path(*arguments).read_text()
+            continue
+        with redirect_stdout(StringIO()) as printed, redirect_stderr(StringIO()) as notes:
+            code = run_cli([each.replace("ROOM", room) for each in arguments])
+        assert (program, code) == ("parley", 0), notes.getvalue()
+        room = notes.getvalue().partition("Room: ")[2].partition("\n")[0] or room
+        yield shown, printed.getvalue()
 
 
 @pytest.fixture(scope="module")
@@ -48,23 +56,12 @@ def shell(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
     environment = server_environment(tmp_path_factory.mktemp("readme"), JUNE, SINGLE_PROCESS | NO_ENTITIES)
     with patch.dict(os.environ, environment | {"COLUMNS": "100"}, clear=True), chdir(REPOSITORY):
         yield
-        run_process(["stop"])
+        subprocess.run([Path(sys.executable).with_name("parley"), "stop"], check=True)
 
 
 @pytest.fixture(scope="module")
 def tutorial(shell: None) -> list[tuple[str, str]]:
-    """Follow the tutorial. Returns what it shows for each command, and what that printed."""
-    outputs, room = [], ""
-    for (program, *arguments), shown in list_steps("docs/tutorial.md"):
-        if program == "cat":
-            outputs.append((shown, Path(*arguments).read_text()))
-            continue
-        with redirect_stdout(StringIO()) as printed, redirect_stderr(StringIO()) as notes:
-            code = run_cli([each.replace("ROOM", room) for each in arguments])
-        assert (program, code) == ("parley", 0), notes.getvalue()
-        room = notes.getvalue().partition("Room: ")[2].strip() or room
-        outputs.append((shown, printed.getvalue()))
-    return outputs
+    return list(follow("docs/tutorial.md"))
 
 
 def test_tutorial_prints_what_it_shows(tutorial: list[tuple[str, str]]) -> None:
@@ -74,8 +71,8 @@ def test_tutorial_prints_what_it_shows(tutorial: list[tuple[str, str]]) -> None:
 
 @pytest.mark.usefixtures("shell")
 def test_readme_example_prints_what_it_shows() -> None:
-    for (program, *arguments), shown in list_steps("README.md"):
-        assert (program, run_process(arguments)) == ("parley", shown)
+    for shown, printed in follow("README.md"):
+        assert printed == shown
 
 
 async def run_planner(*scripted: dict[str, Any]) -> list[str]:
