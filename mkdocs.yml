@@ -58,6 +58,7 @@ nav:
       - reference/lifecycle.md
       - reference/judgement.md
       - reference/counting.md
+      - reference/numbers.md
       - reference/asking.md
       - reference/vetoes.md
       - reference/conflicts.md

@@ -115,6 +115,7 @@ class Twin:
             self._retrieval.load_namespace,
             self._predictor,
             dependencies.match_timeout_s,
+            model=dependencies.model,
         )
         self._adviser = Adviser(evaluator, self._predictor)
         self._voter, self._private_adviser = (

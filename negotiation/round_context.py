@@ -97,7 +97,8 @@ class RoundContext:
                 await self.journal.write(Submitted(submission=ContextChanged()))
                 raise RoundSuperseded
             return
-        found = await project.reader.read(history.merge_candidates(history.current), new)
+        merged = history.merge_candidates(history.current)
+        found = await project.reader.read(merged.with_issues([*merged.issues, *config.proposal.numbers]), new)
         await self._write(_update_precedents(context, found.precedents, sources))
 
     async def judge_new_options(self) -> None:

@@ -4,6 +4,7 @@ Each record is built field by field, so a new field stays private until it is ad
 """
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import cached_property
 from itertools import islice
 from statistics import fmean
@@ -153,7 +154,8 @@ class RoundView:
 
     def publish_grid(self, *, sample: bool = False) -> VoteGrid | None:
         """Return the votes cast by hand, if the reader sees them. A `sample` lists their own and the first 24."""
-        if not self.visibility.shows_votes:
+        asked = self._config.proposal
+        if not self.visibility.shows_votes or asked.numbers == asked.issues:
             return None
         voters = self.visibility.public_voters[: MAX_SMALL_ROOM if sample else None]
         return self.votes.build_grid({self._reader.person or "", *voters})
@@ -371,7 +373,9 @@ class RoundView:
 
     def _explain(self, verdict: Verdict, result: PublicResult, inputs: TallyInput) -> Explanation:
         ruled_out = find_ruled_out(verdict.certificate.vetoes, inputs.proposal, inputs.options)
-        return explain_count(inputs, result, self.list_moves(), self.votes, ruled_out)
+        explanation = explain_count(inputs, result, self.list_moves(), self.votes, ruled_out)
+        notes = filter(None, (each.write_note() for each in self.list_presenters(verdict)))
+        return replace(explanation, notes=(*notes, *explanation.notes))
 
     def list_sides(self, verdict: Verdict, people: Sequence[str]) -> list[Sides]:
         """Return which of these people are publicly for and against each candidate of this round, and why."""
@@ -450,8 +454,9 @@ class RoundView:
 
     def list_presenters(self, verdict: Verdict) -> Iterator[Presenter[Issue]]:
         """Yield what shows the result of each issue of this round."""
-        for issue in self._proposal.issues:
-            yield get_presenter(issue)(issue, verdict, self.visibility, self.votes, self._is_open)
+        issues = {issue.name: issue for issue in (*self._config.proposal.numbers, *self._proposal.issues)}
+        for issue in issues.values():
+            yield get_presenter(issue)(issue, verdict, self.visibility, self.votes, self._is_open, self._history)
 
     def _describe_assumption(self, result: PublicResult, ruled_out: RuledOut) -> str:
         """People read the question themselves. Only a public poll may show that all of them have voted."""
@@ -533,7 +538,7 @@ def is_observable(episode: Episode, history: RoomHistory) -> bool:
     match episode.event:
         case events.RoomOpened() | events.Submitted() | events.RoundStarted() | events.ActionRecorded():
             return True
-        case events.PlanAdvised():
+        case events.PlanAdvised() | events.MediansTaken():
             return False
         case events.RecordWritten() | events.SupersessionConfirmed():  # a stream has ended by then
             return False

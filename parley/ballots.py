@@ -11,6 +11,7 @@ from parley.attributes import ConstraintStatus
 from parley.errors import ErrorCode
 from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Basis, Ground
 from parley.fallback import Fallback
+from parley.figures import Figure
 from parley.identity import PersonId
 from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Choice, Option, derive_option_id
 from parley.plan_findings import Quote
@@ -273,6 +274,7 @@ class SealedCandidates(Value):
 
     Attributes:
         candidates: Best first, by name of the open issue.
+        figures: The person's values and limits for numbers and dates. Secret ones are already rounded.
         read: The IDs of the evidence that an LLM was given to write them.
         echoed: The sources among it that have a word of them. Never published.
         importing: The person's files are still being imported.
@@ -282,6 +284,7 @@ class SealedCandidates(Value):
     person: PersonId
     candidates: dict[str, tuple[Candidate, ...]] = Field(default_factory=dict)
     sources: tuple[CandidateSource, ...] = ()
+    figures: tuple[Figure, ...] = ()
     read: tuple[str, ...] = ()
     echoed: tuple[Source, ...] = ()
     importing: bool = False
@@ -311,6 +314,7 @@ class SealedPosition(Value):
         booking_version: The stream version of the last booking that the twin knew, or 0.
         vetoed_since: When the newest evidence of its vetoes was recorded. The audit sets it.
         scored_by: Set by the room: the `person` has given input, or the scores of `nobody` count.
+        valued: Set by the room: the names of the numbers and dates for which the person has a value.
         limits_digest: Tells the twin later whether it has learned of a limit that this position lacks.
         secret: The position is counted, but shown to nobody else.
     """
@@ -338,6 +342,7 @@ class SealedPosition(Value):
     booking_version: int | None = None
     vetoed_since: AwareDatetime | None = None
     scored_by: Literal["twin", "person", "nobody"] = "twin"
+    valued: tuple[str, ...] = ()
     limits_digest: str | None = None
     secret: bool = False
 

@@ -13,6 +13,7 @@ from parley.options import Candidate, Option
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
 from parley.questions.base import ListIssue
+from parley.questions.number import NumberIssue
 from parley.questions.plan import Plan, PlanIssue
 from parley.records import Value
 from parley.schedule import Period
@@ -178,6 +179,11 @@ class Proposal(Value):
         return tuple(issue for issue in self.issues if isinstance(issue, ListIssue))
 
     @property
+    def numbers(self) -> tuple[NumberIssue, ...]:
+        """The issues that ask for a number or a date. They are counted before the others."""
+        return tuple(issue for issue in self.issues if isinstance(issue, NumberIssue))
+
+    @property
     def plan(self) -> Plan | None:
         """The plan that the room reviews, if it is such a room."""
         return next((issue.plan for issue in self.issues if isinstance(issue, PlanIssue)), None)
@@ -189,8 +195,8 @@ class Proposal(Value):
 
     @property
     def stands_alone(self) -> bool:
-        """Whether its only issue has a result for or against which nobody votes, such as an order."""
-        return any(issue.stands_alone for issue in self.issues)
+        """Whether nobody votes for or against its result, which is an order, a head count or medians."""
+        return any(issue.stands_alone for issue in self.issues) or 0 < len(self.numbers) == len(self.issues)
 
     @property
     def needs_own_answer(self) -> bool:

@@ -284,6 +284,9 @@ def _describe_target(view: RoomView, person: str) -> dict[str, object]:
         "options": [each.label for issue in state.issues for each in issue.candidates[:_MAX_LABELS]],
         "status": state.status,
     }
+    for issue in view.history.get_config().proposal.numbers:
+        if len(state.issues) == 1:
+            target["options"] = [f"The person's own value (unit: {issue.unit}), written like {issue.example}"]
     for question in view.history.list_open_questions(person):
         if question.kind == "rating":
             target |= {"card": question.id, "to rate": [part.label for part in question.parts]}

@@ -203,7 +203,7 @@ def _report(context: ProjectContext, fallback: Fallback | None) -> ProjectContex
 def _write_input(proposal: Proposal, sources: Sequence[ContextSource]) -> str:
     issues = [
         {
-            "name": issue.name,
+            **issue.model_dump(include={"name", "unit"}),
             "options": [
                 each.replace(owner=each.owner and proposal.get_name(each.owner)).model_dump(
                     mode="json", exclude={"id"}, exclude_defaults=True

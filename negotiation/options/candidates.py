@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from itertools import chain
 
+from parley.figures import Median
 from parley.options import Candidate
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -28,6 +29,18 @@ def fill_open_issues(proposal: Proposal, added: Iterable[Mapping[str, tuple[Cand
             issue = issue.with_candidates(filter(issue.is_affordable, issue.candidates))
         issues.append(issue)
     return proposal.close(issues)
+
+
+def add_medians(filled: Proposal, asked: Proposal, medians: Mapping[str, Median]) -> Proposal:
+    """Add the numbers and dates that were `asked` and have a result. If limits block one, drop every issue."""
+    if any(each.is_blocked for each in medians.values()):
+        return filled.with_issues(())
+    issues = {issue.name: issue for issue in filled.issues}
+    for issue in asked.numbers:
+        amount = medians[issue.name].amount
+        if amount is not None:
+            issues[issue.name] = issue.with_candidates([issue.build_candidate(amount)])
+    return filled.with_issues(issues[each.name] for each in asked.issues if each.name in issues)
 
 
 def _merge_candidates(

@@ -11,6 +11,7 @@ from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
 from parley.questions.attendance import AttendanceIssue
 from parley.questions.choice import ChoiceIssue
+from parley.questions.number import NumberIssue
 from parley.questions.plan import PlanIssue
 from parley.questions.ranking import RankingIssue
 from parley.questions.subset import SubsetIssue
@@ -21,7 +22,7 @@ from parley.questions.yes_no import YesNoIssue
 def build_solver(issue: Issue, opinions: Opinions) -> Solver[Issue]:
     """Return the solver of one issue of `opinions.proposal`."""
     match issue:
-        case ChoiceIssue() | TimeIssue() | YesNoIssue() | PlanIssue():
+        case ChoiceIssue() | NumberIssue() | TimeIssue() | YesNoIssue() | PlanIssue():
             return Solver(issue, opinions)
         case SubsetIssue():
             return SubsetSolver(issue, opinions)

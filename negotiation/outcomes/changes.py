@@ -105,6 +105,8 @@ def can_recount_incrementally(history: RoomHistory) -> bool:
     last, config = history.current, history.get_config(history.current)
     known = history.get_submissions(last)
     new = [each for id, each in history.get_submissions().items() if id not in known]
+    if config.proposal.numbers:  # any answer may move a median
+        return False
     if last.turns and not (config.is_large or config.proposal.bargaining) and _only_answers_cards(new):
         return not any(move.term for move in last.moves)  # a claim may have been withdrawn while it was closed
     has_debate_to_keep = config.may_wait and last.turns and not config.proposal.bargaining

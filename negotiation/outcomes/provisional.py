@@ -84,7 +84,7 @@ class Confirmations:
             doubts = []
             for target, listing in self._listings.items():
                 stance = self._opinions.find_stance(person, *target)
-                if stance and _is_in_doubt(stance):
+                if stance and _is_in_doubt(stance) and listing.issue not in self._inputs.proposal.numbers:
                     doubts.append((stance, self._build_part(*listing, stance.unknown_constraints)))
             if doubts and person not in questions:
                 stance, part = max(doubts, key=lambda each: (each[0].is_disputed, each[0].score))

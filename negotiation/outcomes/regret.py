@@ -47,6 +47,8 @@ def list_useful_ratings(inputs: TallyInput, winner: Option | None) -> list[Usefu
     """
     ratings: list[UsefulRating] = []
     for issue in inputs.proposal.issues:
+        if issue in inputs.proposal.numbers:
+            continue
         chosen = set[str]()
         if winner:
             chosen = {id for name, id in winner.parts if name == issue.name}

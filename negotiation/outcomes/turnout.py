@@ -6,6 +6,7 @@ from negotiation.people.own_input import OwnInput
 from negotiation.state import RoomHistory, RoundRecord
 from parley.options import make_option
 from parley.outcomes import Turnout
+from parley.proposals import Proposal
 from parley.rooms.submissions import CardSkipped, GroupSizeChanged, Left, Removed, Reopened
 from parley.verdicts import Verdict
 
@@ -84,7 +85,7 @@ def list_answered(history: RoomHistory, record: RoundRecord, verdict: Verdict) -
             has_answered = not any(own.favours((part.issue, part.candidate)) for part in in_doubt.get(person, ()))
         else:
             may_decide = config.get_autonomy(person) == "decide" and person not in in_doubt
-            knows_enough = person not in with_card and _knows_enough(record, person, possible, config.is_secret)
+            knows_enough = person not in with_card and _knows_enough(record, person, possible, config.proposal)
             has_answered = may_decide and (knows_enough or person in skipped)
         if has_answered:
             answered.add(person)
@@ -101,13 +102,17 @@ def _list_possible_options(record: RoundRecord, verdict: Verdict) -> set[str]:
     return (listed - vetoed) or listed
 
 
-def _knows_enough(record: RoundRecord, person: str, options: Collection[str], is_secret: bool) -> bool:
+def _knows_enough(record: RoundRecord, person: str, options: Collection[str], asked: Proposal) -> bool:
     """An open secret poll has no cards, which would show what leads. So it waits wherever a twin has to guess."""
     position, ballot = record.positions.get(person), record.sealed_ballots.get(person)
     if position is None or ballot is None or position.importing:
         return False
+    if any(issue.concerns(person) and issue.name not in position.valued for issue in asked.numbers):
+        return False
+    if asked.numbers == asked.issues:
+        return True
     stances = [stance for stance in ballot.stances if stance.option in options]
-    if is_secret and any(stance.basis != "stated" for stance in stances):
+    if asked.is_secret and any(stance.basis != "stated" for stance in stances):
         return False
     return all(stance.is_opinion for stance in stances)
 

@@ -30,6 +30,8 @@ def get_given_kind(given: IssueRequest, request: ParseRequest) -> IssueKind | No
 
     Seats imply a subset, a task's fields or options that are all participants a task, and options with a start a day.
     """
+    if given.unit and not given.kind:
+        return "number"
     if given.kind or given.seats:
         return given.kind or "subset"
     if given.after or given.not_same_person or given.due or given.period or (given.hours and not given.options):
@@ -108,8 +110,10 @@ def merge_candidate(given: Candidate, parsed: Candidate) -> Candidate:
 
 
 def check_given(issues: Sequence[IssueRequest]) -> None:
-    """Raise RequestError (400) for an option whose time cannot be used."""
+    """Raise RequestError (400) for an option whose time cannot be used, or that is given for a number."""
     for issue in issues:
+        if issue.options and (issue.kind == "number" or (issue.unit and not issue.kind)):
+            raise RequestError(f"{issue.name!r} is a number and has options", what_to_do="give at_least and at_most")
         for option in issue.options:
             check_time(option.label, option.start, option.end)
 

@@ -47,14 +47,17 @@ from parley.attributes import (
     RoomRules,
 )
 from parley.errors import LlmError, LlmTruncated, RequestError
+from parley.figures import find_factor
 from parley.llm.structured import request_repair
 from parley.options import Candidate, Goal
 from parley.ports import ChatMessage, ChatModel
 from parley.proposals import MAX_SMALL_ROOM
 from parley.questions import Issue
+from parley.questions.number import NumberIssue, Payer
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Value
 from parley.schedule import DEFAULT_MINUTES, WEEKDAY_CODES, Interval, Period, Recurrence, span_days, span_hours, to_time
+from parley.text.quantities import is_written, normalise_unit, read_quantity
 from parley.text.words import fold_text, split_words
 from parley.text.zone_names import look_up_zone
 
@@ -66,6 +69,8 @@ An issue is one thing to settle:
 - "choice": one, some or an order of several options, which may be times. List the options that the question \
 offers, in its order, except those it rules out. If it leaves them to the group, list none. Never invent an option.
 - "open_time": a time, where no options are listed.
+- "number": an amount, a length or a target date (a launch, a deadline), with no listed options. A time at which \
+people meet is an "open_time".
 - "task": who does something. One issue for each task.
 - "yes_no": whether to carry out one plan.
 - "attendance": who comes to one event whose time is not in question.
@@ -233,6 +238,21 @@ class DraftAttendance(Value):
     min_attendees: int | None = Field(default=None, ge=1, description="how many must come for it to happen, if stated")
 
 
+class DraftNumber(Value):
+    """A number or a target date."""
+
+    type: Literal["number"]
+    name: _Name
+    unit: str = Field(
+        max_length=40, description='stated or likely, in English: "date", "weeks", "EUR per month"; never "per person"'
+    )
+    at_least: str | None = Field(default=None, description='only if stated: "12.5" or YYYY-MM-DD')
+    at_most: str | None = None
+    paid_by: Payer | None = Field(
+        default=None, description="for money or hours of work: each participant, the group in total, or customers"
+    )
+
+
 class DraftHours(Value):
     """A limit on hours of work."""
 
@@ -253,7 +273,7 @@ class DraftBudget(DraftPrice):
     quote: _Quote
 
 
-DraftIssue = DraftChoice | DraftOpenTime | DraftTask | DraftYesNo | DraftAttendance
+DraftIssue = DraftChoice | DraftNumber | DraftOpenTime | DraftTask | DraftYesNo | DraftAttendance
 
 
 class QuestionDraft(Value):
@@ -374,7 +394,7 @@ def _get_type(given: IssueRequest, request: ParseRequest) -> str | None:
     kind = get_given_kind(given, request)
     if kind == "assignment":
         return "task"
-    if kind == "attendance":
+    if kind in ("attendance", "number"):
         return kind
     if kind == "yes_no" or is_yes_no(option.label for option in given.options):
         return "yes_no"
@@ -425,6 +445,8 @@ class _Converter:
         labels = [split_words(option.label) for option in given.options]
         if labels and draft.type == "choice" and [split_words(option.label) for option in draft.options] != labels:
             raise ValueError(f"return every option of {given.name!r}, in order, with its label unchanged")
+        if draft.type == "number" and given.unit and find_factor(draft.unit, normalise_unit(given.unit)) != 1:
+            draft = draft.replace(at_least=None, at_most=None)
         return merge_issue(given, self._convert_issue(draft, given.options), self._request)
 
     def _convert_issue(self, draft: DraftIssue, given: tuple[OptionRequest, ...] = ()) -> Issue:
@@ -440,8 +462,20 @@ class _Converter:
             case DraftAttendance():
                 source = "\n".join([self._source, *(" ".join((each.label, *each.facts)) for each in given)])
                 return make_attendance(self._convert_option(draft.event, source), draft.min_attendees)
+            case DraftNumber():
+                return self._convert_number(draft)
             case DraftYesNo():
                 return make_yes_no(self._convert_option(draft.plan, self._source)).replace(goal=draft.goal)
+
+    def _convert_number(self, draft: DraftNumber) -> Issue:
+        issue = NumberIssue(name=draft.name, unit=draft.unit, paid_by=draft.paid_by)
+        for field, text in (("at_least", draft.at_least), ("at_most", draft.at_most)):
+            bound = read_quantity(text) if text else None
+            if isinstance(bound, float) and not is_written(bound, issue.unit, self._source):
+                raise ValueError(f"{text} is not in the question; use its own number and unit, or put it in `unused`")
+            issue = issue.replace(**{field: bound})
+        issue.check(())
+        return issue
 
     def _convert_choice(self, draft: DraftChoice, given: tuple[OptionRequest, ...]) -> Issue:
         """A given option is described by the question and its own text, never by another option's text."""

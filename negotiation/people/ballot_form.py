@@ -5,12 +5,14 @@ from typing import Literal
 
 from pydantic import Field
 
+from negotiation.people.figures import NumberField, fill_field, read_answers
 from negotiation.people.orders import list_order, mark_order, suggest_order
 from negotiation.people.own_input import OwnInput
 from negotiation.people.submissions import Submissions
 from parley.ballots import SealedStance
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
+from parley.figures import Figure, FigureAnswer
 from parley.options import NO_OPINION, REFUSED_BELOW, Candidate
 from parley.proposals import Proposal
 from parley.questions import Issue, IssueKind
@@ -43,6 +45,7 @@ class BallotSection(Value):
     kind: IssueKind | Literal["plan"]
     rows: tuple[BallotRow, ...]
     accepts_ideas: bool
+    number: NumberField | None = None
     order: tuple[str, ...] = Field((), description="In a ranking: the person's own order of option IDs, best first.")
     suggested_order: tuple[str, ...] = Field((), description="Their twin's order of the options that it can judge.")
 
@@ -64,9 +67,12 @@ class BallotForm:
         self._open = {each.name for each in self._asked.open_issues}
         self.issues = [issue for issue in list_ballot_issues(asked, filled) if issue.concerns(person)]
 
-    def list_sections(self, marks: Sequence[Mark], stances: Stances) -> list[BallotSection]:
+    def list_sections(
+        self, marks: Sequence[Mark], stances: Stances, figures: Sequence[Figure] = (), suggested: Sequence[Figure] = ()
+    ) -> list[BallotSection]:
         """Return the form, filled in with the person's last vote and their twin's suggestions."""
         own = self._index_answers(marks)
+        fields = {issue.name: fill_field(issue, figures, suggested) for issue in self._asked.numbers}
         return [
             BallotSection(
                 issue=issue.name,
@@ -80,6 +86,7 @@ class BallotForm:
                     for id, shown in self._list_rows(issue).items()
                 ),
                 accepts_ideas=self._accepts_ideas(issue),
+                number=fields.get(issue.name),
                 order=list_order(issue.name, marks),
                 suggested_order=suggest_order(issue, stances),
             )
@@ -133,6 +140,10 @@ class BallotForm:
             marks += mark_order(rankings[name], order)
         proposed = self.parse({}, ideas).proposed if ideas else {}
         return Vote(person=self._person, marks=tuple(marks), proposed=proposed)
+
+    def parse_figures(self, answers: Mapping[str, FigureAnswer | str]) -> tuple[Figure, ...]:
+        """Convert the answers to numbers and dates, by issue name. Raises RequestError (409, 422)."""
+        return tuple(read_answers([each for each in self._asked.numbers if each.concerns(self._person)], answers))
 
     def _index_answers(self, marks: Sequence[Mark]) -> dict[tuple[str, str], BallotAnswer | None]:
         """A reply that was given by its name, such as "maybe", belongs to the row of "yes"."""

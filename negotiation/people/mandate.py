@@ -32,6 +32,7 @@ class Mandate:
         has_input: The person has voted or answered about a candidate or an option.
         edited: The candidates that have changed since, and need a new answer.
         is_awaited: The room should wait for the person's vote or approval.
+        ignores_scores: Only the person's constraints count.
         may_negotiate: The twin may propose, trade, accept and use a delegation without asking.
     """
 
@@ -46,9 +47,9 @@ class Mandate:
         needs_approval = autonomy != "decide" and own.approves is None and not config.proposal.needs_own_answer
         self.is_awaited = is_elector and needs_approval and person not in config.optional
         self.may_negotiate = is_elector and granted == "decide"
-        self._ignores_scores = not is_elector or autonomy == "advise" or has_refused
+        self.ignores_scores = not is_elector or autonomy == "advise" or has_refused
         self._is_removed = person in config.removed
-        self._is_predicted = self._ignores_scores or autonomy == "ask_first"
+        self._is_predicted = self.ignores_scores or autonomy == "ask_first"
 
     @property
     def is_unrestricted(self) -> bool:
@@ -90,7 +91,7 @@ class Mandate:
         return original.replace(
             stances=stances,
             proposals=original.proposals if self.is_unrestricted else (),
-            scored_by="nobody" if self._ignores_scores else scored_by,
+            scored_by="nobody" if self.ignores_scores else scored_by,
         )
 
     def apply_to_ballot(self, original: SealedBallot, opinions: Opinions, options: Sequence[Option]) -> SealedBallot:
@@ -174,7 +175,7 @@ class Mandate:
 
     def _apply_autonomy(self, stance: SealedStance) -> SealedStance:
         """Neutralise a score or mark it as predicted. Vetoes and unknown constraints are always kept."""
-        if self._ignores_scores and stance.veto is None:
+        if self.ignores_scores and stance.veto is None:
             return _drop_score(stance)
         return stance.replace(predicted=True) if self._is_predicted else stance
 

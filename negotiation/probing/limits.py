@@ -30,6 +30,8 @@ def build_probes(proposal: Proposal, asker: str | None, suspects: Collection[str
             times=frozenset(hash_subject(issue, each) for each in subjects if is_bare_time(issue, each)),
             prices=frozenset(list_prices(subjects)),
         )
+        if issue in proposal.numbers:
+            asked = build_inquiry_probe(f"{proposal.question} {issue.model_dump_json()}")
         for person in list_exposed(proposal, issue, asker, suspects):
             probes[person] = probes.get(person, Probe()) + asked
     return probes

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from negotiation.results.votes import PublicVotes
+from negotiation.state import RoomHistory
 from negotiation.visibility import Visibility
 from parley.options import Choice
 from parley.public.pictures import Picture
@@ -18,6 +19,7 @@ class Presenter[Kind: Issue]:
     Attributes:
         verdict: It is sealed: pass on only what `visibility` allows.
         is_open: The count only says what leads.
+        history: The whole room, which is sealed too.
     """
 
     issue: Kind
@@ -25,6 +27,7 @@ class Presenter[Kind: Issue]:
     visibility: Visibility
     votes: PublicVotes
     is_open: bool
+    history: RoomHistory
 
     @property
     def choice(self) -> Choice | None:
@@ -35,6 +38,10 @@ class Presenter[Kind: Issue]:
     def draw(self) -> Picture | None:
         """Return what the page shows in place of the winner's label."""
         return None
+
+    def write_note(self) -> str:
+        """Return what a reader of the summary or the record must know to understand the result, if anything."""
+        return ""
 
     def reword(self, summary: VerdictSummary) -> VerdictSummary:
         """Return the room's summary in words that fit the kind. The room may have other issues too."""

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from negotiation.results.head_count import AttendancePresenter
+from negotiation.results.number import NumberPresenter
 from negotiation.results.plan import PlanPresenter
 from negotiation.results.presenter import Presenter
 from negotiation.results.ranking import RankingPresenter
@@ -12,6 +13,7 @@ from parley.questions import Issue
 
 _PRESENTERS: dict[str, type[Presenter[Any]]] = {
     "plan": PlanPresenter,
+    "number": NumberPresenter,
     "ranking": RankingPresenter,
     "attendance": AttendancePresenter,
 }

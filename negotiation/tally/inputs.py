@@ -10,6 +10,7 @@ from negotiation.options.eligibility import Eligibility, has_passed
 from negotiation.options.opinions import Opinions
 from parley.ballots import Absence, Move, SealedBallot, SealedPosition
 from parley.context import ContextCheck
+from parley.figures import Median
 from parley.options import Option
 from parley.proposals import Proposal, format_option
 from parley.questions import Issue
@@ -45,6 +46,7 @@ class TallyInput:
     overruled: Mapping[str, set[str]] = field(default_factory=dict[str, set[str]])
     now: datetime | None = None
     tasks: TaskReport = field(default_factory=TaskReport)
+    medians: Sequence[Median] = ()
 
     @cached_property
     def opinions(self) -> Opinions:

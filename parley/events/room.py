@@ -10,6 +10,7 @@ from parley.cost import Cost
 from parley.debate import StopReason
 from parley.events.base import Event
 from parley.fallback import Fallback
+from parley.figures import Median
 from parley.minutes import Minutes
 from parley.options import Candidate
 from parley.plan_findings import Advice
@@ -65,6 +66,13 @@ class CandidatesParsed(Event):
 
     kind: Literal["parsed"] = "parsed"
     issues: tuple[Issue, ...]
+
+
+class MediansTaken(Event):
+    """The count of each number and date. It is stored so that a decision outlasts the erasure of its figures."""
+
+    kind: Literal["medians"] = "medians"
+    medians: tuple[Median, ...]
 
 
 class PositionTaken(Event):
@@ -252,6 +260,7 @@ RoomEvent = (
     | CandidatesProposed
     | SlateDrafted
     | CandidatesParsed
+    | MediansTaken
     | PositionTaken
     | PoolBuilt
     | BallotCast

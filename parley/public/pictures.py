@@ -1,9 +1,11 @@
 """What a page draws of a result that is more than one winner. Each picture has the `kind` of its issue."""
 
+from datetime import date
 from typing import Annotated, Literal
 
 from pydantic import Field
 
+from parley.figures import FigureRole
 from parley.public.base import Public
 
 
@@ -60,4 +62,30 @@ class AttendancePicture(Public):
     minimum: int | None = None
 
 
-Picture = Annotated[RankingPicture | AttendancePicture, Field(discriminator="kind")]
+class NumberMark(Public):
+    """A public value or limit of one person."""
+
+    person: str
+    role: FigureRole
+    at: float | date
+    label: str
+
+
+class NumberPicture(Public):
+    """A number line.
+
+    Attributes:
+        label: The `result` in words, if there is one.
+        is_rounded: It rests on secret figures, which were rounded first. They have no `marks`.
+    """
+
+    kind: Literal["number"] = "number"
+    issue: str
+    unit: str
+    marks: tuple[NumberMark, ...]
+    result: float | date | None = None
+    label: str = ""
+    is_rounded: bool = False
+
+
+Picture = Annotated[NumberPicture | RankingPicture | AttendancePicture, Field(discriminator="kind")]

@@ -6,6 +6,7 @@ from typing import Annotated, ClassVar, Literal
 from pydantic import AwareDatetime, Field
 
 from parley.arguments import Comment, Withdrawal
+from parley.figures import Figure
 from parley.options import NO_OPINION, Candidate
 from parley.questions import Issue
 from parley.records import Value
@@ -50,6 +51,7 @@ class Vote(Value):
     Attributes:
         scores: From 0 to 5, for whole options, by ID.
         proposed: New candidates, by issue name.
+        figures: Values and limits for numbers and dates. Those of an issue that it leaves out stay.
         version: How often the issues had been edited when it was cast. None: it is about the latest ones.
         is_delayed: It waited for a seat. It ends no veto, because the twin may have learned of one meanwhile.
         card: The ID of the card that it answers. It then adds to their vote, and settles only the card's doubts.
@@ -61,6 +63,7 @@ class Vote(Value):
     is_delayed: bool = False
     card: str | None = None
     marks: tuple[Mark, ...] = ()
+    figures: tuple[Figure, ...] = Field(default=(), exclude_if=lambda figures: not figures)
     scores: Mapping[str, float] = Field(default_factory=dict)
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
 

@@ -260,6 +260,33 @@ def cast_order(
         report_room(client, room, False, as_json, person)
 
 
+@rooms.command("value")
+def give_value(
+    room: RoomId,
+    person: Person,
+    value: Annotated[str | None, Argument(help="A number in the question's unit, or a date: 2030-03-01.")] = None,
+    at_least: Annotated[str | None, Option(help="A hard limit.")] = None,
+    at_most: Annotated[str | None, Option(help="A hard limit.")] = None,
+    show_limits: Annotated[bool, Option("--show-limits", help="Show the limits, and count them exactly.")] = False,
+    issue: Annotated[str | None, Option(help="Its name, if the room asks for several numbers.")] = None,
+    reopen: Annotated[bool, Option("--reopen", help="Reopen the room if it is closed.")] = False,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Give a person's own number or date, and show the room. Unless the poll is secret, its participants see it."""
+    from parley.client import models
+
+    answer = models.FigureAnswer(value=value, at_least=at_least, at_most=at_most, show_limits=show_limits)
+    with open_client(url) as client:
+        ballot = client.get_ballot(room, person)
+        names = [each.issue for each in ballot.sections if each.number]
+        if not issue and len(names) != 1:
+            raise ValueError(f"Say with --issue which number you mean. The room has: {'; '.join(names) or 'none'}.")
+        client.cast_vote(room, person, figures={issue or names[0]: answer}, reopen=reopen)
+        print(ballot.notice, file=sys.stderr)
+        report_room(client, room, False, as_json, person)
+
+
 @rooms.command("comment")
 def post_comment(
     room: RoomId,
@@ -502,6 +529,8 @@ def _describe_pictures(room: "models.RoomState") -> Iterator[str | Table]:
     for picture in room.verdict.summary.pictures if room.verdict else ():
         if picture.kind == "ranking":
             yield build_table(("Place", "Item"), ((str(each.place), each.label) for each in picture.items))
+        elif picture.kind == "number" and picture.marks:
+            yield build_table(("Person", "Answer"), ((room.names[each.person], each.label) for each in picture.marks))
         elif picture.kind == "attendance":
             for each in picture.people:
                 if each.estimate:

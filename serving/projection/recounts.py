@@ -190,7 +190,8 @@ class RecountScheduler:
         if person not in record.candidates:
             return False
         proposed = await twin.call(Twin.preview_candidates, history.get_config(record).proposal)
-        return proposed.candidates != record.candidates[person].candidates
+        before = record.candidates[person]
+        return (proposed.candidates, proposed.figures) != (before.candidates, before.figures)
 
 
 def _may_affect_rooms(event: Event) -> bool:

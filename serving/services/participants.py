@@ -2,6 +2,7 @@
 
 from negotiation.context.supersession import write_ballot_notice
 from negotiation.people.ballot_form import BallotForm, BallotSection, Stances, list_standing_marks
+from negotiation.people.own_input import OwnInput
 from negotiation.people.participation import check_can_remove
 from negotiation.state import RoomHistory
 from parley.ballots import SealedPosition
@@ -94,7 +95,10 @@ async def fill_ballot(history: RoomHistory, person: str | None, replica: Replica
     if not person:
         return form.list_sections((), {})
     stances = await _load_stances(history, form, person, replica)
-    return form.list_sections(list_standing_marks(person, history.get_submissions(), stances), stances)
+    submissions = history.get_submissions()
+    sent = (record.candidates[person].figures for record in reversed(history.rounds) if person in record.candidates)
+    marks = list_standing_marks(person, submissions, stances)
+    return form.list_sections(marks, stances, OwnInput(person, submissions).figures, next(sent, ()))
 
 
 async def _load_stances(history: RoomHistory, form: BallotForm, person: str, replica: Replica) -> Stances:

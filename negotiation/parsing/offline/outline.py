@@ -14,7 +14,7 @@ from parley.text.prices import parse_prices
 from parley.text.temporal.zones import remove_zones
 from parley.text.words import STOP_WORDS
 
-type TopicKind = Literal["one", "some", "time", "task", "tasks", "budget", "yes_no", "attendance"]
+type TopicKind = Literal["one", "some", "time", "task", "tasks", "budget", "yes_no", "attendance", "number"]
 
 UNNAMED = "choice"
 _WH = r"(?:(?:on|at|in) )?(?:what|which|when|where|who|how)\b"

@@ -57,6 +57,7 @@ from parley.errors import RequestError
 from parley.options import Candidate
 from parley.questions import Issue, IssueKind
 from parley.questions.assignment import AssignmentIssue
+from parley.questions.number import NumberIssue
 from parley.questions.request import IssueRequest
 from parley.schedule import Period
 from parley.text.detect import detect_language
@@ -193,6 +194,8 @@ def _make_given_topic(given: IssueRequest, listed: Sequence[ListItem], request: 
     if given.kind == "yes_no" or is_yes_no(option.label for option in given.options):
         return IssueOutline(name, "yes_no")
     items = [add_facts(ListItem(option.label, option.facts)) for option in given.options]
+    if get_given_kind(given, request) == "number":
+        return IssueOutline(name, "number")
     if given.kind == "attendance":
         return IssueOutline(name, "attendance", items=items or [ListItem(name)])
     kind = (
@@ -247,6 +250,8 @@ class _IssueBuilder:
             return self._build_tasks(topic)
         if topic.kind == "yes_no":
             return [make_yes_no(self._make_candidates([ListItem(topic.name)])[0])]
+        if topic.kind == "number":
+            return [NumberIssue(name=topic.name)]
         if topic.kind == "attendance":
             return [make_attendance(self._make_candidates(topic.items)[0])]
         if topic.kind == "time" and not topic.items:

@@ -6,16 +6,18 @@ import { capitalise, formatInterval, getViewerZone, joinParts } from "../lib/for
 import { actions, field, iconButton, input, quietButton, select } from "../lib/widgets.js";
 import { createDatePicker } from "./dates.js";
 import { createGoalSwitch } from "./goal.js";
+import { createNumberEditor } from "./number.js";
 import { createEventEditor, createOptionList } from "./options.js";
 import { createPeriodFields, createTaskFields } from "./tasks.js";
 
 /** @typedef {{ question: string, zone: string, now: string }} Setting `zone` is the room's time zone. */
 /** @typedef {Omit<Api.SubsetIssue, "kind"> & Omit<Api.TimeIssue, "kind"> & Omit<Api.AssignmentIssue, "kind">} Fields */
-/** @typedef {Partial<Fields> & Pick<Api.IssueRequest, "kind" | "min_attendees">} AnyIssue */
+/** @typedef {Partial<Fields> & Pick<Api.IssueRequest, "kind" | "min_attendees" | "unit">} AnyIssue */
 
 const KINDS = [
   ["choice", "One option"],
   ["subset", "Several"],
+  ["number", "A number"],
   ["ranking", "An order"],
   ["attendance", "Attendance"],
   ["day", "A date"],
@@ -90,6 +92,7 @@ function createBlock(issue, setting, isAssumed, remove) {
   const listOptions = (...kinds) => (kinds.includes(issue.kind) ? (issue.candidates ?? []).map(toOptionRequest) : []);
   const list = createOptionList(listOptions("choice", "subset", "ranking"), setting.zone);
   const event = createEventEditor(issue.subject && toOptionRequest(issue.subject), setting.zone);
+  const number = createNumberEditor(issue);
   const minimum = input("", { type: "number", min: 0, value: issue.min_attendees || "" });
   const task = createTaskFields(issue);
   const about = describeSubject(issue, setting.zone);
@@ -98,6 +101,7 @@ function createBlock(issue, setting, isAssumed, remove) {
     choice: { element: [h("small", about), list.element], read: list.read },
     subset: { element: [h("small", joinParts(seats && `${seats} are chosen`, about)), list.element], read: list.read },
     ranking: list,
+    number: { element: number.element, read: () => [] },
     attendance: {
       element: [event.element, field("Minimum (optional)", minimum, "It takes place only if this many say yes.")],
       read: () => event.read(name.value.trim()),
@@ -135,6 +139,7 @@ function createBlock(issue, setting, isAssumed, remove) {
       personal,
       min_attendees,
       ...rules,
+      ...(getKind() === "number" && number.read()),
     };
   };
   const element = h(

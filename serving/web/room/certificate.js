@@ -56,7 +56,7 @@ export function renderCertificate(state) {
       renderTurnout(state, certificate),
       renderSecrecy(state.verdict),
       winner &&
-        !hasKind(state, "ranking", "attendance") &&
+        !hasKind(state, "ranking", "attendance", "number") &&
         certificate.margin !== null &&
         renderStrength(state, certificate),
       certificate.veto_rule && renderVetoRule(certificate.veto_rule),

@@ -1,6 +1,7 @@
 // The kinds of question that have a picture or a ballot of their own.
 
 import { createReplyInput, renderHeadCount } from "./head-count.js";
+import { createNumberInput, renderNumberLine } from "./number.js";
 import { createOrderInput, renderRanking } from "./ranking.js";
 
 /**
@@ -12,10 +13,10 @@ import { createOrderInput, renderRanking } from "./ranking.js";
  */
 
 /** @type {Record<string, () => BallotInput>} */
-export const INPUTS = { ranking: createOrderInput, attendance: createReplyInput };
+export const INPUTS = { ranking: createOrderInput, attendance: createReplyInput, number: createNumberInput };
 
 /** @type {Record<string, (picture: any, state: Room) => Node>} */
-const PICTURES = { ranking: renderRanking, attendance: renderHeadCount };
+const PICTURES = { ranking: renderRanking, attendance: renderHeadCount, number: renderNumberLine };
 
 /** @param {Room} state */
 export const renderPictures = (state) => state.verdict.summary.pictures.map((each) => PICTURES[each.kind](each, state));

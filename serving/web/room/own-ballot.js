@@ -78,7 +78,7 @@ export function createOwnBallot() {
     const hasVoted = voted.includes(me.uid);
     fill(progress, hasVoted && renderProgress(paper.sections));
     voting.hidden = ballot.isEmpty();
-    scores.hidden = hasKind(state, "ranking", "attendance");
+    scores.hidden = hasKind(state, "ranking", "attendance", "number");
     present();
   };
   return { element: card.element, update, unfold: card.unfold };

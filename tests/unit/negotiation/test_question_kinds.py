@@ -25,6 +25,7 @@ EXAMPLES = {  # the issue's name, its options, and the result
     "assignment": ("cooking", (), "Ben"),
     "ranking": ("dishes", DISHES, "1. Pizza; 2. Sushi"),
     "attendance": ("the launch", (), None),  # twins cannot answer it
+    "number": ("guests", (), None),  # twins guess none
     "yes_no": ("Shall we all have peanut satay?", (), "no"),
 }
 
