@@ -1,15 +1,24 @@
 """Numbers and dates, with real twins and rooms."""
 
+import json
+from dataclasses import replace
 from datetime import date
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
-from parley.errors import RequestError
+from actors.figures.llm import StatedFigures
+from negotiation.outcomes.conflicts import find_conflict
+from negotiation.state import RoomHistory
+from parley.errors import LlmError, RequestError
+from parley.ports import ChatMessage
 from parley.questions.request import IssueRequest
 from parley.rooms.submissions import CloseRequested, IssuesReviewed, Removed
+from serving.erasure.redaction import RoomRedaction
 from serving.schemas.rooms import VoteIn
 from serving.services.room_submissions import build_ballot_paper, parse_vote
+from tests.unit.privacy.group import Group
 from tests.unit.privacy.polls import Poll, ask
 
 LIMIT = "I can't spend more than €{}."
@@ -166,3 +175,48 @@ async def test_bad_answers_are_refused() -> None:
     for answer in ("501", "nan", "lots", "20 USD", "1,200", "at most 1,200", "2030-01-01", "20, at most 10", {}):
         with pytest.raises(RequestError):
             await vote(poll, ana=answer)
+
+
+async def test_a_limit_that_is_learned_after_the_decision_is_a_conflict() -> None:
+    poll = await open_poll()
+    await vote(poll, ana="20", ben="90", cem="90")
+    world, history = poll.group.world, await poll.group.get_history(poll.room)
+    await world.upload("ana", "new.md", LIMIT.format(37), shared=False)
+    conflict = await find_conflict(history, "ana", poll.group.twins["ana"].find_conflicts, world.clock.now())
+    assert [each.kind for each in conflict.causes] == ["violated"]
+
+
+async def test_erasing_an_entry_removes_its_figure_and_keeps_the_decision() -> None:
+    poll = await open_poll(LIMIT.format(37), expected=2)
+    await vote(poll, ben="90", cem="90")
+    entry, episodes = await poll.group.find_entry("ana", "37"), (await poll.group.view(poll.room, "ana")).episodes
+    redaction = RoomRedaction(episodes, "ana", entry.__eq__)
+    history = RoomHistory(each.replace(event=redaction.redact(each.event)) for each in episodes)
+    assert not redaction.is_empty
+    assert [each.amount for each in history.current.candidates["ana"].figures] == [None]
+    assert history.current.verdict.winner.label == "30 EUR"
+
+
+async def test_twins_values_are_exact_only_for_those_who_let_them_speak() -> None:
+    """The LLM's answers are scripted."""
+    prices = {"ana": "9", "ben": "12", "cem": "25"}
+
+    async def answer(messages: list[ChatMessage], schema: type) -> str:
+        if schema is not StatedFigures:
+            raise LlmError("not scripted")
+        price = prices[json.loads(messages[-1].content)["person"].lower()]
+        figure = {"issue": 1, "evidence": 1, "quote": price, "role": "value", "amount": price, "unit": "EUR"}
+        return json.dumps({"figures": [figure]})
+
+    group = await Group.create(**{uid: f"I think we should charge €{price}." for uid, price in prices.items()})
+    world = group.world
+    world.dependencies = replace(world.dependencies, model=Mock(complete=answer))
+    group.twins = {uid: await world.twin(uid) for uid in prices}
+
+    async def decide(**terms: Any) -> str | None:
+        room = await group.decide(question="Number: What do we charge? (EUR, others)", issues=(), **terms)
+        return (await group.read(room, "ana")).winner
+
+    assert await decide() == "10 EUR"
+    await group.allow_everything("ben")
+    assert (await decide(), await decide(secret=True)) == ("12 EUR", "10 EUR")
