@@ -330,7 +330,8 @@ class RoundView:
 
     @cached_property
     def _listed(self) -> Proposal:
-        return self._history.merge_candidates(self.record)
+        merged = self._history.merge_candidates(self.record)
+        return merged.with_issues([*merged.issues, *self._proposal.numbers])
 
     # The verdict
 

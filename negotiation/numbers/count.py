@@ -67,11 +67,15 @@ class NumberCount:
             if any(each.role == "value" for each in figures):
                 valued.append(issue.name)
             doubts = {each.evidence_id for each in figures if not each.allows(result)}
+            given = self._select(OwnInput(person, self._submissions).figures, issue)
+            if any(x.is_public and (x.role, x.amount, x.unit) == ("value", result, issue.unit) for x in given):
+                doubts -= self._list_known_limits(person, given)  # it is what they asked for
             if person not in self._record.candidates:
                 doubts.add("absent")
             elif self._record.candidates[person].importing:
                 doubts.add("import")
             stance = SealedStance(option=issue.build_candidate(result).id, score=NO_OPINION, confidence=EVEN_ODDS)
+            stance = stance.replace(evidence=sorted({each.evidence_id for each in figures} - self._submissions.keys()))
             stances.append(IssueStance(issue=issue.name, stances=(stance.add_unknown_constraints(doubts),)))
         return position.replace(stances=stances, valued=valued)
 

@@ -92,6 +92,9 @@ def _describe_voters(proceedings: Proceedings) -> Iterator[str]:
     visibility, config = proceedings.view.visibility, proceedings.config
     if not visibility.record.sealed_ballots or config.proposal.needs_own_answer:
         return
+    if config.proposal.numbers == config.proposal.issues:
+        yield "Each value was given in person, or taken by a twin from what its person had stated."
+        return
     if not visibility.shows_votes:
         if config.is_secret:
             yield f"The poll was secret, {_MORE_DISSENT}."

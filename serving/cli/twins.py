@@ -274,9 +274,13 @@ def give_value(
     as_json: Json = False,
 ) -> None:
     """Give a person's own number or date, and show the room. Unless the poll is secret, its participants see it."""
-    from parley.client import models
+    from parley.figures import FigureAnswer
 
-    answer = models.FigureAnswer(value=value, at_least=at_least, at_most=at_most, show_limits=show_limits)
+    given = {"value": value, "at_least": at_least, "at_most": at_most, "show_limits": show_limits}
+    try:
+        answer = FigureAnswer.model_validate(given)
+    except ValueError:
+        raise ValueError("Give plain numbers such as 12.5, or dates such as 2030-03-01.") from None
     with open_client(url) as client:
         ballot = client.get_ballot(room, person)
         names = [each.issue for each in ballot.sections if each.number]

@@ -1,6 +1,7 @@
 // A number or a date: the ballot's fields, and the number line.
 
 import { fill, h } from "../lib/dom.js";
+import { joinParts } from "../lib/format.js";
 import { checkbox, field } from "../lib/widgets.js";
 import { createQuantityInput, readQuantity } from "../question/number.js";
 
@@ -8,7 +9,7 @@ import { createQuantityInput, readQuantity } from "../question/number.js";
 export function createNumberInput() {
   const [element, hint] = [h(".stack"), h("small")];
   let asked = "";
-  /** @type {() => Api.FigureAnswer} */
+  /** @type {() => Api.VoteIn["figures"][string]} */
   let readFields;
 
   /** @param {Api.NumberField} number */
@@ -17,13 +18,14 @@ export function createNumberInput() {
     const value = createQuantityInput(isDate, { value: answer.value, min: issue.at_least, max: issue.at_most });
     const [low, high] = [answer.at_least, answer.at_most].map((value) => createQuantityInput(isDate, { value }));
     const shown = checkbox("In a public poll, show my limits and count them exactly", { checked: answer.show_limits });
+    const payer = { each: "from each of you", group: "for the whole group", others: "" }[issue.paid_by];
     const range = [
       issue.at_least !== null && `from ${issue.at_least}`,
       issue.at_most !== null && `up to ${issue.at_most}`,
     ];
     fill(
       element,
-      field(isDate ? "Your date" : "Your value", value, [!isDate && issue.unit, ...range].filter(Boolean).join(" ")),
+      field(isDate ? "Your date" : "Your value", value, joinParts(!isDate && issue.unit, payer, ...range)),
       hint,
       h(".pair", field(isDate ? "Not before" : "At least", low), field(isDate ? "Not after" : "At most", high)),
       h("small", "Limits are optional, and bind the whole group. They stay secret and are rounded to the safe side."),
