@@ -16,6 +16,7 @@ import parley.cost
 import parley.decisions
 import parley.disclosure
 import parley.fallback
+import parley.figures
 import parley.options
 import parley.outcomes
 import parley.public.ballots
@@ -191,9 +192,12 @@ class BallotSection(Model):
     """The rows of one issue. A task and a yes/no question have a single row, plus one for each compromise."""
 
     issue: str
-    kind: Literal["choice", "subset", "day", "assignment", "yes_no", "ranking", "attendance"] | Literal["plan"]
+    kind: (
+        Literal["choice", "subset", "day", "assignment", "yes_no", "ranking", "attendance", "number"] | Literal["plan"]
+    )
     rows: list[BallotRow]
     accepts_ideas: bool
+    number: NumberField | None = None
     order: list[str] = Field(default_factory=list)
     """In a ranking: the person's own order of option IDs, best first."""
     suggested_order: list[str] = Field(default_factory=list)
@@ -992,7 +996,7 @@ class IssueRequest(Model):
     """One thing to decide, such as the day or the venue. Fields that its kind does not have are ignored."""
 
     name: str
-    kind: Literal["choice", "subset", "day", "assignment", "yes_no", "ranking", "attendance"] | None = None
+    kind: Literal["choice", "subset", "day", "assignment", "yes_no", "ranking", "attendance", "number"] | None = None
     """If omitted, inferred from the name and the options."""
     options: list[OptionRequest] = Field(default_factory=list)
     """If there are none, the twins propose some."""
@@ -1013,6 +1017,14 @@ class IssueRequest(Model):
     """For a subset: how many items to select."""
     min_attendees: int | None = None
     """For attendance: it takes place only if this many say yes."""
+    unit: str = ""
+    """For a number: "weeks", "EUR per month" or "date"."""
+    at_least: float | date | None = None
+    """For a number: the lowest or earliest result."""
+    at_most: float | date | None = None
+    """For a number: the highest or latest result."""
+    paid_by: Literal["each", "group", "others"] | None = None
+    """For money or hours. People's own spending limits do not bound what `others` pay."""
     personal: bool = False
     """For a subset: each person may skip an item, so contested items become optional."""
 
@@ -1283,6 +1295,35 @@ class NotificationOut(Model):
     """The URL fragment of the web page to open."""
     created_at: datetime
     read: bool
+
+
+class NumberField(Model):
+    """What a ballot shows for a number or a date."""
+
+    issue: NumberIssue
+    answer: parley.figures.FigureAnswer
+    """What the person answered."""
+    suggested: str
+    """What their twin answers for them, rounded where it is secret."""
+
+
+class NumberIssue(Model):
+    """A number or a date. It has no candidate until a round has counted, and then only the result.
+
+    Attributes:     unit: Such as "EUR per month", "weeks" or "date".     at_least: The lowest result that the
+    question allows.     paid_by: If None, a person whose spending limit is below the result is asked whether it
+    applies.
+    """
+
+    name: str
+    candidates: list[parley.options.Candidate] = Field(default_factory=list)
+    attendees: list[str] = Field(default_factory=list)
+    goal: Literal["take", "give_up"] = "take"
+    kind: Literal["number"] = "number"
+    unit: str = ""
+    at_least: float | date | None = None
+    at_most: float | date | None = None
+    paid_by: Literal["each", "group", "others"] | None = None
 
 
 class Offer(Model):
@@ -1906,6 +1947,7 @@ class PublicProposal(Model):
         | YesNoIssue
         | RankingIssue
         | AttendanceIssue
+        | NumberIssue
         | PlanIssue
     ]
     participants: list[str]
@@ -2193,6 +2235,7 @@ class RoomState(Model):
         | YesNoIssue
         | RankingIssue
         | AttendanceIssue
+        | NumberIssue
         | PlanIssue
     ]
     config: PublicConfig
@@ -2531,6 +2574,7 @@ class Understanding(Model):
         | YesNoIssue
         | RankingIssue
         | AttendanceIssue
+        | NumberIssue
         | PlanIssue
     ]
     """With the options as they were listed, whatever the `goal`."""
@@ -2626,6 +2670,8 @@ class VoteIn(Model):
     """The ballot, by issue name and option ID. They score 5, 3 and 0."""
     orders: dict[str, list[str]] = Field(default_factory=dict)
     """For a ranking, by issue name: option IDs or labels, best first. Omit those without an opinion."""
+    figures: dict[str, parley.figures.FigureAnswer] = Field(default_factory=dict)
+    """For a number or a date, by issue name."""
     ideas: dict[str, str] = Field(default_factory=dict)
     """A new option by issue name."""
     version: int | None = None
