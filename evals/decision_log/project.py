@@ -1,14 +1,14 @@
 """Fill a server with one project's history: decisions from a data file, and messages from templates.
 
-Every decision is made in a real room. The server's clock stands still, so it is restarted for each generation of
-decisions. Messages are appended to the journal directly, with dates of their own.
+The rooms run in this process, which is much faster, and are told what they supersede. Their events and the messages
+are appended to the server's journal with dates of their own, and the server projects them.
 """
 
 import asyncio
 import random
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
-from itertools import batched, product
+from itertools import product
 from pathlib import Path
 
 import yaml
@@ -17,19 +17,29 @@ from pydantic import Field, TypeAdapter
 from evals.scale.load import print_progress
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.debate import take_turns
+from negotiation.journal import RoomJournal, build_submission_drafts
+from negotiation.room import Room
+from negotiation.state import RoomHistory
 from parley.arguments import Comment
-from parley.clock import SystemClock
+from parley.clock import FixedClock
+from parley.context import Precedent, ProjectContext
 from parley.events.project import MessagePosted
-from parley.identity import derive_id, new_transaction
-from parley.journal import Draft
+from parley.events.room import VerdictReached
+from parley.identity import derive_id, new_transaction, room_address
+from parley.journal import Draft, Episode, select
 from parley.posts import build_message_drafts
 from parley.records import Value
-from scenarios.temporary_server import TemporaryServer, wait_until
+from parley.rooms.config import RoomConfig
+from parley.rooms.submissions import Vote
+from scenarios.simulation.profile_twin import ProfileTwin
+from scenarios.temporary_server import TemporaryServer
+from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
 PROJECT, ASKER = "team", "ana"
 START, GENERATION = datetime(2026, 2, 2, 9, tzinfo=UTC), timedelta(days=45)
 VOTERS = ("ben", "cleo")
-_PAGE = 50
 _AUTHORS = (ASKER, "dev", "eli", "fay", "gus", "hana")
 _EVENTS = ("spring fair", "board meeting", "open day", "trade show", "training course", "annual report", "survey")
 _EVENTS += ("photo shoot", "charity run", "stocktaking", "fire drill", "podcast", "hackathon", "school visit")
@@ -74,16 +84,19 @@ def build_project(server: TemporaryServer, topics: Sequence[Topic], messages: in
     """Make the decisions and post the messages. Return each topic's decision IDs, oldest first."""
     members = [server.create_person(uid) for uid in (*VOTERS, *_AUTHORS)]
     server.api.put_project(PROJECT, title="The team", members=members)
-    ids = {topic: list[str]() for topic in topics}
-    for generation in range(count_generations(topics)):
-        if generation:
-            server.restart((START + generation * GENERATION).isoformat())
-        due = [each for each in topics if generation < len(each.decided)]
-        print_progress(f"making {len(due)} decisions")
-        _decide(server, {each: ids[each] for each in due})
-        server.wait_for_projections()
-    print_progress(f"posting {messages:,} messages")
-    asyncio.run(_append(server.conninfo, _write_messages(topics, messages, random.Random(seed))))
+    drafts, ids = list[Draft](), {topic: list[str]() for topic in topics}
+    for number, topic in enumerate(topics):
+        for generation, decided in enumerate(topic.decided):
+            at = START + generation * GENERATION - timedelta(minutes=len(topics) - number)
+            config = _configure_room(f"room-{number}-{generation}", decided, ids[topic][-1:], at)
+            events = asyncio.run(_hold_room(config, winner=decided[1]))
+            closing = select(events, VerdictReached)[-1]
+            if not closing.event.verdict.is_firm:
+                raise ValueError(f"{decided} gives no firm result, so it would supersede nothing: reword its options")
+            ids[topic].append(str(closing.id))
+            drafts += events
+    print_progress(f"projecting {sum(map(len, ids.values()))} decisions and {messages:,} messages")
+    asyncio.run(_append(server.conninfo, drafts + _write_messages(topics, messages, random.Random(seed))))
     server.wait_for_projections()
     return ids
 
@@ -99,22 +112,30 @@ def build_room_request(question: str, *options: str) -> dict[str, object]:
     return {"project": PROJECT, "question": question, "participants": VOTERS, "issues": [issue], "expected": 2}
 
 
-def _decide(server: TemporaryServer, ids: dict[Topic, list[str]]) -> None:
-    """Make each topic's next decision, and append its ID."""
-    rooms = {}
-    for topic, earlier in ids.items():
-        request = build_room_request(*topic.decided[len(earlier)]) | {"supersedes": earlier[-1:]}
-        rooms[server.call("POST", "/rooms", json=request)["room_id"]] = topic
-    for room, topic in rooms.items():
-        _, winner, _ = topic.decided[len(ids[topic])]
-        for voter in VOTERS:
-            server.api.cast_vote(room, voter, option=winner)
-    for room in rooms:
-        wait_until(lambda room=room: server.api.get_room(room).status == "closed", "a room closes", 0.2, 300)
-    for offset in range(0, len(rooms), _PAGE):
-        for decision in server.api.list_decisions(PROJECT, superseded=True, limit=_PAGE, offset=offset):
-            if decision.room_id in rooms:
-                ids[rooms[decision.room_id]].append(decision.id)
+def _configure_room(room: str, decided: Sequence[str], supersedes: Sequence[str], at: datetime) -> RoomConfig:
+    """The question is not parsed: offline, a word such as "nobody" would make the result provisional."""
+    question, *options = decided
+    request = RoomRequest.model_validate(build_room_request("Which one?", *options) | {"mode": "poll"})
+    config = build_room_config(request, RoomEnvironment(room=room, names={x: x.title() for x in VOTERS}, asked_at=at))
+    precedents = tuple(Precedent(source=id, decision=id, origin="verdict", quote="", issues=()) for id in supersedes)
+    proposal = config.proposal.replace(question=question, project_context=ProjectContext(precedents=precedents))
+    return config.replace(proposal=proposal)
+
+
+async def _hold_room(config: RoomConfig, winner: str) -> Sequence[Episode]:
+    """Return the events of a room in which everybody votes by hand for the option with this label."""
+    room, clock, leases = config.proposal.room, FixedClock(config.proposal.asked_at), VolatileLeases()
+    journal, twins = VolatileJournal(clock, leases), {x: ProfileTwin(x, [], clock.now()) for x in VOTERS}
+
+    async def count() -> Sequence[Episode]:
+        await Room(config, twins, RoomJournal(room, journal, leases, clock, owner="benchmark"), take_turns).run()
+        return await journal.read(room_address(room))
+
+    history = RoomHistory(await count())
+    scores = {each.id: 5.0 * (each.label.casefold() == winner.casefold()) for each in history.current.options}
+    for voter in VOTERS:
+        await journal.append(build_submission_drafts(history, Vote(person=voter, scores=scores), voter, clock), voter)
+    return await count()
 
 
 def _write_messages(topics: Sequence[Topic], count: int, rng: random.Random) -> list[Draft]:
@@ -133,7 +154,7 @@ def _write_messages(topics: Sequence[Topic], count: int, rng: random.Random) -> 
 async def _append(conninfo: str, drafts: Sequence[Draft]) -> None:
     postgres = await Postgres(conninfo, connections=2).open()
     try:
-        for batch in batched(drafts, 500):
-            await PostgresJournal(postgres, SystemClock()).append(batch, new_transaction())
+        clock = FixedClock(max(each.occurred_at for each in drafts))
+        await PostgresJournal(postgres, clock).append(drafts, new_transaction())
     finally:
         await postgres.close()

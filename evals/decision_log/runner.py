@@ -30,7 +30,7 @@ from scenarios.reporting import Figures, Progress, print_table
 from scenarios.temporary_server import TemporaryServer, temporary_server
 
 DATA = Path(__file__).parent
-_SETTINGS = {"NOW": START.isoformat(), "INGESTION__ENTITIES": "false", "RAY__ADDRESS": "none"}
+_SETTINGS = {"INGESTION__ENTITIES": "false", "RAY__ADDRESS": "none"}
 _PREVIEWS = 9
 
 type _Decisions = Mapping[Topic, Sequence[str]]
@@ -54,9 +54,8 @@ def run(bench: Bench, _: Progress) -> tuple[dict[str, Figures], dict[str, dict[s
     for split, name in bench.splits.items():
         topics = load_topics(bench.data / f"{name}.yaml", bench.limit, bench.options["decisions"])
         now = (START + count_generations(topics) * GENERATION).isoformat()
-        with temporary_server(_SETTINGS) as server, CitingEndpoint() as endpoint:
+        with temporary_server(_SETTINGS | {"NOW": now}) as server, CitingEndpoint() as endpoint:
             decisions = build_project(server, topics, bench.options["messages"], bench.seed)
-            server.restart(now)
             figures[f"{split}, offline answer"] = _measure(server, decisions)
             figures[f"{split}, as of 1 March"] = _measure_past(server, decisions)
             server.environment = {**server.environment, **endpoint.environment}
@@ -66,8 +65,9 @@ def run(bench: Bench, _: Progress) -> tuple[dict[str, Figures], dict[str, dict[s
 
 
 def print_figures(title: str, figures: Mapping[str, Figures], stream: TextIO) -> None:
-    """Print one row for each way of asking."""
-    print_table(title, {name: {"": row} for name, row in figures.items()}, stream)
+    """Print one table for each way of asking."""
+    for name, row in figures.items():
+        print_table(title, {name: {"": row}}, stream)
 
 
 def _measure(server: TemporaryServer, decisions: _Decisions) -> Figures:
