@@ -322,5 +322,7 @@ def _list_changes(before: Evaluation, after: Evaluation) -> Iterator[ChangeOfMin
 
 
 def _list_project_notes(proposal: Proposal) -> tuple[str, ...]:
-    cited = (*proposal.project_context.rules, *proposal.project_context.unread)
-    return (*proposal.background, *(each.quote for each in cited), *reversed(proposal.context))
+    context = proposal.project_context
+    cited = (*context.rules, *context.unread)
+    revisited = (f"Holds unless this vote replaces it: {x.quote}" for x in context.precedents if x.is_revisited)
+    return (*proposal.background, *revisited, *(each.quote for each in cited), *reversed(proposal.context))
