@@ -95,7 +95,7 @@ class DecisionGraph:
     def _build_period(self, entry: LogEntry, decision: Decision, start: datetime, end: datetime | None) -> list[Fact]:
         held = decision.replace(valid_at=start, invalid_at=end)
         project = Entity(label=Label.PROJECT, key=self.project, name=self.project)
-        facts = [self._link(held, Relation.DECIDED, _build_node(held), entry.describe()).replace(source=project)]
+        facts = [self._link(held, Relation.DECIDED, _build_node(held), entry.search_text).replace(source=project)]
         ends = {each.item: max(start, min(each.at, end or END_OF_TIME)) for each in decision.overturned}
         for position, item in enumerate(entry.decision.items):
             included = self._link(held, Relation.INCLUDES, _build_node(held, position), item)

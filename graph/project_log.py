@@ -27,7 +27,8 @@ class ProjectLog:
         if not held or not query.strip():
             return []
         found: dict[str, Decision] = {}
-        for match in await self._list_matches(query, limit * _FACTS_PER_RESULT):
+        facts = sum(1 + len(each.decision.items) for each in self.succession.entries.values())
+        for match in await self._list_matches(query, min(limit * _FACTS_PER_RESULT, limit + facts - len(held))):
             amendments = [each.by for each in self.succession.replacements[match] if each.item is not None]
             for id in (match, *amendments):
                 found |= {each: held[each] for each in self.succession.list_relatives(id) if each in held}
@@ -37,7 +38,7 @@ class ProjectLog:
         """Return decision IDs, best first. With unprojected entries, only similarity can rank them all."""
         matches = [(fact.evidence_id, fact.text) for fact in await self.graph.search(query, limit)]
         for entry in self.unprojected:
-            matches += [(entry.decision.id, text) for text in (entry.describe(), *entry.decision.items)]
+            matches += [(entry.decision.id, text) for text in (entry.search_text, *entry.decision.items)]
         if self.unprojected:
             asked, *vectors = await self.embedder.embed([query, *(text for _, text in matches)])
             similarity = {match: sumprod(asked, vector) for match, vector in zip(matches, vectors, strict=True)}

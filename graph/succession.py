@@ -48,6 +48,8 @@ class Succession:
     def resolve(self, id: str, at: datetime) -> Decision:
         """Return a decision with its period of validity, and with the items that it had at a time."""
         decision = self.entries[id].decision
+        if not (self.replacements[id] or self._replaced[id]):
+            return decision
         end, successor, gaps = decision.invalid_at or END_OF_TIME, decision.superseded_by, []
         whole = [each for each in self.replacements[id] if each.item is None]
         for each in reversed(whole):

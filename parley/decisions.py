@@ -91,6 +91,11 @@ class LogEntry(Value):
     over_at: AwareDatetime | None = None
     reasons: tuple[str, ...] = ()
 
+    @property
+    def search_text(self) -> str:
+        """Its question and result. A word that all decisions had, such as "decided", would match every one."""
+        return f"{self.decision.question[:_MAX_QUOTED_CHARS]} {self.decision.result}"
+
     def describe(self, item: int | None = None) -> str:
         """Return the decision in one line, or only its item with this position."""
         decision = self.decision

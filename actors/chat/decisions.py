@@ -19,7 +19,7 @@ from parley.records import Evidence
 from parley.text.quotation import quote_text
 from parley.text.words import measure_overlap
 
-MAX_DECISIONS = 30
+MAX_DECISIONS = 40
 _BEST, _NEWEST = 8, 3
 _MAX_CHARS = 300  # of a question, a result or an item
 _FEW_ITEMS, _ALL_ITEMS = 4, 64
@@ -96,7 +96,7 @@ async def search_logs(logs: Sequence[tuple[str, ProjectLog]], query: str, at: da
 
 def _add_history(decision: Decision, log: ProjectLog, project: str, at: datetime) -> FoundDecision:
     succession, entries = log.succession, log.succession.entries
-    wordings = [*decision.items, *(entries[id].describe() for id in succession.list_relatives(decision.id))]
+    wordings = [*decision.items, *(entries[id].search_text for id in succession.list_relatives(decision.id))]
     for each in entries[decision.id].replaces:
         if each.item is not None and each.decision in entries:
             amended = entries[each.decision].decision

@@ -20,7 +20,7 @@ from parley.text.words import collect_stems, measure_overlap
 _AS_OF_FORM, _PLAN_FORM = "what held ", "what is in the plan"
 _CLOSEST = "The closest in the decision log:"
 _WHICH_DAY = 'Which day do you mean? Write, for example, "What held on 1 March?"'
-_NEAR, _CLOSE, _MARGIN = 0.3, 0.6, 0.15  # a cosine plus the weighted share of the question's words
+_NEAR, _CLOSE, _MARGIN = 0.3, 0.5, 0.15  # a cosine plus the weighted share of the question's words
 _WORD_WEIGHT = 0.5
 _MAX_RESULTS = 3
 
@@ -45,13 +45,23 @@ async def look_up_decisions(question: str, request: AnswerRequest, similarity: S
 
 
 async def search_with_decisions(question: str, request: AnswerRequest, similarity: SimilarityService) -> Reply | None:
-    """Quote the standing decisions that are close to a question, and then the closest passages. None if none is."""
+    """Quote the standing decisions that are close to a question, and then the closest passages. None if none is.
+
+    What the group wrote must not pass for its decision. So a message comes with the decision that it is about, and is
+    left out if that decision has since replaced another.
+    """
     scored = await _score_decisions(question, request.decisions, similarity)
-    near, close = _select_best(scored, _NEAR), _select_best(scored, _CLOSE)
-    passages = [each for each in request.passages if not _is_overtaken(each, near)]
+    passages, subjects = list[ChatPassage](), dict[str, list[FoundDecision]]()
+    for passage in request.passages:
+        text = passage.evidence
+        if request.decisions and (text.source == "context" or text.source_file == CONVERSATION):
+            subjects[text.id] = _select_best(await _score_decisions(text.quote, request.decisions, similarity), _CLOSE)
+        if not _is_overtaken(passage, [*subjects.get(text.id, ()), *_select_best(scored, _NEAR)]):
+            passages.append(passage)
     found = await search_passages(question, replace(request, passages=passages), similarity)
-    if found and any(each.source == "context" for each in found.evidence):
-        close = near  # What the group wrote must not pass for its decision.
+    close = _select_best(scored, _CLOSE)
+    for text in found.evidence if found else ():
+        close += [each for each in subjects.get(text.id, [])[:1] if each not in close]
     decided = _quote("search", _CLOSEST, close, question, request)
     if decided and found:
         return decided.replace(text=f"{decided.text}\n{found.text}", evidence=decided.evidence + found.evidence)
