@@ -37,9 +37,10 @@ def add_medians(filled: Proposal, asked: Proposal, medians: Mapping[str, Median]
         return filled.with_issues(())
     issues = {issue.name: issue for issue in filled.issues}
     for issue in asked.numbers:
-        amount = medians[issue.name].amount
-        if amount is not None:
-            issues[issue.name] = issue.with_candidates([issue.build_candidate(amount)])
+        median = medians[issue.name]
+        if median.amount is not None:
+            result = issue.build_candidate(median.amount, is_rounded=median.is_rounded)
+            issues[issue.name] = issue.with_candidates([result])
     return filled.with_issues(issues[each.name] for each in asked.issues if each.name in issues)
 
 

@@ -31,8 +31,6 @@ class NumberPresenter(Presenter[NumberIssue]):
 
     @override
     def reword(self, summary: VerdictSummary) -> VerdictSummary:
-        if self.choice and self._median.is_rounded and not self.is_open:  # a notification has only this line
-            summary = summary.replace(decision=f"{summary.decision} {self.choice.label} rests on rounded answers.")
         why = [each for each in summary.why if each != self.issue.counting_note]
         if len(self.visibility.config.proposal.issues) > 1:
             return summary.replace(next_step=self._suggest_next_step()) if self._median.is_blocked else summary

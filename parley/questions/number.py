@@ -86,10 +86,14 @@ class NumberIssue(BaseIssue):
             raise RequestError(f"“{describe_figures(figures)}” contradicts itself.", 422, advice)
         return figures
 
-    def build_candidate(self, amount: float) -> Candidate:
-        """Return the candidate for a result. Its ID is the plain number or the ISO date."""
+    def build_candidate(self, amount: float, *, is_rounded: bool = False) -> Candidate:
+        """Return the candidate for a result. Its ID is the plain number or the ISO date.
+
+        If it `is_rounded`, its label says so, since a notification or the decision log shows nothing else.
+        """
         id = str(to_quantity(amount, self.unit)).removesuffix(".0")
-        return Candidate(id=id, label=format_amount(amount, self.unit))
+        label = format_amount(amount, self.unit)
+        return Candidate(id=id, label=f"{label} (rounded)" if is_rounded else label)
 
     def read_candidate(self, result: Candidate) -> float:
         """Undo `build_candidate`."""

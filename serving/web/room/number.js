@@ -60,7 +60,7 @@ const toNumber = (quantity) => (typeof quantity === "string" ? Date.parse(quanti
  * One row for the result and for each public figure, all on the same axis.
  * @param {Api.NumberPicture} picture @param {Room} state
  */
-export function renderNumberLine({ issue, marks, result, label, is_rounded }, state) {
+export function renderNumberLine({ issue, marks, result, label }, state) {
   const points = [result, ...marks.map(({ at }) => at)].filter((each) => each !== null).map(toNumber);
   const [low, high] = [Math.min(...points), Math.max(...points)];
   /** @param {number | string} at */
@@ -84,7 +84,7 @@ export function renderNumberLine({ issue, marks, result, label, is_rounded }, st
     h(
       "ul.number-line",
       { "aria-label": `Number line: ${issue}` },
-      label && renderRow("Result", is_rounded ? `${label} (from rounded answers)` : label, "value result", result),
+      label && renderRow("Result", label, "value result", result),
       sorted.map((each) => renderRow(state.name(each.person), each.label, each.role, each.at)),
     ),
   );

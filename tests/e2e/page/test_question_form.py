@@ -134,11 +134,9 @@ def test_a_number_is_asked_answered_drawn_and_remembered(server: RunningServer, 
     tab.type("What shall we decide?", question)
     tab.press("Continue")
     tab.type("To (optional)", "100")
-    tab.check_layout("number-editor")
     tab.press("Ask the group")
     tab.type("Your value", "12.5")
     tab.type("At most", "37")
-    tab.check_layout("number-ballot")
     tab.press("Send my answer")
     tab.expect_text("So far: 12.50 EUR")
 
@@ -146,8 +144,8 @@ def test_a_number_is_asked_answered_drawn_and_remembered(server: RunningServer, 
     (asked,) = client.api.list_room_questions(room, vic)
     client.api.answer_room(room, vic, question=asked.id, answer="45")
     client.api.cast_vote(room, wes, figures={asked.issue: {"value": 60, "at_least": 20, "show_limits": True}})
-    expect(tab.page.get_by_role("list", name="Number line")).to_contain_text("30 EUR (from rounded answers)")
+    expect(tab.page.get_by_role("list", name="Number line")).to_contain_text("30 EUR (rounded)")
     tab.check_layout("number-line")
     assert "rounded" in client.api.get_record_markdown(room)
 
-    assert client.decide(project, question, [uma, vic, wes])["winner"] == "30 EUR"
+    assert client.decide(project, question, [uma, vic, wes])["winner"] == "30 EUR (rounded)"

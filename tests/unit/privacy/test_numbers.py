@@ -63,8 +63,8 @@ async def test_twins_guess_no_value_and_everybody_is_asked() -> None:
 @pytest.mark.parametrize(
     ("paid_by", "result"),
     [
-        ("each", ("30 EUR", False)),
-        ("group", ("90 EUR", False)),
+        ("each", ("30 EUR (rounded)", False)),
+        ("group", ("90 EUR (rounded)", False)),
         ("others", ("99 EUR", False)),
         (None, ("99 EUR", True)),
     ],
@@ -106,7 +106,7 @@ async def test_a_secret_poll_shows_only_a_rounded_median_once_it_closes() -> Non
         await vote(poll, ana=value)
         assert "400 eur" not in await poll.group.read_everything(poll.room, "ben")
         await poll.submit(CloseRequested())
-        assert await read_result(poll) == ("400 EUR", False)
+        assert await read_result(poll) == ("400 EUR (rounded)", False)
         seen.append(await poll.group.read_everything(poll.room, "ben"))
     assert seen[0] == seen[1]
     assert "need not be anybody's own value" in seen[0]
@@ -127,18 +127,18 @@ async def test_limits_that_overlap_only_exactly_must_be_shown() -> None:
     assert (await poll.read("cem")).verdict.outcome == "all_vetoed"
     assert "may still overlap" in " ".join(await poll.read_text("cem"))
     await vote(poll, ben={"value": 50, "at_least": 33, "show_limits": True}, ana="34, at most 37")
-    assert await read_result(poll) == ("34 EUR", False)
+    assert await read_result(poll) == ("34 EUR (rounded)", False)
 
 
 async def test_an_own_value_stretches_a_known_limit_only_that_far() -> None:
     poll = await open_poll(LIMIT.format(37))
     await vote(poll, ana="45", ben="90", cem="90")
-    assert await read_result(poll) == ("45 EUR", False)
+    assert await read_result(poll) == ("45 EUR (rounded)", False)
 
 
 @pytest.mark.parametrize(
     ("edit", "result"),
-    [({"unit": "EUR per year"}, ("360 EUR per year", False)), ({"name": "fee"}, ("999 EUR per month", True))],
+    [({"unit": "EUR per year"}, ("360 EUR per year (rounded)", False)), ({"name": "fee"}, ("999 EUR per month", True))],
 )
 async def test_an_edit_neither_sheds_nor_refines_a_limit(edit: dict[str, str], result: object) -> None:
     poll = await open_poll(unit="€/month")
@@ -153,7 +153,7 @@ async def test_the_limit_of_a_removed_person_stays() -> None:
     poll = await open_poll(LIMIT.format(37))
     await poll.submit(Removed(person="ana"))
     await vote(poll, ben="90", cem="90")
-    assert await read_result(poll) == ("30 EUR", False)
+    assert await read_result(poll) == ("30 EUR (rounded)", False)
 
 
 async def test_a_date_in_the_offline_form_keeps_a_secret_deadline() -> None:
@@ -194,7 +194,7 @@ async def test_erasing_an_entry_removes_its_figure_and_keeps_the_decision() -> N
     history = RoomHistory(each.replace(event=redaction.redact(each.event)) for each in episodes)
     assert not redaction.is_empty
     assert [each.amount for each in history.current.candidates["ana"].figures] == [None]
-    assert history.current.verdict.winner.label == "30 EUR"
+    assert history.current.verdict.winner.label == "30 EUR (rounded)"
 
 
 async def test_twins_values_are_exact_only_for_those_who_let_them_speak() -> None:
@@ -217,6 +217,6 @@ async def test_twins_values_are_exact_only_for_those_who_let_them_speak() -> Non
         room = await group.decide(question="Number: What do we charge? (EUR, others)", issues=(), **terms)
         return (await group.read(room, "ana")).winner
 
-    assert await decide() == "10 EUR"
+    assert await decide() == "10 EUR (rounded)"
     await group.allow_everything("ben")
-    assert (await decide(), await decide(secret=True)) == ("12 EUR", "10 EUR")
+    assert (await decide(), await decide(secret=True)) == ("12 EUR (rounded)", "10 EUR (rounded)")
