@@ -20,7 +20,8 @@ from parley.ports import ChatModel
 from parley.profile.money import PriceLimit
 from parley.questions.number import NumberIssue
 from parley.records import Value
-from parley.text.quantities import is_written, normalise_unit, read_quantity
+from parley.text.quantities import is_written
+from parley.text.units import normalise_unit, read_quantity
 from parley.text.words import fold_text
 
 SYSTEM_PROMPT = f"""\

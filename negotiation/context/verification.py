@@ -21,7 +21,8 @@ from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices
-from parley.text.quantities import is_written, normalise_unit, read_quantity
+from parley.text.quantities import is_written
+from parley.text.units import normalise_unit, read_quantity
 from parley.text.words import COMPOUND, fold_text, split_words
 
 

@@ -57,7 +57,7 @@ from parley.questions.number import NumberIssue, Payer
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Value
 from parley.schedule import DEFAULT_MINUTES, WEEKDAY_CODES, Interval, Period, Recurrence, span_days, span_hours, to_time
-from parley.text.quantities import is_written, normalise_unit, read_quantity
+from parley.text.units import normalise_unit, read_quantity
 from parley.text.words import fold_text, split_words
 from parley.text.zone_names import look_up_zone
 
@@ -463,19 +463,9 @@ class _Converter:
                 source = "\n".join([self._source, *(" ".join((each.label, *each.facts)) for each in given)])
                 return make_attendance(self._convert_option(draft.event, source), draft.min_attendees)
             case DraftNumber():
-                return self._convert_number(draft)
+                return _convert_number(draft)
             case DraftYesNo():
                 return make_yes_no(self._convert_option(draft.plan, self._source)).replace(goal=draft.goal)
-
-    def _convert_number(self, draft: DraftNumber) -> Issue:
-        issue = NumberIssue(name=draft.name, unit=draft.unit, paid_by=draft.paid_by)
-        for field, text in (("at_least", draft.at_least), ("at_most", draft.at_most)):
-            bound = read_quantity(text) if text else None
-            if isinstance(bound, float) and not is_written(bound, issue.unit, self._source):
-                raise ValueError(f"{text} is not in the question; use its own number and unit, or put it in `unused`")
-            issue = issue.replace(**{field: bound})
-        issue.check(())
-        return issue
 
     def _convert_choice(self, draft: DraftChoice, given: tuple[OptionRequest, ...]) -> Issue:
         """A given option is described by the question and its own text, never by another option's text."""
@@ -538,6 +528,13 @@ def _is_quoted(text: str, source: str) -> bool:
     """Letter case, accents and punctuation are ignored."""
     quote = " ".join(split_words(text))
     return quote in " ".join(split_words(source)) if quote else bool(text.strip()) and text in source
+
+
+def _convert_number(draft: DraftNumber) -> NumberIssue:
+    low, high = (read_quantity(each) if each else None for each in (draft.at_least, draft.at_most))
+    issue = NumberIssue(name=draft.name, unit=draft.unit, at_least=low, at_most=high, paid_by=draft.paid_by)
+    issue.check(())
+    return issue
 
 
 def _convert_price(draft: DraftPrice, nights: int | None = None) -> Price:

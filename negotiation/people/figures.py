@@ -8,7 +8,7 @@ from parley.errors import RequestError
 from parley.figures import Figure, FigureAnswer, describe_figures, find_factor, to_quantity
 from parley.questions.number import NumberIssue
 from parley.records import Value
-from parley.text.quantities import normalise_unit, read_quantity
+from parley.text.units import normalise_unit, read_quantity
 
 
 class NumberField(Value):

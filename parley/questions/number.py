@@ -23,7 +23,7 @@ from parley.figures import (
 )
 from parley.options import Candidate
 from parley.questions.base import BaseIssue
-from parley.text.quantities import normalise_unit
+from parley.text.units import normalise_unit
 
 Payer = Literal["each", "group", "others"]
 """Who gives the money or the hours: each participant, all of them in equal shares, or somebody else."""

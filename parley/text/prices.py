@@ -5,27 +5,9 @@ from decimal import Decimal
 
 from parley.attributes import Price, PriceUnit
 from parley.text.numerals import digitise_numbers
+from parley.text.units import CURRENCIES, CURRENCY_PREFIXES
 from parley.text.words import fold_text
 
-_CODES = "eur usd gbp chf inr jpy sek nok dkk pln czk huf cad aud nzd cny brl mxn zar sgd hkd krw aed thb"
-_SYMBOLS = {"€": "EUR", "$": "USD", "£": "GBP", "₹": "INR", "¥": "JPY", "rs": "INR", "rs.": "INR"}
-_PREFIXES = _SYMBOLS | {code: code.upper() for code in _CODES.split()}
-_CURRENCIES: dict[str, str | None] = {
-    **_PREFIXES,
-    "euro": "EUR",
-    "dollar": "USD",
-    "buck": "USD",
-    "pound": "GBP",
-    "quid": "GBP",
-    "pfund": "GBP",
-    "franc": "CHF",
-    "franken": "CHF",
-    "rupee": "INR",
-    "yen": "JPY",
-    "zł": "PLN",
-    "zloty": "PLN",
-    **dict.fromkeys(("kr", "kronor", "kroner", "crown", "peso")),  # the country is unknown
-}
 _SCALES = {"k": 1000, "m": 1_000_000, "lakh": 100_000, "crore": 10_000_000}
 _PER = r"(?:\b(?:per|an?|each|every|pro|im|die) |/ ?)"
 _UNITS: dict[PriceUnit, str] = {  # periods come first: "per person per night" is a nightly price
@@ -39,7 +21,7 @@ _UNITS: dict[PriceUnit, str] = {  # periods come first: "per person per night" i
     "group": r"total|altogether|insgesamt|between us|(?:for|per) (?:all|everyone|everybody|(?:the )?(?:whole )?group)",
 }
 _UNIT_PATTERNS = {unit: re.compile(rf"(?:{pattern})\b") for unit, pattern in _UNITS.items()}
-_PREFIX, _SUFFIX = ("|".join(map(re.escape, sorted(names, reverse=True))) for names in (_PREFIXES, _CURRENCIES))
+_PREFIX, _SUFFIX = ("|".join(map(re.escape, sorted(names, reverse=True))) for names in (CURRENCY_PREFIXES, CURRENCIES))
 _NUMBER = r"(?:\d{1,3}(?:(?:,\d\d){0,3}[.,' ]\d{3}(?!\d)){1,3}|\d{1,12})(?:[.,]\d\d?)?(?!\d)"
 _PRICE = re.compile(
     rf"(?:(?:\b|(?=\W))(?P<prefix>{_PREFIX}) ?|(?<![\d.:]))(?:(?P<low>{_NUMBER})(?:-| to )(?:{_PREFIX})?)?"
@@ -65,7 +47,7 @@ def parse_prices(text: str) -> list[Price]:
         after = _CLAUSE_END.split(plain[match.end() : end])[0].split()[:5]
         before = [] if index else _CLAUSE_END.split(plain[: match.start()])[-1].split()[-3:]
         unit = _find_unit(after) or _find_unit([word for word in before if word not in ("a", "an")])
-        currency = _CURRENCIES.get(match["prefix"] or match["suffix"])
+        currency = CURRENCIES.get(match["prefix"] or match["suffix"])
         numbers = filter(None, (match["low"], match["number"]))
         amounts = (_parse_number(number) * _SCALES.get(match["scale"], 1) for number in numbers)
         gap = plain[matches[index - 1].end() : match.start()].split() if prices else []

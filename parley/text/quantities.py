@@ -1,30 +1,13 @@
-"""Read the units and numbers of a form, and check an LLM's figure against the words that it cites."""
+"""Check an LLM's figure against the words that it cites."""
 
 from datetime import date, timedelta
 
-from pydantic import TypeAdapter
-
-from parley.figures import DATE, Quantity, is_money
+from parley.figures import DATE, is_money
 from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices
 from parley.text.words import COMPOUND
 
-_QUANTITY = TypeAdapter[float | date](Quantity)
 _DAY = timedelta(days=1)
-
-
-def normalise_unit(unit: str) -> str:
-    """Turn "€/month" into "EUR per month". Who pays is no part of a unit, so "per person" goes."""
-    first, *rest = unit.replace("/", " per ").split() or [""]
-    if first.casefold() == DATE:
-        return DATE
-    currencies = [each.currency for each in parse_prices(f"1 {first}") if each.currency]
-    return " ".join([*(currencies or [first]), *rest]).replace(" per person", "")
-
-
-def read_quantity(text: str) -> float | date:
-    """Read "12.5" or "2027-03-01". Raises ValueError."""
-    return _QUANTITY.validate_python(text.strip())
 
 
 def list_numbers(text: str) -> set[float]:

@@ -10,7 +10,7 @@ from parley.identity import fit_title
 from parley.questions.base import MAX_CANDIDATES
 from parley.questions.number import Payer
 from parley.questions.request import IssueRequest, OptionRequest
-from parley.text.quantities import read_quantity
+from parley.text.units import read_quantity
 
 _WHO_IS_COMING = "who is coming "
 _MINIMUM = "minimum:"

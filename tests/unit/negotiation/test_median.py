@@ -1,6 +1,8 @@
 """The median's properties, the scale for secrets, and the project's bounds."""
 
+import json
 from datetime import date
+from unittest.mock import AsyncMock
 
 import numpy as np
 import pytest
@@ -10,6 +12,8 @@ from hypothesis import strategies as st
 from negotiation.context.verification import verify_rule
 from negotiation.numbers.median import take_median
 from negotiation.parsing.context_draft import DraftRule
+from negotiation.parsing.interface import ParseRequest
+from negotiation.parsing.job import build_parser
 from parley.context import ContextSource
 from parley.errors import RequestError
 from parley.figures import Figure
@@ -83,3 +87,10 @@ def test_an_unusable_range_is_refused(terms: str) -> None:
 @pytest.mark.parametrize("question", ["Date: Friday or Saturday?", "Date: 3 May, 4 May?"])
 def test_listed_dates_are_no_median(question: str) -> None:
     assert not ask(question).numbers
+
+
+async def test_prose_becomes_a_number_with_a_scripted_llm() -> None:
+    model, draft = AsyncMock(), {"type": "number", "name": "fee", "unit": "€/month", "at_most": "50", "paid_by": "each"}
+    model.complete.return_value = json.dumps({"issues": [draft]})
+    parsed = await build_parser(model).parse(ParseRequest(question="Our monthly fee, up to €50?", asked_at=NOW))
+    assert [(each.unit, each.at_most, each.paid_by) for each in parsed.issues] == [("EUR per month", 50, "each")]
