@@ -11,6 +11,7 @@ from textwrap import shorten
 from zoneinfo import ZoneInfo
 
 from actors.chat.workspace import ToolResult
+from actors.profile.attribution import PROJECT
 from actors.profile.citations import format_day
 from graph.project_log import ProjectLog
 from parley.answers import PageLink
@@ -51,7 +52,12 @@ class FoundDecision:
         if len(items) < len(decision.items):
             lines.append(f"Items not listed: {len(decision.items) - len(items)}.")
         evidence = Evidence(
-            id=decision.id, source="decision", quote=summary, whose="record", valid_from=decision.valid_at
+            id=decision.id,
+            source="decision",
+            quote=summary,
+            whose="other",
+            speaker=PROJECT,
+            valid_from=decision.valid_at,
         )
         link = None
         if decision.room_id:

@@ -1,15 +1,18 @@
 """In-memory twins in one project, with real parsing and rooms but fake projections."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any, cast
+from unittest.mock import AsyncMock
 
 from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.twin import Twin
+from graph.project_log import ProjectLog
 from graph.projection import build_project_facts
+from graph.succession import Succession
 from ingestion.events.drafts import UploadContext
 from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from ingestion.events.shared_context import build_shared_drafts
@@ -20,8 +23,10 @@ from memory.journal.registry import Project
 from memory.retrieval.mem0_recall import build_metadata, derive_memory_id
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
+from negotiation.record.log import list_room_entries
 from negotiation.room import Room
 from parley.clock import FixedClock
+from parley.decisions import LogEntry
 from parley.events.chat import ChatTurn
 from parley.events.project import NoteAdded
 from parley.events.room import MoveMade
@@ -215,6 +220,12 @@ class TwinWorld:
             await twin.observe([])
         return answers
 
+    def set_log(self, entries: list[LogEntry]) -> None:
+        """Give the project a decision log that is not projected yet."""
+        graph = AsyncMock(search=AsyncMock(return_value=[]))
+        log = ProjectLog(Succession(entries), entries, graph, self.dependencies.embedder)
+        self.dependencies = replace(self.dependencies, load_decision_log=AsyncMock(return_value=log))
+
     async def decide(self, question: str, *options: str) -> list[str]:
         """Run a room with everybody, and return the text of its debate moves."""
         issue = IssueRequest(name="Dinner", options=tuple(OptionRequest(label=label) for label in options))
@@ -227,5 +238,6 @@ class TwinWorld:
         events = await self.journal.read("room/r1")
         names = {uid: sanitise_name(name, uid) for uid, name in self.names.items()}
         await self.graph.put_facts(build_project_facts(PROJECT, events, names))
+        self.set_log(list_room_entries(events, None))
         assert {fact.group for fact in self.graph.stored} >= {project_group(PROJECT)}
         return [each.event.move.text for each in select(events, MoveMade)]

@@ -32,7 +32,7 @@ QUESTIONS = (
     "Hello!",
 )
 NAMES = {"nora": "Nora", "otto": "Otto", "pia": "Pia"}
-ATTRIBUTED = re.compile(r"(?<!\bI )\b(?:wrote|shared|says): \"[^\"]*\"")
+ATTRIBUTED = re.compile(r"(?<!\bI )\b(?:wrote|shared|says): \"[^\"]*\"|\"[^\"]*\" Decided: \"[^\"]*\"")
 
 
 async def shared_file(world: TwinWorld) -> None:
@@ -44,6 +44,8 @@ async def project_context(world: TwinWorld) -> None:
 
 
 async def room_question(world: TwinWorld) -> None:
+    for uid in world.names:
+        await world.chat(uid, "I love tofu.")
     await world.decide(f"{ALL} Decided: {LENDS} What should we eat?", "Tofu", "Soup")
 
 

@@ -7,9 +7,6 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from graph.decisions import DecisionGraph
-from graph.project_log import ProjectLog
-from graph.succession import Succession
 from parley.arguments import Comment
 from parley.decisions import Decision, LogEntry, Supersession
 from parley.errors import RetrievalError
@@ -40,10 +37,8 @@ ENTRIES = [
 
 
 def set_up(model: ScriptedModel | None = None) -> TwinWorld:
-    world, graph = make_world(model), AsyncMock(DecisionGraph)
-    graph.search.return_value = []
-    log = ProjectLog(Succession(ENTRIES), ENTRIES, graph, world.dependencies.embedder)
-    world.dependencies = replace(world.dependencies, load_decision_log=AsyncMock(return_value=log))
+    world = make_world(model)
+    world.set_log(ENTRIES)
     return world
 
 
