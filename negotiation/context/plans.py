@@ -54,11 +54,12 @@ async def read_plan_context(
 
 
 def _match_questions(plan: Plan, issue: str, sources: Sequence[ContextSource]) -> Iterator[ContextRule]:
-    """Without an LLM, "no" to a question of the form "Should we X?" rules out an item that is exactly X."""
-    labels = {tuple(split_words(f"Should we {each.description}")): each.label for each in plan.contents}
+    """Without an LLM, "no" to "Should we X?", with any one word for "we", rules out an item that is exactly X."""
+    labels = {tuple(split_words(f"Should {each.description}")): each.label for each in plan.contents}
     for source in sources:
         if isinstance(source, DecisionSource) and source.entry.decision.result == "no":
-            label = labels.get(tuple(split_words(source.entry.decision.question)))
+            words = split_words(source.entry.decision.question)
+            label = labels.get((*words[:1], *words[2:]))
             if label:
                 judgement = RuleJudgement(label=label, status="violated")
                 yield ContextRule(**dict(source.to_citation()), issues=(issue,), judgements=(judgement,))
