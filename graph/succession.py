@@ -80,13 +80,12 @@ class Succession:
         return [each for each in replaced if each not in indirect]
 
     def _list_implied(self, entry: LogEntry) -> list[Supersession]:
-        """A firm result replaces the earlier versions of its plan, and the draws and guesses on its question."""
+        """An accepted plan replaces its earlier versions and copies."""
+        if entry.first_version is None or not entry.decision.binding:
+            return []
         implied = []
         for id, earlier in self.entries.items():
-            is_version = entry.first_version is not None and earlier.first_version == entry.first_version
-            is_copy = entry.first_version is not None and earlier.decision.items == entry.decision.items
-            is_settled = not earlier.decision.binding and earlier.decision.question == entry.decision.question
-            if entry.decision.binding and (is_version or is_copy or is_settled):
+            if earlier.first_version == entry.first_version or earlier.decision.items == entry.decision.items:
                 implied.append(Supersession(decision=id, at=entry.decision.valid_at))
         return implied
 

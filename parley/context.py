@@ -151,6 +151,7 @@ class Precedent(ContextRule):
         is_confirmed: The organiser has said whether it does.
         is_protected: Some of the members who made it have no vote here.
         is_by_few: Fewer than half of its voters had an opinion.
+        is_binding: False for a draw, a guess or a provisional result, which any result can replace.
     """
 
     decision: str
@@ -160,6 +161,7 @@ class Precedent(ContextRule):
     is_confirmed: bool = False
     is_protected: bool = False
     is_by_few: bool = False
+    is_binding: bool = True
 
     def covers(self, source: ContextSource) -> bool:
         """Return whether a source is this decision, or a part of it."""

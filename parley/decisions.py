@@ -38,6 +38,11 @@ class Decision(Value):
     superseded_by: str | None = None
     overturned: tuple[OverturnedItem, ...] = Field(default=(), description="What is no longer among its `items`.")
 
+    @property
+    def status(self) -> str:
+        """The words to put before its result."""
+        return "Decided" if self.binding else "Not binding"
+
     def holds_at(self, at: datetime) -> bool:
         """Return whether it had been made at that time, and was not superseded or cancelled."""
         if any(start <= at < end for start, end in self.gaps):
@@ -101,8 +106,8 @@ class LogEntry(Value):
         decision = self.decision
         question = decision.question[:_MAX_QUOTED_CHARS]
         if item is None:
-            return f"{question} Decided: {decision.result}"
+            return f"{question} {decision.status}: {decision.result}"
         question = shorten(question, _MAX_REPEATED_CHARS, placeholder="…")
         if self.first_version:
             return f"Accepted as part of the plan {question}: {decision.items[item]}"
-        return f"{question} Decided, among other things: {decision.items[item]}"
+        return f"{question} {decision.status}, among other things: {decision.items[item]}"

@@ -26,6 +26,7 @@ class DecisionQuery:
         absent: The members who have no vote in the room.
         room: The room's ID. Its own earlier results are ignored.
         first_version: The room of a plan's first version. No version binds another.
+        with_unsettled: Include draws, guesses and provisional results, which a question can replace.
     """
 
     texts: Sequence[str]
@@ -33,6 +34,7 @@ class DecisionQuery:
     absent: Collection[str] = ()
     room: str = ""
     first_version: str | None = None
+    with_unsettled: bool = False
 
 
 def list_search_texts(proposal: Proposal) -> list[str]:
@@ -44,11 +46,12 @@ def list_search_texts(proposal: Proposal) -> list[str]:
 
 
 async def select_sources(log: ProjectLog, query: DecisionQuery) -> list[DecisionSource]:
-    """Return the binding decisions of rooms that best match, with their items, oldest first. Raises RetrievalError."""
+    """Return the decisions of rooms that best match, with their items, oldest first. Raises RetrievalError."""
     sources = {}
     for decision in log.succession.list_decisions(END_OF_TIME):
         plan = log.succession.entries[decision.id].first_version
-        if decision.binding and decision.room_id and (plan is None or plan != query.first_version):
+        is_own_plan = plan is not None and plan == query.first_version
+        if decision.room_id and not is_own_plan and (decision.binding or query.with_unsettled):
             sources[decision.id] = _cite(decision, log, query)
     ranked = list(reversed(sources))
     if len(sources) > _MATCHES_PER_QUERY or _measure([*chain(*sources.values())]) > _MAX_CHARACTERS:

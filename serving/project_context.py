@@ -77,6 +77,7 @@ class ProjectContextService:
             absent=set(members).difference(config.deciders),
             room=proposal.room,
             first_version=await find_first_version(self._journal, proposal),
+            with_unsettled=proposal.plan is None,
         )
 
     async def _search_decisions(self, project: str, query: DecisionQuery) -> Sequence[ContextSource]:

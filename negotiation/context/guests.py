@@ -11,7 +11,7 @@ _HIDDEN_QUOTE = "shown to members only"
 
 def hide_context(config: RoomConfig) -> RoomConfig:
     """Return a configuration without the project's notes and rules, but with the options that they supplied."""
-    revisited = [each for each in config.proposal.project_context.precedents if each.is_revisited]
+    revisited = [each for each in config.proposal.project_context.precedents if each.is_revisited and each.is_binding]
     context = ProjectContext(precedents=tuple(map(_hide_precedent, revisited)))
     proposal = fill_shortlists(config.proposal).replace(context=(), description="", project_context=context)
     return config.replace(proposal=proposal)

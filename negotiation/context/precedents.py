@@ -71,6 +71,7 @@ def _build_precedent(source: DecisionSource) -> Precedent:
         predecessors=source.entry.decision.supersedes if source.item is None else (),
         is_protected=source.is_protected,
         is_by_few=source.entry.is_by_few,
+        is_binding=source.entry.decision.binding,
     )
 
 

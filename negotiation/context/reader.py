@@ -123,7 +123,8 @@ def build_context(
     precedents = find_precedents(proposal, {x: find_drafts(x) for x in sources if isinstance(x, DecisionSource)})
     rules, unread = list[ContextRule](), list[ContextCitation]()
     for source in sources:
-        if any(each.covers(source) for each in precedents):
+        is_unsettled = isinstance(source, DecisionSource) and not source.entry.decision.binding
+        if is_unsettled or any(each.covers(source) for each in precedents):
             continue
         own = find_drafts(source)
         found, is_unread = list[ContextRule](), own is None and _is_worth_showing(source, proposal)

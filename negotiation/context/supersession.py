@@ -11,6 +11,7 @@ from parley.verdicts import Verdict
 type Effect = Literal["replaced", "kept", "undetermined", "not_firm", "too_few"]
 
 _RELATED = "A related decision stands{quote}. Does this replace it? The organiser can say so."
+_RELATED_RESULT = "An earlier result is related{quote}. Does this replace it? The organiser can say so."
 _PROTECTED = "It stays whatever wins, because not everybody who made it has a vote here."
 _EFFECTS: dict[Effect, str] = {
     "replaced": "This supersedes an earlier decision{quote}.",
@@ -22,7 +23,7 @@ _EFFECTS: dict[Effect, str] = {
 
 
 def list_effects(context: ProjectContext, verdict: Verdict) -> dict[Precedent, Effect]:
-    """Return what a verdict that closes its room does to each precedent. One that does not bind replaces none."""
+    """Return what a verdict that closes its room does to each precedent."""
     effects: dict[Precedent, Effect] = {}
     for precedent in context.precedents:
         if precedent.is_revisited is not False:
@@ -35,8 +36,11 @@ def list_effects(context: ProjectContext, verdict: Verdict) -> dict[Precedent, E
 
 
 def describe_effects(context: ProjectContext, verdict: Verdict) -> list[str]:
-    """Return the sentences with which a closed room's result says what became of earlier decisions."""
-    sentences = [_EFFECTS[effect].format(quote=_quote(each)) for each, effect in list_effects(context, verdict).items()]
+    """Return the sentences with which a closed room's result says what became of binding decisions."""
+    sentences = []
+    for precedent, effect in list_effects(context, verdict).items():
+        if precedent.is_binding:
+            sentences.append(_EFFECTS[effect].format(quote=_quote(precedent)))
     if context.lacks_decisions:
         sentences.append(UNCHECKED_DECISIONS.quote)
     return list(dict.fromkeys(sentences))
@@ -71,6 +75,8 @@ def _find_effect(precedent: Precedent, verdict: Verdict) -> Effect:
     is_unjudged = bool(judged) and "violated" not in statuses and not precedent.is_confirmed
     if precedent.is_revisited is None or is_unjudged:
         return "undetermined"
+    if not precedent.is_binding:
+        return "kept" if precedent.is_protected else "replaced"
     if not verdict.is_firm:
         return "not_firm"
     if precedent.is_protected or (verdict.outcome == "decided_by_few" and not precedent.is_by_few):
@@ -81,13 +87,15 @@ def _find_effect(precedent: Precedent, verdict: Verdict) -> Effect:
 def _warn(precedent: Precedent) -> str:
     quote = _quote(precedent)
     if precedent.is_revisited is None:
-        return _RELATED.format(quote=quote)
+        return (_RELATED if precedent.is_binding else _RELATED_RESULT).format(quote=quote)
     if not precedent.is_revisited:
         return f"The organiser says that this does not replace a related decision{quote}."
     against = [f"“{each.label}”" for each in precedent.judgements if each.status == "violated"]
     conflict, effect = "This question revisits", "A firm result will supersede it."
     if against:
         conflict, effect = f"Choosing {' or '.join(against)} contradicts", "It is superseded if that wins."
+    if not precedent.is_binding:
+        return f"{conflict} an earlier result{quote}."
     return f"{conflict} a standing decision{quote}. {_PROTECTED if precedent.is_protected else effect}"
 
 

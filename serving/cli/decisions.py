@@ -36,15 +36,17 @@ def list_decisions(
 def describe_warnings(room: "models.RoomState") -> Iterator[str]:
     """Yield what an open room warns of, and how its organiser says whether it replaces a related decision."""
     for number, warning in enumerate(room.understanding.decisions, 1):
-        if room.status in ("draft", "open"):
+        is_unanswered = warning.replaces is None and room.may_manage
+        is_told = room.verdict is not None and warning.text in room.verdict.explanation
+        if room.status in ("draft", "open") or (is_unanswered and not is_told):
             yield warning.text
-        if warning.replaces is None and room.may_manage:
+        if is_unanswered:
             yield f"To answer for decision {number}: parley rooms supersede {room.room_id} {number} [--no]"
 
 
 def _describe_decision(decision: "ExplainedDecision") -> Iterator[str]:
     yield f"{decision.valid_at.astimezone():%Y-%m-%d}  {decision.question}"
-    yield f"  {'Decided' if decision.binding else 'Not binding'}: {decision.result}"
+    yield f"  {decision.status}: {decision.result}"
     if decision.wording:
         yield f"  {decision.wording}"
     yield from (f"  - {item}" for item in decision.items)

@@ -81,11 +81,11 @@ def require_group(request: RoomRequest) -> RoomRequest:
 
 async def _load_sources(request: RoomRequest, environment: RoomEnvironment, replica: Replica) -> list[ContextSource]:
     absent = environment.names.keys() - set(request.electorate or request.participants)
-    query = DecisionQuery([request.question], cited=request.supersedes, absent=absent)
+    query = DecisionQuery([request.question], cited=request.supersedes, absent=absent, with_unsettled=True)
     sources = await replica.context.load_sources(request.project, request.question, query)
     if UNCHECKED_DECISIONS not in sources and not set(request.supersedes).issubset(list_decision_ids(sources)):
         raise RequestError(
-            "`supersedes` must name binding decisions of rooms that still stand.",
+            "`supersedes` must name decisions of rooms that still stand.",
             409,
             "Take their IDs from GET /projects/{id}/decisions. A context entry is replaced by a new entry.",
         )

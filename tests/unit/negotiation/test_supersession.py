@@ -59,6 +59,10 @@ class Team:
     async def decide(self, question: str, scores: dict[str, int], **request: object) -> RoomState:
         return await self.vote(self.open(question, (), **request), scores)
 
+    async def draw(self) -> None:
+        twins = map(ScriptedTwin, PEOPLE, (LISBON, PORTO, {"lisbon": 4, "porto": 4}))
+        assert (await self.open(CITY).room(*twins, project=self).run()).outcome == "tied"
+
     async def load_log(self, without: str = "") -> Succession:
         entries = []
         for room in self.rooms:
@@ -76,7 +80,8 @@ class Team:
             return [UNCHECKED_DECISIONS]
         log = ProjectLog(await self.load_log(config.proposal.room), [], AsyncMock(), AsyncMock())
         await asyncio.sleep(0)  # Other rooms go on meanwhile.
-        return await select_sources(log, DecisionQuery([], absent=set(PEOPLE).difference(config.deciders)))
+        absent = set(PEOPLE).difference(config.deciders)
+        return await select_sources(log, DecisionQuery([], absent=absent, with_unsettled=not config.proposal.plan))
 
     async def load_room_sources(self, config: RoomConfig) -> Sequence[ContextSource]:
         return await self.load_decisions(config)
@@ -131,12 +136,27 @@ async def test_new_ideas_respect_a_decision_that_the_question_builds_on(team: Te
 
 async def test_neither_a_draw_nor_a_subgroup_supersedes(team: Team) -> None:
     await team.decide(CITY, LISBON)
-    room = team.open(CITY)
-    twins = ScriptedTwin("ana", LISBON), ScriptedTwin("ben", PORTO), ScriptedTwin("cleo", {"lisbon": 4, "porto": 4})
-    assert (await room.room(*twins, project=team).run()).outcome == "tied"
+    await team.draw()
     alone = await team.decide(CITY, PORTO, electorate=["ben"])
     assert "It stays whatever wins" in alone.understanding.text and "does not bind" in alone.verdict.explanation
     assert await team.list_binding() == ["r0 Lisbon"]
+
+
+async def test_a_draw_rules_nothing_out_and_gives_way_to_any_later_result(team: Team) -> None:
+    await team.draw()
+    await team.draw()
+    team.script(*[{"type": "requirement", "quote": CITY, "violated": ["ribeira"]}] * 2)
+    await team.decide("Which hotel should we book?", {"ribeira": 5, "alfama": 4})
+    team.script({})
+    room = await team.decide("Destination: Faro or Braga?", {"faro": 5, "braga": 1})
+    assert f"revisits an earlier result: “{CITY} Not binding" in room.understanding.text
+    assert [each.result for each in (await team.load_log()).list_decisions(END_OF_TIME)] == ["ribeira", "Faro"]
+
+
+async def test_offline_a_refused_subject_blocks_the_item_that_repeats_it(team: Team) -> None:
+    await team.decide("Should profiles show income?", NO)
+    review = (await team.vote(team.open("Shall we launch?", ["Voice intros", "Show income"]), YES)).review
+    assert [(each.label, each.causes) for each in review.findings if each.blocks] == [("Show income", ("decision",))]
 
 
 async def test_of_two_simultaneous_rooms_one_stands(team: Team) -> None:
