@@ -19,6 +19,10 @@ _BATCH_FACTS = 200
 _CACHED_PROJECTS = 64
 _READ_DIGESTS = "MATCH (p:LogPage {group_id: $group}) RETURN collect([p.key, p.digest]) AS pages"
 _READ_PAGES = "MATCH (p:LogPage {group_id: $group}) WHERE p.digest IN $digests RETURN p.digest AS id, p.content AS page"
+_READ_REASONS = """
+MATCH (d:Decision {group_id: $group})-[:BECAUSE]->(r:Reason) WHERE d.key IN $decisions
+RETURN d.key AS decision, collect(DISTINCT r.key) AS remarks
+"""
 
 
 class LogPage(Value):
@@ -76,6 +80,11 @@ class DecisionGraph:
             limit=limit,
             relations=(Relation.DECIDED, Relation.INCLUDES),
         )
+
+    async def read_reasons(self, decisions: list[str]) -> dict[str, list[str]]:
+        """Return the IDs of the remarks on which each of these decisions rests, if it has any."""
+        rows = await self.graph.cypher(project_group(self.project), _READ_REASONS, decisions=decisions)
+        return {row["decision"]: row["remarks"] for row in rows}
 
     def _build_facts(self, pages: Mapping[str, LogPage]) -> dict[str, Fact]:
         succession, facts = join_pages(pages.values()), list[Fact]()

@@ -256,7 +256,7 @@ SELECT stream, version FROM (
     SELECT e.stream, e.recorded_at, min(v.xmin::text::bigint) AS first_transaction,
            (e.payload #>> '{config,proposal,issues,0,plan,version}')::int AS plan_version,
            max(v.version) FILTER (
-               WHERE v.kind = 'supersession' OR (v.kind = 'verdict' AND v.payload ->> 'closed_by' IS NOT NULL)
+               WHERE v.kind IN ('supersession', 'record') OR (v.kind = 'verdict' AND v.payload ->> 'closed_by' IS NOT NULL)
            ) AS version
     FROM event e JOIN event v ON v.stream = e.stream
     WHERE e.kind = 'opened' AND e.payload -> 'config' -> 'proposal' ->> 'project' = %(project)s

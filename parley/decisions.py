@@ -55,6 +55,7 @@ class ExplainedDecision(Decision):
 
     wording: str = Field(default="", description="The full text of the proposal that won, if it has one.")
     reasons: tuple[str, ...] = Field(default=(), description="Those that its room shows to this reader today.")
+    remarks: tuple[str, ...] = Field(default=(), description="The IDs of the room's remarks that `reasons` cite.")
 
 
 class DecisionWarning(Value):

@@ -17,6 +17,7 @@ from parley.context import ProjectDecision
 from parley.decisions import Decision, LogEntry, Supersession
 from parley.events.project import NoteAdded
 from parley.journal import Episode
+from parley.minutes import Minutes
 from parley.proposals import Proposal
 from parley.verdicts import Verdict
 
@@ -45,7 +46,8 @@ def list_room_entries(episodes: Sequence[Episode], first_version: str | None) ->
         if closing.event.verdict.has_result and (review is None or review.status == "accepted"):
             entry = _build_entry(history, record)
             replaces = (*replaced, *entry.replaces)
-            entries.append(entry.replace(replaces=replaces, first_version=first_version, reasons=_list_reasons(view)))
+            reasons = _list_reasons(view, record.written.minutes if record.written else None)
+            entries.append(entry.replace(replaces=replaces, first_version=first_version, reasons=reasons))
     return entries
 
 
@@ -127,8 +129,13 @@ def _may_be_withdrawn(history: RoomHistory, record: RoundRecord, verdict: Verdic
     return False
 
 
-def _list_reasons(view: RoundView) -> list[str]:
+def _list_reasons(view: RoundView, minutes: Minutes | None) -> list[str]:
+    """Return the remarks that an LLM's notes cite, and those that are quoted to a reader who may not see the notes."""
     if view.visibility.config.is_secret or not view.list_remarks():
         return []
-    points = Views(Proceedings(view), None).list_reasons()
-    return sorted({remark for point in points for remark in point.remarks})
+    remarks = set[str]()
+    for point in Views(Proceedings(view), None).list_reasons():
+        remarks.update(point.remarks)
+    for note in minutes.reasons if minutes else ():
+        remarks.update(note.remarks)
+    return sorted(remarks)

@@ -24,7 +24,7 @@ from negotiation.state import RoomHistory
 from parley.errors import SyncError, TwinError
 from parley.events.chat import ChatTurn
 from parley.events.project import NoteAdded
-from parley.events.room import BallotCast, RoomOpened, Submitted, SupersessionConfirmed, VerdictReached
+from parley.events.room import BallotCast, RecordWritten, RoomOpened, Submitted, SupersessionConfirmed, VerdictReached
 from parley.events.twin import ExtractionFinished
 from parley.identity import parse_owner, project_address, project_group, twin_address
 from parley.journal import Episode, select
@@ -181,7 +181,8 @@ class Projector:
             raise SyncError(f"{stream} has no config event")
         proposal = opening.event.config.proposal
         await self._write_shared_facts(proposal.project, episodes, [*list_all_participants(episodes)], new[0].version)
-        if select(new, SupersessionConfirmed) or any(each.event.closed_by for each in select(new, VerdictReached)):
+        has_closed = any(each.event.closed_by for each in select(new, VerdictReached))
+        if has_closed or select(new, SupersessionConfirmed, RecordWritten):
             await self._write_decisions(proposal.project)
         if self._deps.recounts is not None and select(new, VerdictReached, Submitted):
             await self._deps.recounts.conflicts.follow_room(RoomHistory(episodes), new)

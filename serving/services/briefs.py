@@ -46,7 +46,7 @@ async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) ->
     facts = BriefFacts(
         description=description,
         context=[each for each in notes if not isinstance(each.value, ProjectDecision)],
-        decisions=await explain_decisions(decisions, replica, access),
+        decisions=await explain_decisions(id, decisions, replica, access),
         decisions_left_out=left_out,
         open_questions=await list_open_proposals(replica, access, id),
         agreements=[each for each in compared.value.points if len(each.sides) == 1],

@@ -1,6 +1,6 @@
 """Operations for a project's decision log."""
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 from typing import Annotated
 
 from pydantic import Field
@@ -48,7 +48,7 @@ async def list_decisions(
     else:
         decisions = reversed(await log.list_decisions(id, at))
     made = [each for each in decisions if each.valid_at <= time]
-    return await explain_decisions(made[offset : offset + limit], replica, access)
+    return await explain_decisions(id, made[offset : offset + limit], replica, access)
 
 
 @operation(manages_room("id"), limit="rooms")
@@ -76,8 +76,12 @@ async def confirm_supersession(replica: Replica, access: Access, id: Uid, body: 
     return describe_understanding((await load_history(id, replica)).get_config())
 
 
-async def explain_decisions(decisions: Iterable[Decision], replica: Replica, access: Access) -> list[ExplainedDecision]:
+async def explain_decisions(project: str, decisions: Sequence[Decision], replica: Replica, access: Access) -> list[ExplainedDecision]:
     """Add the reasons that the caller may see, which reads each room. One that was deleted meanwhile is left out."""
+    if not decisions:
+        return []
+    log = await replica.adapters.decisions.load(project)
+    reasons = await log.read_reasons([each.id for each in decisions])
     explained = []
     for decision in decisions:
         if decision.room_id is None:
@@ -86,5 +90,6 @@ async def explain_decisions(decisions: Iterable[Decision], replica: Replica, acc
         episodes = await read_listed_room(replica.adapters.journal, room_address(decision.room_id))
         if episodes:
             reader = await identify_reader(RoomHistory(episodes).get_config(), access)
-            explained.append(explain_decision(decision, await RoomView.load(episodes, reader, replica.twin)))
+            room = await RoomView.load(episodes, reader, replica.twin)
+            explained.append(explain_decision(decision, reasons.get(decision.id, ()), room))
     return explained

@@ -1,5 +1,7 @@
 """Add to a decision what only its room can tell, because people may take their words back."""
 
+from collections.abc import Sequence
+
 from negotiation.record.log import UNNAMED_RESULT
 from negotiation.tally.explanation import format_result
 from parley.decisions import Decision, ExplainedDecision
@@ -8,17 +10,24 @@ from parley.journal import select
 from serving.views.room_view import RoomView
 
 
-def explain_decision(decision: Decision, room: RoomView) -> ExplainedDecision:
-    """Return a decision with the wording and the reasons in its record, as the reader of `room` may see them today."""
+def explain_decision(decision: Decision, remarks: Sequence[str], room: RoomView) -> ExplainedDecision:
+    """Put a decision's reasons into the words that the reader of its room may see today.
+
+    Args:
+        remarks: The IDs of those that the graph gives as its reasons. It has none of a secret poll.
+    """
     closing = next(each for each in select(room.episodes, VerdictReached) if str(each.id) == decision.id)
     record, verdict = room.history.rounds[closing.event.round - 1], closing.event.verdict
     if decision.result == UNNAMED_RESULT:
         decision = decision.replace(result=format_result(room.history.get_config(record), verdict), items=())
     if room.history.status != "closed" or record is not room.history.current:
         room = room.rewind_to(max(closing.version, record.written_at))
-    reasons = []
-    for section in room.build_record().sections:
-        if section.name == "reasons":
-            reasons += [": ".join(filter(None, (point.subject, point.text))) for point in section.points]
+    shown = {section.name: section.points for section in room.build_record().sections}
+    reasons, cited = list[str](), set[str]()
+    for point in shown.get("reasons", ()):
+        because = set(point.remarks).intersection(remarks)
+        if because or not point.remarks or room.history.get_config().is_secret:
+            reasons.append(": ".join(filter(None, (point.subject, point.text))))
+            cited.update(point.remarks)
     wording = verdict.winner.text if verdict.winner else ""
-    return ExplainedDecision(**dict(decision), wording=wording, reasons=tuple(reasons))
+    return ExplainedDecision(**dict(decision), wording=wording, reasons=tuple(reasons), remarks=tuple(sorted(cited)))

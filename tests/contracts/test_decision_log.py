@@ -30,6 +30,7 @@ async def test_decisions_reasons_and_supersessions_are_temporal_facts(graph: Gra
     assert await list_facts(2) == {"DECIDED b", "BECAUSE remark-b", "SUPERSEDES a"}
     log = ProjectLog(join_pages((await stored.read_pages()).values()), [], stored, WordsEmbedder())
     assert [each.id for each in await log.search("photo", day(2), 1)] == ["b"]
+    assert await log.read_reasons(["a"]) == {"a": ["remark-a"]}
 
     pages["room/b"] = make_page("b", "Keep pictures optional?", 2)
     await stored.write_pages(await stored.read_pages(), pages)

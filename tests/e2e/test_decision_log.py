@@ -37,6 +37,7 @@ def test_a_decision_is_explained_superseded_and_restored(
     client.wait_for_projections()
     stored = facts(server, "project-log")
     assert {"DECIDED", "BECAUSE", "SUPERSEDES"} <= {each["relation"] for each in stored}
+    assert client.api.list_decisions("log", superseded=True)[-1].remarks == first.remarks != ()
     client.api.change_disclosure(people[0], "log", mode="only_vote")
     assert "easy to share" not in str([stored, client.api.list_decisions("log", superseded=True)])
     client.api.delete_room(room["room_id"])
