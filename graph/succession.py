@@ -8,6 +8,7 @@ from typing import NamedTuple
 from parley.decisions import Decision, LogEntry, OverturnedItem, Supersession
 
 END_OF_TIME = datetime(9999, 1, 1, tzinfo=UTC)
+_MAX_QUOTED = 3
 
 
 class Replacement(NamedTuple):
@@ -72,6 +73,35 @@ class Succession:
             successors = [each.by for each in self.replacements[current] if each.item is None]
             found += [each for each in (*successors, *self._replaced[current]) if each not in found]
         return found
+
+    def list_related(self, id: str) -> list[LogEntry]:
+        """Return the standing decisions that may contradict this one, if it stands itself, oldest first."""
+        if id not in self.entries or not self._stands(id):
+            return []
+        own = self.entries[id].related
+        return [x for other, x in self.entries.items() if (other in own or id in x.related) and self._stands(other)]
+
+    def describe_sequel(self, room: str, *, with_quotes: bool) -> str:
+        """Say what later decisions have done to a room's latest one, if anything."""
+        ids = [id for id, entry in self.entries.items() if entry.decision.room_id == room]
+        if not ids:
+            return ""
+        decision = self.resolve(ids[-1], END_OF_TIME)
+        if decision.superseded_by:
+            text, later = "This no longer holds. A later decision has replaced it", [decision.superseded_by]
+        elif decision.overturned:
+            text = "Parts of this no longer hold. Later decisions have replaced them"
+            later = [each.by for each in decision.overturned]
+        else:
+            text = "A later decision is related, and both stand"
+            later = [x.decision.id for x in self.list_related(decision.id) if with_quotes and decision.id in x.related]
+        if not later:
+            return ""
+        quotes = [f"“{self.entries[id].describe()}”" for id in dict.fromkeys(later) if self._stands(id)]
+        return f"{text}: {' and '.join(quotes[-_MAX_QUOTED:])}." if quotes and with_quotes else f"{text}."
+
+    def _stands(self, id: str) -> bool:
+        return self.resolve(id, END_OF_TIME).invalid_at is None
 
     def _list_predecessors(self, id: str) -> list[str]:
         """Leave out what another predecessor had already replaced."""

@@ -56,6 +56,9 @@ class ExplainedDecision(Decision):
     wording: str = Field(default="", description="The full text of the proposal that won, if it has one.")
     reasons: tuple[str, ...] = Field(default=(), description="Those that its room shows to this reader today.")
     remarks: tuple[str, ...] = Field(default=(), description="The IDs of the room's remarks that `reasons` cite.")
+    related: tuple[str, ...] = Field(
+        default=(), description="Standing decisions that may contradict it, until an organiser says whether they do."
+    )
 
 
 class DecisionWarning(Value):
@@ -80,6 +83,7 @@ class LogEntry(Value):
 
     Attributes:
         decision: It ends when its room closes again, or its entry is replaced.
+        related: The IDs of the decisions of which nobody has said whether it replaces them.
         first_version: For a plan, the room of its first version.
         options: The labels of the options that its question listed.
         voters: The IDs of the people whose scores counted.
@@ -90,6 +94,7 @@ class LogEntry(Value):
 
     decision: Decision
     replaces: tuple[Supersession, ...] = ()
+    related: tuple[str, ...] = ()
     first_version: RoomId | None = None
     options: tuple[str, ...] = ()
     voters: tuple[str, ...] = ()

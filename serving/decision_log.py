@@ -11,7 +11,9 @@ from memory.journal.events import PostgresJournal
 from memory.journal.rows import InvalidEventError
 from negotiation.journal import find_opening
 from negotiation.record.log import list_context_entries, list_room_entries
+from negotiation.state import RoomHistory
 from parley.decisions import Decision, LogEntry
+from parley.errors import RetrievalError
 from parley.events.project import NoteAdded
 from parley.events.room import RoomOpened
 from parley.identity import project_address, room_address
@@ -38,6 +40,22 @@ class GraphDecisionLog:
     ) -> list[Decision]:
         """Search the decisions that held at a time, or all, best first. A match stands for its whole succession."""
         return await (await self.load(project)).search(query, at, limit)
+
+    async def describe_sequel(self, history: RoomHistory, *, with_quotes: bool = False) -> str:
+        """Say what later decisions have done to a closed room's result. Empty if nothing, or if the graph is down.
+
+        Args:
+            with_quotes: Name those decisions. Not for guests, nor for text that is stored.
+        """
+        proposal = history.get_config().proposal
+        if history.status != "closed" or len(await self.journal.list_deciding_streams(proposal.project)) < 2:
+            return ""
+        try:
+            succession = (await self.load(proposal.project)).succession
+        except RetrievalError as error:
+            log.warning("a room is shown without what has superseded it", exc_info=error)
+            return ""
+        return succession.describe_sequel(proposal.room, with_quotes=with_quotes)
 
     async def load(self, project: str, without_room: str = "") -> ProjectLog:
         """Load a project's log for several reads, as it would be without the room with this ID."""

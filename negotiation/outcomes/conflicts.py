@@ -24,10 +24,15 @@ _MAX_NAMED_CAUSES = 3
 
 @dataclass(frozen=True)
 class RoomConflict:
-    """All that speaks against one room's decision, or against a vote in it. Only its person may see it."""
+    """All that speaks against one room's decision, or against a vote in it. Only its person may see it.
+
+    Attributes:
+        sequel: Says that the decision was superseded. The person is still told, since it may have been acted on.
+    """
 
     query: ConflictQuery
     causes: Sequence[ConflictCause]
+    sequel: str = ""
 
     @property
     def is_hard(self) -> bool:
@@ -64,7 +69,8 @@ class RoomConflict:
         problem = f"“{self.label}”, which {verb} with {' and '.join(named)}."
         question = sanitize_title(self.query.proposal.question, "a question")
         if self.query.against == "decision":
-            return f"On “{question}” the group chose {problem} The decision stands, and nobody else has been told."
+            standing = self.sequel or "The decision stands, and nobody else has been told."
+            return f"On “{question}” the group chose {problem} {standing}"
         advice = "Please confirm or change your vote." if self.is_hard else "Your vote stands unless you change it."
         return f"On “{question}” you voted for {problem} {advice}"
 

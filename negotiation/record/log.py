@@ -100,6 +100,7 @@ def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
     return LogEntry(
         decision=decision,
         replaces=tuple(replaces),
+        related=tuple(each.decision for each, effect in effects.items() if effect == "undetermined"),
         options=tuple(proposal.list_labels()),
         over_at=max(filter(None, (issue.find_booked(each).end for issue, each in parts)), default=None),
         voters=config.deciders,

@@ -52,6 +52,7 @@ def _describe_decision(decision: "ExplainedDecision") -> Iterator[str]:
     yield from (f"  - {item}" for item in decision.items)
     yield from (f"  Overturned: {each.item}" for each in decision.overturned)
     yield from (f"  Why: {reason}" for reason in decision.reasons)
+    yield from (f"  Related: {each}" for each in decision.related)
     if decision.invalid_at:
         yield f"  {'Superseded' if decision.superseded_by else 'Ended'} on {decision.invalid_at.astimezone():%Y-%m-%d}."
     yield f"  ID: {decision.id}"

@@ -473,6 +473,7 @@ def report_room(client: "Client", room_id: str, explain: bool, as_json: bool, re
     if reader:
         room = client.get_room(room_id, person=reader)
     lines = [
+        *filter(None, [room.sequel]),
         *_describe_room(room, explain),
         *describe_warnings(room),
         *_describe_wait(room),

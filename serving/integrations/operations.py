@@ -16,7 +16,7 @@ from pydantic import BaseModel, Field, ValidationError
 from memory.journal.project_context import ProjectNote
 from memory.journal.registry import Project
 from negotiation.understanding import Understanding
-from parley.decisions import ExplainedDecision
+from parley.decisions import DecisionWarning, ExplainedDecision
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId
 from parley.outcomes import Turnout
@@ -334,6 +334,8 @@ class RoomReport(BaseModel):
     turnout: Turnout | None
     secret: bool
     headline: str
+    sequel: str
+    warnings: list[DecisionWarning]
     grid: VoteGrid | None
     winner: str | None
     verdict: PublicVerdict | None
@@ -347,7 +349,7 @@ class RoomReport(BaseModel):
 def build_room_report(state: RoomState) -> RoomReport:
     """Shorten a room's state for an agent."""
     debate = [remark.describe() for remark in state.conversation if not remark.is_withdrawn]
-    return RoomReport.model_validate(dict(state) | {"debate": debate})
+    return RoomReport.model_validate(dict(state) | {"debate": debate, "warnings": state.understanding.decisions})
 
 
 @register("reads")
@@ -431,7 +433,7 @@ async def list_decisions(arguments: _DecisionArguments, call: OperationCall) -> 
 
 @register("replaces")
 async def confirm_supersession(arguments: _SupersessionArguments, call: OperationCall) -> Understanding:
-    """Say whether a room's result replaces one of the decisions in its `understanding.decisions`."""
+    """Say whether a room's result replaces one of the decisions in the `warnings` of get_room."""
     body = _get_body(arguments, SupersessionIn)
     return await decisions.confirm_supersession(call.replica, call.access, arguments.room_id, body)
 

@@ -192,6 +192,7 @@ class RoomState(Schema):
     voted: list[str] = Field(default=[], description="Who has voted in person. In a secret poll, at most you.")
     secret: bool = Field(description="A secret poll. Until it closes, it has no new verdict, totals or debate.")
     headline: str = Field(description="Where the room stands: what was decided, or what leads and what it waits for.")
+    sequel: str = Field(default="", description="Says if later decisions have superseded the result. Not with `as_of`.")
     grid: VoteGrid | None = Field(description="The votes cast by hand, for the participants of a public poll.")
     issues: list[Issue]
     config: PublicConfig

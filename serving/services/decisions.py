@@ -91,5 +91,6 @@ async def explain_decisions(project: str, decisions: Sequence[Decision], replica
         if episodes:
             reader = await identify_reader(RoomHistory(episodes).get_config(), access)
             room = await RoomView.load(episodes, reader, replica.twin)
-            explained.append(explain_decision(decision, reasons.get(decision.id, ()), room))
+            related = [each.describe() for each in log.succession.list_related(decision.id)]
+            explained.append(explain_decision(decision, reasons.get(decision.id, ()), room).replace(related=related))
     return explained

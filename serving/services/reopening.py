@@ -1,5 +1,6 @@
 """Who may reopen a closed room."""
 
+from dataclasses import replace
 from datetime import datetime
 from functools import partial
 
@@ -40,4 +41,5 @@ async def require_may_reopen(history: RoomHistory, access: Access, replica: Repl
 async def load_conflict(history: RoomHistory, person: str, replica: Replica) -> RoomConflict | None:
     """Ask a person's twin whether they have a conflict in a room. Raises VoteError if it is unavailable."""
     ask_twin = partial(replica.twin(person).call, Twin.find_conflicts)
-    return await find_conflict(history, person, ask_twin, replica.adapters.clock.now())
+    conflict = await find_conflict(history, person, ask_twin, replica.adapters.clock.now())
+    return conflict and replace(conflict, sequel=await replica.adapters.decisions.describe_sequel(history))

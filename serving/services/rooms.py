@@ -173,6 +173,7 @@ async def get_room(
     if not as_of:
         now = replica.adapters.clock.now()
         state.unsent_drafts = await count_unsent_drafts(view.history, state.participants, replica.twin, now)
+        state.sequel = await replica.adapters.decisions.describe_sequel(view.history, with_quotes=not state.is_guest)
     return state
 
 

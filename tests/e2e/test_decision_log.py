@@ -24,6 +24,8 @@ def test_a_decision_is_explained_superseded_and_restored(
 
     room = client.decide("log", LUNCH, people)
     assert "Does this replace it?" in room["verdict"]["explanation"] and len(client.api.list_decisions("log")) == 2
+    related = [each.related for each in client.api.list_decisions("log")]
+    assert related == [(f"{DINNER} Decided: pizza",), (f"{LUNCH} Decided: pizza",)]
     assert_problem(client.http.post(f"/rooms/{room['room_id']}/supersessions", json={"decision": "another"}), 409)
     assert run_cli(["rooms", "supersede", room["room_id"], "--url", server.url]) == 0
     assert run_cli(["decisions", "log", "--history", "--url", server.url]) == 0
@@ -31,6 +33,7 @@ def test_a_decision_is_explained_superseded_and_restored(
     assert "This supersedes an earlier decision" in printed and "Superseded on" in printed
     [second] = client.api.list_decisions("log", q=DINNER)
     assert (second.question, list(second.supersedes)) == (LUNCH, [first.id])
+    assert f"has replaced it: “{LUNCH}" in client.room(first.room_id)["sequel"]
     stale = {"project": "log", "question": DINNER, "participants": people, "supersedes": [first.id]}
     assert_problem(client.http.post("/rooms", json=stale), 409)
 
@@ -42,6 +45,7 @@ def test_a_decision_is_explained_superseded_and_restored(
     assert "easy to share" not in str([stored, client.api.list_decisions("log", superseded=True)])
     client.api.delete_room(room["room_id"])
     assert [each.id for each in client.api.list_decisions("log", q="lunch")] == [first.id]
+    assert not client.room(first.room_id)["sequel"]
 
 
 def test_revisions_and_typed_entries_supersede_their_earlier_versions(client: ApiClient) -> None:

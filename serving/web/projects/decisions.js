@@ -71,6 +71,7 @@ function renderDecision(decision) {
         overturned.map(({ item, at }) => h("li", h("s", item), ` Overturned on ${formatDate(at)}`)),
       ),
     decision.reasons.map((reason) => h("p", h("small", reason))),
+    decision.related.map((other) => h("p", h("small", `Related: ${other}`))),
     h(
       ".actions",
       h("small", formatDate(decision.valid_at)),

@@ -5,10 +5,11 @@ import { h, navigate } from "../lib/dom.js";
 import { actions, button } from "../lib/widgets.js";
 
 /**
- * A closed room's result says what became of them, so only the organiser's unanswered questions remain.
+ * A closed room's result says what became of them, so only the organiser's unanswered questions remain,
+ * and what later decisions have done to the result itself.
  * @param {Room} state
  */
-export function renderPrecedents({ room_id, status, may_manage, understanding }) {
+export function renderPrecedents({ room_id, status, may_manage, understanding, sequel }) {
   const isOpen = status === "open" || status === "draft";
   /** @param {Api.DecisionWarning} warning */
   const render = ({ decision, item, text, replaces }) => {
@@ -29,5 +30,6 @@ export function renderPrecedents({ room_id, status, may_manage, understanding })
     );
   };
   const mayAnswer = may_manage && status === "closed";
-  return understanding.decisions.filter(({ replaces }) => isOpen || (mayAnswer && replaces === null)).map(render);
+  const shown = understanding.decisions.filter(({ replaces }) => isOpen || (mayAnswer && replaces === null));
+  return [sequel && h("p.card.notice.fair", sequel), ...shown.map(render)];
 }

@@ -58,8 +58,8 @@ export function createScreen(first, remove) {
         ".stack.cards",
         shared.draft,
         own.card,
-        shared.decision,
         shared.precedents,
+        shared.decision,
         own.conflicts,
         own.consent,
         participation.seatOffer,
@@ -113,7 +113,7 @@ function createSharedParts(remove) {
     const hasEnded = status === "closed" || status === "cancelled";
     redraw(parts.status, state.fingerprint, () => renderStatus(state));
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
-    redraw(parts.precedents, [status, understanding], () => renderPrecedents(state));
+    redraw(parts.precedents, [status, understanding, state.sequel], () => renderPrecedents(state));
     redraw(parts.decision, [status, verdict, state.action], () => hasEnded && renderDecision(state));
     redraw(
       parts.standing,
