@@ -1,9 +1,11 @@
 """Find what speaks against a decision or a vote of the twin's person. No result may reach a room."""
 
+import asyncio
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import product
 from typing import Literal
+from weakref import WeakValueDictionary
 
 from actors.profile.citations import cite_appointment, cite_entries, format_period
 from actors.voting.evaluation import Evaluation, Evaluator
@@ -45,12 +47,14 @@ class ConflictChecker:
     def __init__(self, evaluator: Evaluator) -> None:
         self._evaluator = replace(evaluator, predictor=None, load_namespace=None)
         self._evaluations: dict[str, Evaluation] = {}
+        self._locks = WeakValueDictionary[str, asyncio.Lock]()
 
     async def find_causes(self, profile: Profile, query: ConflictQuery) -> list[ConflictCause]:
         """List what speaks against the candidates that ask something of the person. Raises RetrievalError."""
         if digest_limits(profile) == query.counted_digest:
             return []
-        evaluation = await self._evaluate(profile, query)
+        async with self._locks.setdefault(query.proposal.room, asyncio.Lock()):
+            evaluation = await self._evaluate(profile, query)
         joint = _check_together(evaluation, query) if query.against == "decision" else {}
         causes = []
         for issue in evaluation.issues.values():

@@ -1,7 +1,9 @@
 """Operations that tell a person, and nobody else, of conflicts with decisions and with their own votes."""
 
+import asyncio
 import logging
 from collections.abc import AsyncIterator, Collection
+from itertools import batched
 
 from memory.notifications.conflicts import ConflictStore
 from memory.notifications.outbox import NotificationDraft, NotificationOutbox
@@ -19,6 +21,8 @@ from serving.services.reopening import load_conflict, may_reopen
 from serving.services.rooms import load_history, load_own_room
 
 log = logging.getLogger(__name__)
+
+_CONCURRENT_ROOMS = 10
 
 
 @operation(is_self("uid") & if_present(in_room, "room"))
@@ -76,11 +80,14 @@ async def _find_organiser(history: RoomHistory, replica: Replica) -> str | None:
 
 
 async def _find_all(person: str, replica: Replica) -> AsyncIterator[tuple[RoomConflict, RoomHistory]]:
-    journal = replica.adapters.journal
-    async for episodes in read_rooms(journal, await journal.list_person_rooms(person, MAX_RECENT_ROOMS)):
-        history = RoomHistory(episodes)
-        if is_current(history, replica.adapters.clock.now()):
-            conflict = await load_conflict(history, person, replica)
+    """Each room may take an LLM call, for which a chat reply waits."""
+    journal, now = replica.adapters.journal, replica.adapters.clock.now()
+    streams = await journal.list_person_rooms(person, MAX_RECENT_ROOMS)
+    for batch in batched(streams, _CONCURRENT_ROOMS):
+        histories = [RoomHistory(episodes) async for episodes in read_rooms(journal, batch)]
+        current = [each for each in histories if is_current(each, now)]
+        conflicts = await asyncio.gather(*(load_conflict(each, person, replica) for each in current))
+        for conflict, history in zip(conflicts, current, strict=True):
             if conflict:
                 yield conflict, history
 

@@ -1,10 +1,12 @@
 """What real twins tell their people about decisions and votes, and which open rooms they have recounted."""
 
+import asyncio
 from datetime import timedelta
 from typing import Any
 
 import pytest
 
+from actors.voting.evaluation import Evaluator
 from negotiation.outcomes.changes import needs_recount
 from negotiation.outcomes.conflicts import RoomConflict, find_conflict, is_current
 from parley.profile.bookings import derive_event_uid
@@ -227,3 +229,17 @@ async def test_deciding_against_something_conflicts_with_nothing(group: Group, a
     await group.submit(room, CloseRequested())
     await tell(group, "ana", ALLERGY)
     assert bool(await check(group, room)) == (answer == "yes")
+
+
+async def test_simultaneous_checks_of_a_room_share_one_judgement(group: Group, monkeypatch: pytest.MonkeyPatch) -> None:
+    room = await decide(group, DINNER)
+    await tell(group, "ana", ALLERGY)
+    evaluate, requests = Evaluator.evaluate, []
+
+    async def record(*request: Any) -> Any:
+        requests.append(request)
+        await asyncio.sleep(0)
+        return await evaluate(*request)
+
+    monkeypatch.setattr(Evaluator, "evaluate", record)
+    assert all(await asyncio.gather(check(group, room), check(group, room))) and len(requests) == 1
