@@ -344,7 +344,7 @@ class RoundView:
         ruled_out = find_ruled_out(secret, inputs.proposal, inputs.options)
         result = self._publish_result(verdict, ruled_out)
         summary = present_summary(self._summarise(inputs, verdict, result), self.list_presenters(verdict))
-        explanation = f"{verdict.explanation} {name_doubts(result)}".strip()
+        explanation = " ".join([verdict.explanation, *result.earlier_decisions, name_doubts(result)]).strip()
         if self._config.proposal.stands_alone:
             explanation = " ".join(summary.replace(for_you="").lines)
         elif self._is_open or self._reader.is_guest or not self.visibility.shows_everything:

@@ -111,6 +111,8 @@ class LogEntry(Value):
         """Return the decision in one line, or only its item with this position."""
         decision = self.decision
         question = decision.question[:_MAX_QUOTED_CHARS]
+        if item is None and self.first_version:
+            return f"The accepted plan {question}"
         if item is None:
             return f"{question} {decision.status}: {decision.result}"
         question = shorten(question, _MAX_REPEATED_CHARS, placeholder="…")

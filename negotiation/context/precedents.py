@@ -103,5 +103,5 @@ def _list_related(sources: Sequence[DecisionSource], proposal: Proposal) -> list
         overlap = len(asked & words) / max(1, min(len(asked), len(words)))
         if overlap >= _MIN_OVERLAP and not _is_over(source.entry, proposal):
             overlaps[source] = overlap
-    closest = sorted(overlaps, key=lambda each: -overlaps[each])[:_MAX_RELATED]
+    closest = sorted(overlaps, key=lambda each: (not each.entry.decision.binding, -overlaps[each]))[:_MAX_RELATED]
     return [_build_precedent(each).replace(is_revisited=None) for each in closest]

@@ -19,6 +19,7 @@ from parley.events.project import NoteAdded
 from parley.journal import Episode
 from parley.minutes import Minutes
 from parley.proposals import Proposal
+from parley.questions import Issue
 from parley.verdicts import Verdict
 
 UNNAMED_RESULT = "a proposal that is named in the room"
@@ -113,10 +114,17 @@ def _list_items(proposal: Proposal, verdict: Verdict) -> tuple[str, ...]:
     if verdict.winner is None:
         return ()
     choices, items = {choice.issue: choice for choice in verdict.winner.choices}, list[str]()
-    for issue in proposal.issues:
+    for issue in _name_owners(proposal):
         if issue.name in choices:
             items += issue.list_decided(choices[issue.name], ZoneInfo(proposal.timezone))
     return tuple(items) if len(items) > 1 or proposal.plan else ()
+
+
+def _name_owners(proposal: Proposal) -> Sequence[Issue]:
+    if proposal.plan is None:
+        return proposal.issues
+    items = [each.replace(owner=each.owner and proposal.get_name(each.owner)) for each in proposal.plan.items]
+    return [proposal.issues[0].replace(plan=proposal.plan.replace(items=items))]
 
 
 def _may_be_withdrawn(history: RoomHistory, record: RoundRecord, verdict: Verdict) -> bool:

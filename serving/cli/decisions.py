@@ -37,7 +37,7 @@ def describe_warnings(room: "models.RoomState") -> Iterator[str]:
     """Yield what an open room warns of, and how its organiser says whether it replaces a related decision."""
     for number, warning in enumerate(room.understanding.decisions, 1):
         is_unanswered = warning.replaces is None and room.may_manage
-        is_told = room.verdict is not None and warning.text in room.verdict.explanation
+        is_told = room.verdict is not None and warning.text in room.verdict.earlier_decisions
         if room.status in ("draft", "open") or (is_unanswered and not is_told):
             yield warning.text
         if is_unanswered:

@@ -15,7 +15,7 @@ def test_a_decision_is_explained_superseded_and_restored(
     people = client.create_group("log", {"ana": {}, "ben": {}})
     for person in people:
         client.ask(person, "I love pizza because it is easy to share. I hate sushi.")
-    client.opt_in(people[0], "log")
+        client.opt_in(person, "log")
     client.decide("log", DINNER, people)
     [first] = client.api.list_decisions("log", q="pizza")
     assert "easy to share" in str(first.reasons)
@@ -41,7 +41,8 @@ def test_a_decision_is_explained_superseded_and_restored(
     stored = facts(server, "project-log")
     assert {"DECIDED", "BECAUSE", "SUPERSEDES"} <= {each["relation"] for each in stored}
     assert client.api.list_decisions("log", superseded=True)[-1].remarks == first.remarks != ()
-    client.api.change_disclosure(people[0], "log", mode="only_vote")
+    for person in people:
+        client.api.change_disclosure(person, "log", mode="only_vote")
     assert "easy to share" not in str([stored, client.api.list_decisions("log", superseded=True)])
     client.api.delete_room(room["room_id"])
     assert [each.id for each in client.api.list_decisions("log", q="lunch")] == [first.id]
@@ -54,7 +55,7 @@ def test_revisions_and_typed_entries_supersede_their_earlier_versions(client: Ap
         client.ask(person, "I love chess. I love hiking. I hate karaoke.")
     plan = {"project": "log-plan", "title": "Outing", "participants": people}
     for item in ("Chess", "Karaoke", "Hiking"):
-        response = client.http.post("/plans", json=plan | {"items": [{"label": item}]})
+        response = client.http.post("/plans", json=plan | {"items": [{"label": item, "owner": people[0]}]})
         plan["revises"] = response.raise_for_status().json()["room_id"]
         client.wait_for_verdict(plan["revises"])
     assert_problem(client.http.post("/plans", json=plan | {"text": "- Chess", "participants": people[:2]}), 409)
@@ -63,4 +64,4 @@ def test_revisions_and_typed_entries_supersede_their_earlier_versions(client: Ap
         client.http.post("/projects/log-plan/context", json={"value": value}).raise_for_status()
     log = client.api.list_decisions("log-plan", superseded=True)
     stands = {"".join(each.items) or each.result: each.superseded_by is None for each in log}
-    assert stands == {"Chess": False, "Hiking": True, "Kent": False, "Devon": True}
+    assert stands == {"Chess: Ana": False, "Hiking: Ana": True, "Kent": False, "Devon": True}
