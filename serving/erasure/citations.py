@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from memory.erasure.rewrite import JournalRewrite
 from parley.events import JournalEvent
 from parley.journal import Episode
-from serving.erasure.dependents import replace_room_event
+from serving.erasure.dependents import erase_answers, replace_room_event
 from serving.erasure.payloads import dump_event, map_texts, walk_objects
 from serving.erasure.redaction import ERASED, remove_prose
 
@@ -26,6 +26,7 @@ async def erase_citations(rewrite: JournalRewrite, projects: list[str], sources:
         events = await rewrite.fetch_events("stream_events", stream=room)
         for episode, redacted in zip(events, _redact(events, sources), strict=True):
             await replace_room_event(rewrite, episode, remove_prose(redacted))
+        await erase_answers(rewrite, [str(each.id) for each in events])  # A twin's report on a room has its quotes.
 
 
 def _uses(event: JournalEvent, sources: Collection[str]) -> bool:

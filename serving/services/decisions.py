@@ -76,7 +76,9 @@ async def confirm_supersession(replica: Replica, access: Access, id: Uid, body: 
     return describe_understanding((await load_history(id, replica)).get_config())
 
 
-async def explain_decisions(project: str, decisions: Sequence[Decision], replica: Replica, access: Access) -> list[ExplainedDecision]:
+async def explain_decisions(
+    project: str, decisions: Sequence[Decision], replica: Replica, access: Access
+) -> list[ExplainedDecision]:
     """Add the reasons that the caller may see, which reads each room. One that was deleted meanwhile is left out."""
     if not decisions:
         return []

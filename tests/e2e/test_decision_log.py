@@ -4,7 +4,7 @@ import pytest
 
 from tests.cli import run_cli
 from tests.e2e.server import ApiClient, RunningServer, assert_problem
-from tests.e2e.stores import facts
+from tests.e2e.stores import events, facts
 
 DINNER, LUNCH = "Dinner: pizza or sushi?", "Lunch: sushi or pizza?"
 
@@ -65,3 +65,15 @@ def test_revisions_and_typed_entries_supersede_their_earlier_versions(client: Ap
     log = client.api.list_decisions("log-plan", superseded=True)
     stands = {"".join(each.items) or each.result: each.superseded_by is None for each in log}
     assert stands == {"Chess: Ana": False, "Hiking: Ana": True, "Kent": False, "Devon": True}
+
+
+def test_a_deleted_decision_leaves_the_chat_answers_on_its_successor(server: RunningServer, client: ApiClient) -> None:
+    people = client.create_group("log-erase", {"ana": {}, "ben": {}})
+    client.ask(people[0], "I love pizza. I hate sushi.")
+    client.ask(people[1], "I love pizza. I hate sushi.")
+    first = client.decide("log-erase", "Numbat day: pizza or sushi?", people)["room_id"]
+    client.decide("log-erase", LUNCH, people)
+    client.ask(people[0], "Why did that option win?", session_id="why")
+    assert "Numbat" in client.ask(people[0], "yes", session_id="why")["answer"]
+    client.api.delete_room(first)
+    assert "Numbat" not in str([events(server, f"twin/{people[0]}"), facts(server, "project-log-erase")])

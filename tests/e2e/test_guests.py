@@ -348,3 +348,17 @@ def test_the_reason_of_a_vote_by_link_is_posted_once_and_only_on_request(choir: 
     state = choir.read(room)
     assert [each["text"] for each in state["conversation"] if each["voice"] == "person"] == ["It suits gus."]
     assert "suits hal" not in str(state)
+
+
+def test_a_guest_learns_that_a_result_is_superseded_but_not_by_what(choir: Choir) -> None:
+    first = choir.ask()
+    choir.join("gus", choir.make_link(first), "Bach").raise_for_status()
+    choir.vote("ana", first, "Bach")
+    choir.decide(first)
+    second = choir.ask(others=("ben",), issues=offer("Bach", "Ligeti"))
+    for name in ("ana", "ben"):
+        choir.vote(name, second, "Ligeti")
+    choir.decide(second)
+    assert "Ligeti" in choir.read(first)["sequel"]
+    assert choir["gus"].room(first)["sequel"] == "This no longer holds. A later decision has replaced it."
+    assert_problem(choir["gus"].http.get(f"{choir.path}/decisions"), 403)
