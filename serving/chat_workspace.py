@@ -218,16 +218,8 @@ class ChatWorkspace:
 
     async def _warn_if_superseded(self, view: RoomView) -> str:
         """Return what to say before a room's result. It names no successor, which a guest may not know."""
-        if view.history.status != "closed":
-            return ""
-        proposal = view.history.get_config().proposal
-        decisions = await self._decisions.list_decisions(proposal.project, None)
-        latest = next((each for each in reversed(decisions) if each.room_id == proposal.room), None)
-        if latest and latest.superseded_by:
-            return "This no longer holds: a later decision has replaced it. At the time: "
-        if latest and latest.overturned:
-            return "Parts of this no longer hold: later decisions have replaced them. At the time: "
-        return ""
+        sequel = await self._decisions.describe_sequel(view.history)
+        return f"{sequel} At the time: " if sequel else ""
 
 
 def _name_others(person: str, project: ProjectSummary) -> list[str]:

@@ -52,8 +52,9 @@ async def _load_decision(id: str, replica: Replica, access: Access) -> list[Expl
     if closing is None or not isinstance(closing.event, VerdictReached):
         return []
     room = await view_room(replica, access, parse_owner(closing.stream))
-    decisions = await replica.adapters.decisions.list_decisions(room.history.get_config().proposal.project, None)
-    return await explain_decisions([each for each in decisions if each.id == id], replica, access)
+    project = room.history.get_config().proposal.project
+    decisions = await replica.adapters.decisions.list_decisions(project, None)
+    return await explain_decisions(project, [each for each in decisions if each.id == id], replica, access)
 
 
 def _word_reasons(decision: ExplainedDecision) -> str:
