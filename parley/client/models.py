@@ -2225,6 +2225,8 @@ class RoomState(Model):
     """A secret poll. Until it closes, it has no new verdict, totals or debate."""
     headline: str
     """Where the room stands: what was decided, or what leads and what it waits for."""
+    sequel: str = ""
+    """Says if later decisions have superseded the result. Not with `as_of`."""
     grid: VoteGrid | None
     """The votes cast by hand, for the participants of a public poll."""
     issues: list[
