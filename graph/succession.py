@@ -110,12 +110,9 @@ class Succession:
         return [each for each in replaced if each not in indirect]
 
     def _list_implied(self, entry: LogEntry) -> list[Supersession]:
-        """An accepted plan replaces its earlier versions and copies."""
-        if entry.first_version is None or not entry.decision.binding:
-            return []
         implied = []
         for id, earlier in self.entries.items():
-            if earlier.first_version == entry.first_version or earlier.decision.items == entry.decision.items:
+            if _is_new_version(entry, earlier) and entry.decision.binding:
                 implied.append(Supersession(decision=id, at=entry.decision.valid_at))
         return implied
 
@@ -135,3 +132,12 @@ class Succession:
         if not self.entries[decision.id].first_version:
             decision = decision.replace(result="; ".join(items))
         return decision.replace(items=items, overturned=tuple(overturned.values()))
+
+
+def _is_new_version(entry: LogEntry, earlier: LogEntry) -> bool:
+    """Whether it revises or copies a plan, or its room asked the same people the same question without knowing it."""
+    if entry.first_version:
+        return earlier.first_version == entry.first_version or earlier.decision.items == entry.decision.items
+    if not entry.is_unchecked or earlier.over_at or earlier.decision.question != entry.decision.question:
+        return False
+    return earlier.options == entry.options and bool(earlier.voters) and set(earlier.voters) <= set(entry.voters)

@@ -104,6 +104,7 @@ def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
         related=tuple(each.decision for each, effect in effects.items() if effect == "undetermined"),
         options=tuple(proposal.list_labels()),
         over_at=max(filter(None, (issue.find_booked(each).end for issue, each in parts)), default=None),
+        is_unchecked=not proposal.project_context.checked or proposal.project_context.lacks_decisions,
         voters=config.deciders,
         is_by_few=verdict.outcome == "decided_by_few",
     )

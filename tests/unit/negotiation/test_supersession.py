@@ -159,6 +159,12 @@ async def test_offline_a_refused_subject_blocks_the_item_that_repeats_it(team: T
     assert [(each.label, each.causes) for each in review.findings if each.blocks] == [("Show income", ("decision",))]
 
 
+async def test_a_question_that_was_repeated_without_the_log_has_one_answer(team: Team) -> None:
+    for scores in (LISBON, PORTO):
+        await team.open(CITY).room(*(ScriptedTwin(each, scores) for each in PEOPLE)).run()
+    assert await team.list_binding() == ["r1 Porto"]
+
+
 async def test_of_two_simultaneous_rooms_one_stands(team: Team) -> None:
     await asyncio.gather(team.decide(CITY, LISBON), team.decide(CITY, PORTO))
     assert len(await team.list_binding()) == 1
