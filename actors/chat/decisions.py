@@ -34,6 +34,7 @@ class FoundDecision:
         project: Its project's title, if the asker's decisions are from several.
         wordings: Its own text and items, and the texts of those in its succession. For matching, never for showing.
         is_amended: Some of its items have been overturned since that time.
+        is_doubted: A later decision is related, and its organiser has not said whether it replaces this one.
     """
 
     decision: Decision
@@ -41,6 +42,7 @@ class FoundDecision:
     wordings: Sequence[str]
     is_plan: bool
     is_amended: bool
+    is_doubted: bool
 
     def cite(self, query: str, zone: ZoneInfo, *, in_full: bool = False) -> ToolResult:
         """Describe and cite it. Unless `in_full`, only the few items that best match `query` are listed."""
@@ -78,6 +80,8 @@ class FoundDecision:
             parts.append(f"no longer holds since {format_day(decision.invalid_at.astimezone(zone))}")
         elif self.is_amended:
             parts.append("parts of it no longer hold")
+        elif self.is_doubted:
+            parts.append("a later, related decision may contradict it")
         return "; ".join(parts)
 
 
@@ -108,7 +112,9 @@ def _add_history(decision: Decision, log: ProjectLog, project: str, at: datetime
             amended = entries[each.decision].decision
             wordings.append(amended.items[each.item])
     is_amended = any(each.item is not None and each.start > at for each in succession.replacements[decision.id])
-    return FoundDecision(decision, project, wordings, entries[decision.id].first_version is not None, is_amended)
+    is_doubted = any(decision.id in each.related for each in succession.list_related(decision.id))
+    is_plan = entries[decision.id].first_version is not None
+    return FoundDecision(decision, project, wordings, is_plan, is_amended, is_doubted)
 
 
 def _select_items(items: Collection[str], query: str, limit: int) -> list[str]:

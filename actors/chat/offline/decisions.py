@@ -27,6 +27,11 @@ _MAX_RESULTS = 3
 type _Scored = Sequence[tuple[float, FoundDecision]]
 
 
+def asks_for_decision(question: str) -> bool:
+    """Return whether a question has the form "What did we decide …?" or "What is in the plan?"."""
+    return find_decision_topic(question) is not None or simplify_question(question) == _PLAN_FORM
+
+
 async def look_up_decisions(question: str, request: AnswerRequest, similarity: SimilarityService) -> Reply | None:
     """Answer "What did we decide …?", "What held on …?" or "What is in the plan?", or else return None."""
     plain, topic = simplify_question(question), find_decision_topic(question)

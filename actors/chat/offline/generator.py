@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from actors.chat.interface import AnswerRequest, Command, CommandTarget, Reply, Selection, TextSink, ToolRunner
 from actors.chat.offline.commands import match_targets, parse_command, parse_confirmation
-from actors.chat.offline.decisions import look_up_decisions, search_with_decisions
+from actors.chat.offline.decisions import asks_for_decision, look_up_decisions, search_with_decisions
 from actors.chat.offline.lookup import ProfileLookup, asks_about_profile
 from actors.chat.offline.offers import ABILITIES, fill_tool, mask_subject, rescore_room_abilities, score_abilities
 from actors.chat.tool_schemas import WRITING_TOOLS
@@ -23,6 +23,7 @@ log = logging.getLogger(__name__)
 
 DONT_KNOW = "I don't know: I found nothing about that."
 
+_NOT_DECIDED = "I found nothing on that in the decision log."
 _MAX_QUESTION_CHARS = 500
 _MAX_REQUEST_CHARS = 200
 _NEAR, _CLOSE = 0.33, 0.5  # cosines with a description
@@ -75,6 +76,8 @@ class OfflineAnswerGenerator:
             reply = await search_with_decisions(question, request, self._similarity)
         reply = reply or (Reply(kind="recorded") if only_states else Reply(kind="unknown", text=DONT_KNOW))
         reply = reply.replace(is_statement=is_statement)
+        if request.decisions and asks_for_decision(question):
+            return reply.replace(text=_NOT_DECIDED) if reply.kind == "unknown" else reply
         if asks_about_profile(question):
             return reply
         if request.tools and _may_be_request(request):

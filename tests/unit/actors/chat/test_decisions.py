@@ -90,3 +90,11 @@ async def test_an_answer_says_that_the_log_is_unavailable() -> None:
     world = make_world(None)
     world.dependencies = replace(world.dependencies, load_decision_log=AsyncMock(side_effect=RetrievalError("down")))
     assert (await send(world, "What did we decide?")).missing_sources == ("the decision log",)
+
+
+async def test_an_answer_says_what_the_log_leaves_open() -> None:
+    world = make_world(None)
+    world.set_log([ENTRIES[0], ENTRIES[1].replace(replaces=(), related=["old"])])
+    assert "may contradict it" in (await send(world, "What did we decide about the fence?")).text
+    for question in ("What did we decide about insurance?", "What is in the plan?"):
+        assert (await send(world, question)).text == "I found nothing on that in the decision log."
