@@ -35,11 +35,12 @@ def test_parsed_option_attributes_are_checked_against_constraints(client: ApiCli
         "Which workshop in July, which evening, and what may it cost? "
         "Pottery (indoors, €40), Climbing (outdoors, from €55); Tuesday 7 or Thursday 16 July"
     )
+    body = {"project": "workshop", "question": question, "participants": people}
+    preview = client.http.post("/rooms/preview", json=body).json()
     state = client.decide("workshop", question, people, mode="poll")
     assert (state["winner"], state["debate"]) == ("Pottery · Thursday 16 July", [])
     assert "Climbing (outdoors, from €55)" in state["understanding"]["text"]
-    body = {"project": "workshop", "question": question, "participants": people}
-    assert client.http.post("/rooms/preview", json=body).json()["understanding"] == state["understanding"]
+    assert preview["understanding"] == state["understanding"]
 
 
 def test_room_waits_for_correction_and_approval(client: ApiClient) -> None:

@@ -126,7 +126,8 @@ async def test_votes_by_hand_outrank_twins() -> None:
 async def test_offline_a_related_decision_is_cited_and_prevents_acceptance(view: str, status: str) -> None:
     notes = f"I want photo verification. I love voice intros. {view}"
     group = await Group.create(ana=notes, ben=notes)
-    review = await submit(group, "Photo verification, Voice intros, Show income", project=decide_against_income(group))
+    project = decide_against_income(group, "Should income be visible?")
+    review = await submit(group, "Photo verification, Voice intros, Show income", project=project)
     assert review.status == status
     assert [each.label for each in review.findings if each.citations] == ["Show income"]
     revised = await submit(
