@@ -18,6 +18,8 @@ from scenarios.reporting import Figures, Progress
 from scenarios.temporary_server import TemporaryServer, temporary_server
 
 MAX_VERSIONS = 3
+NOW = "2031-02-03T09:00:00+00:00"
+"""Shortly before the plans begin, because the notes give dates without a year."""
 
 
 class Trial(Value):
@@ -40,7 +42,7 @@ def run(bench: Bench, progress: Progress) -> Result:
         raise ValueError("the plans need an LLM: export OPENAI_API_KEY or OPENAI_BASE_URL")
     (split,) = bench.splits.values()
     cases, is_slow = read_cases(split)[: bench.limit], bench.options["slow_model"]
-    settings = {"INGESTION__ENTITIES": "false"} | (SLOW_MODEL_SETTINGS if is_slow else {})
+    settings = {"INGESTION__ENTITIES": "false", "NOW": NOW} | (SLOW_MODEL_SETTINGS if is_slow else {})
     progress.begin(len(cases))
     ours, single = dict[str, Figures](), dict[str, Figures]()
     with temporary_server(settings, with_model=True) as server, ThreadPoolExecutor(3 if is_slow else 1) as threads:
