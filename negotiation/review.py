@@ -110,6 +110,8 @@ def _list_omissions(dossier: Dossier, advice: Advice) -> Iterator[Omission]:
 
 
 def _list_unmet_wishes(dossier: Dossier) -> Iterator[Omission]:
+    if dossier.plan.revises:  # It may have dropped the wish because others oppose it.
+        return
     for person, own in dossier.quotes.items():
         wishes = list(dict.fromkeys(each.text for each in own if each.is_unmet_wish))[:_MAX_UNMET_WISHES]
         if wishes:
