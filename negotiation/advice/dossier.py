@@ -21,7 +21,7 @@ from parley.verdicts import Verdict
 _SUMMARIES: dict[BlockCause, str] = {
     "opposed": "Most who answered oppose it.",
     "constraint": "It is not possible for everybody.",
-    "hours": "Its owner does not have the hours for all of their items.",
+    "hours": "Its owner does not have the hours for all of their items in that time.",
     "unavailable": "Somebody knows that it is not available.",
     "decision": "It breaks a standing decision, which only a new question can change.",
     "context": "The project's context rules it out.",
@@ -64,7 +64,7 @@ class Dossier:
             published += [self._publish(person, each) for each in self._list_standing(person)]
         explained = {(each.person, each.item, each.kind) for each in published if each.reason or each.words}
         kept = (x for x in published if x.reason or x.words or (x.person, x.item, x.kind) not in explained)
-        return list(dict.fromkeys(kept))
+        return [each for each in dict.fromkeys(kept) if not any(map(each.is_excerpt_of, published))]
 
     @cached_property
     def findings(self) -> list[ItemFinding]:
@@ -109,6 +109,11 @@ class Dossier:
         adverse = ("violated",) if self._visibility.submissions.has_confirmed_context else ("violated", "unknown")
         return [each for each in checks if each.status in adverse]
 
+    def _add_up_hours(self, owner: str | None) -> Iterator[str]:
+        hours = [each.hours for each in self.plan.items if each.owner == owner and each.hours]
+        if len(hours) > 1:
+            yield f"The plan gives them {' + '.join(f'{each:g}' for each in hours)} = {sum(hours):g} hours."
+
     def _judge_item(self, item: Candidate) -> ItemFinding:
         objections = [each for each in self.objections if each.item == item.id]
         citations = [each for each in self._checks if each.label == item.label]
@@ -122,6 +127,8 @@ class Dossier:
         if broken - {"verdict"}:
             causes.append("context")
         sentences = [_SUMMARIES[cause] for cause in causes]
+        if "hours" in causes:
+            sentences += self._add_up_hours(item.owner)
         if citations and not causes:
             sentences.append(_DOUBT)
         changes = [each.change for each in objections if each.change]

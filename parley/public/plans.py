@@ -1,7 +1,7 @@
 """The review of a plan, as one reader gets it."""
 
 from collections.abc import Mapping
-from typing import Literal
+from typing import Literal, Self
 
 from pydantic import Field
 
@@ -33,6 +33,11 @@ class PublicObjection(Public):
     reason: str = ""
     words: str = Field(default="", description="The reason in the person's own words.")
     change: str = Field(default="", description="The smallest change that removes this objection.")
+
+    def is_excerpt_of(self, other: Self) -> bool:
+        """Return whether the same person makes the same objection with these words and more."""
+        is_alike = (self.person, self.item, self.kind) == (other.person, other.item, other.kind)
+        return is_alike and self.words not in ("", other.words) and self.words in other.words
 
 
 class PublicQuote(Public):
