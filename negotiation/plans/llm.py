@@ -204,7 +204,9 @@ class _Converter:
         phrases = set[str]()
         for other in self._draft.items:
             if number in other.sentences:
-                phrases.update([other.label, *other.facts])
+                phrases.update(other.facts)
+            if other.sentences == (number,):  # A longer item's label is often the subject of both.
+                phrases.add(other.label)
         for phrase in sorted(phrases, key=lambda each: (-len(each), each)):
             if not any(phrase in each or each in phrase for each in own):
                 sentence = sentence.replace(phrase, "…", 1)
