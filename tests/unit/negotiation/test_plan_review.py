@@ -151,8 +151,10 @@ async def test_offline_the_very_thing_that_was_refused_blocks() -> None:
 async def test_offline_omissions_are_quotes() -> None:
     group = await Group.create(ana="I love hiking. I love camping. I hate climbing.", ben="I love camping.")
     await group.allow_everything("ana")
-    [omission] = (await submit(group, "Hiking, picnic")).omissions
+    first = await submit(group, "Hiking, picnic")
+    [omission] = first.omissions
     assert [(each.person, each.text) for each in omission.quotes] == [("ana", "I love camping.")]
+    assert not (await submit(group, "Camping, picnic", revises=first.room_id)).omissions
 
 
 async def test_an_owners_hours_are_added_up_over_the_period_less_absences() -> None:
@@ -160,10 +162,9 @@ async def test_an_owners_hours_are_added_up_over_the_period_less_absences() -> N
     await add_entry(group, "ana", Capacity(amount=9, per="week"))
     text = "- Backend (Ana, 20 h)\n- Search (Ana, {} h)\n- Hiking (Ben, 90 h)"
     assert (await submit(group, text.format(7), period=FOUR_WEEKS)).status == "accepted"
-    assert list_causes(await submit(group, text.format(8), period=FOUR_WEEKS)) == {
-        "Backend": "hours",
-        "Search": "hours",
-    }
+    overloaded = await submit(group, text.format(8), period=FOUR_WEEKS)
+    assert list_causes(overloaded) == {"Backend": "hours", "Search": "hours"}
+    assert "20 + 8 = 28 hours" in overloaded.findings[0].summary
     assert (await submit(group, text.format(7))).status == "awaiting_people"
     for rate, causes in ((9, {}), (10, {"Support": "hours"})):
         items = [{"label": "Support", "owner": "Ana", "weekly_hours": rate}]
