@@ -56,14 +56,14 @@ class Preparation(BaseModel):
     votes: list[str]
 
 
-class Plan(BaseModel):
+class WrittenPlan(BaseModel):
     """One version of the plan."""
 
     title: str
     items: list[str]
 
 
-class Task(BaseModel):
+class WrittenTask(BaseModel):
     """Work for one person."""
 
     name: str
@@ -76,7 +76,7 @@ class Work(BaseModel):
 
     start: date
     end: date
-    tasks: list[Task]
+    tasks: list[WrittenTask]
 
 
 class NeedsPeople(Exception):
@@ -86,7 +86,7 @@ class NeedsPeople(Exception):
         super().__init__(f"{reason} See: parley rooms show {room['room_id']}")
 
 
-class Planner:
+class PlanningAgent:
     """The LLM, which remembers its earlier steps."""
 
     def __init__(self, model: ChatCompletionClient) -> None:
@@ -131,13 +131,13 @@ class Team:
                 raise NeedsPeople("A room has no result.", room)
 
 
-async def pursue(goal: str, today: date, planner: Planner, team: Team) -> None:
+async def pursue(goal: str, today: date, planner: PlanningAgent, team: Team) -> None:
     """Take a goal to an accepted plan and a timeline, and print each step. Raises NeedsPeople."""
     brief = await team.ask("get_brief", topic=goal)
     members = [each["person"] for each in brief["members"]]
     preparation = await planner.write(Preparation, PREPARE, goal=goal, today=str(today), brief=brief["sections"])
     findings = await consult(preparation, members, team)
-    plan = await agree(await planner.write(Plan, DRAFT, findings=findings), planner, team)
+    plan = await agree(await planner.write(WrittenPlan, DRAFT, findings=findings), planner, team)
     await schedule(plan.title, await planner.write(Work, SPLIT), members, team)
 
 
@@ -155,7 +155,7 @@ async def consult(preparation: Preparation, members: list[str], team: Team) -> J
     return findings
 
 
-async def agree(plan: Plan, planner: Planner, team: Team) -> Plan:
+async def agree(plan: WrittenPlan, planner: PlanningAgent, team: Team) -> WrittenPlan:
     """Revise a plan until the twins accept it, and close its room."""
     previous = None
     while True:
@@ -170,7 +170,7 @@ async def agree(plan: Plan, planner: Planner, team: Team) -> Plan:
             raise NeedsPeople("The twins cannot accept this plan without their people.", room)
         if review["version"] >= MAX_VERSIONS:
             raise NeedsPeople(f"None of {MAX_VERSIONS} versions was accepted.", room)
-        plan = await planner.write(Plan, REVISE, review=review["report"])
+        plan = await planner.write(WrittenPlan, REVISE, review=review["report"])
 
 
 async def schedule(title: str, work: Work, members: list[str], team: Team) -> None:
@@ -228,7 +228,7 @@ async def main(arguments: list[str]) -> None:
     try:
         async with httpx.AsyncClient(headers=headers, timeout=600) as http:
             parley = await create_client(options.url, ClientConfig(httpx_client=http, streaming=False))
-            await pursue(options.goal, settings.clock.now().date(), Planner(model), Team(parley, options.project))
+            await pursue(options.goal, settings.clock.now().date(), PlanningAgent(model), Team(parley, options.project))
     except (NeedsPeople, A2AError, OpenAIError, ValidationError) as error:
         sys.exit(f"Stopped: {error}")
     finally:

@@ -10,7 +10,7 @@ from graph.ontology import Label, Relation
 from graph.projection import EPOCH
 from graph.rows import derive_fact_id
 from graph.succession import END_OF_TIME, Succession
-from parley.decisions import Decision, LogEntry
+from parley.decisions import LogEntry, LoggedDecision
 from parley.identity import derive_id, project_group
 from parley.ports import FactGraph
 from parley.records import Entity, Fact, Value
@@ -101,7 +101,9 @@ class DecisionGraph:
                 facts.append(link.replace(valid_at=each.start))
         return {derive_fact_id(fact): fact for fact in facts}
 
-    def _build_period(self, entry: LogEntry, decision: Decision, start: datetime, end: datetime | None) -> list[Fact]:
+    def _build_period(
+        self, entry: LogEntry, decision: LoggedDecision, start: datetime, end: datetime | None
+    ) -> list[Fact]:
         held = decision.replace(valid_at=start, invalid_at=end)
         project = Entity(label=Label.PROJECT, key=self.project, name=self.project)
         facts = [self._link(held, Relation.DECIDED, _build_node(held), entry.search_text).replace(source=project)]
@@ -114,7 +116,7 @@ class DecisionGraph:
             facts.append(self._link(held, Relation.BECAUSE, reason, "because of a remark"))
         return facts
 
-    def _link(self, decision: Decision, relation: Relation, target: Entity, text: str) -> Fact:
+    def _link(self, decision: LoggedDecision, relation: Relation, target: Entity, text: str) -> Fact:
         return Fact(
             group=project_group(self.project),
             source=_build_node(decision),
@@ -145,7 +147,7 @@ def _build_page_node(stream: str, page: LogPage) -> Entity:
     return Entity(label=Label.LOG_PAGE, key=stream, name=stream, attributes={"content": content, "digest": digest})
 
 
-def _build_node(decision: Decision, item: int | None = None) -> Entity:
+def _build_node(decision: LoggedDecision, item: int | None = None) -> Entity:
     if item is not None:
         return Entity(label=Label.ITEM, key=f"{decision.id}:{item}", name=f"item {item + 1}")
     attributes = {"room": decision.room_id or "", "binding": decision.binding}

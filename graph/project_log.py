@@ -6,7 +6,7 @@ from math import sumprod
 
 from graph.decisions import DecisionGraph
 from graph.succession import Succession
-from parley.decisions import Decision, LogEntry
+from parley.decisions import LogEntry, LoggedDecision
 from parley.ports import Embedder
 
 _FACTS_PER_RESULT = 6  # Several facts can stand for one decision: its items, and those that it superseded.
@@ -21,12 +21,12 @@ class ProjectLog:
     graph: DecisionGraph
     embedder: Embedder
 
-    async def search(self, query: str, at: datetime | None, limit: int) -> list[Decision]:
+    async def search(self, query: str, at: datetime | None, limit: int) -> list[LoggedDecision]:
         """Search the decisions that held at a time, or all, best first. Raises RetrievalError."""
         held = {each.id: each for each in self.succession.list_decisions(at)}
         if not held or not query.strip():
             return []
-        found: dict[str, Decision] = {}
+        found: dict[str, LoggedDecision] = {}
         facts = sum(1 + len(each.decision.items) for each in self.succession.entries.values())
         for match in await self._list_matches(query, min(limit * _FACTS_PER_RESULT, limit + facts - len(held))):
             amendments = [each.by for each in self.succession.replacements[match] if each.item is not None]

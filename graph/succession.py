@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from datetime import UTC, datetime
 from typing import NamedTuple
 
-from parley.decisions import Decision, LogEntry, OverturnedItem, Supersession
+from parley.decisions import LogEntry, LoggedDecision, OverturnedItem, Supersession
 
 END_OF_TIME = datetime(9999, 1, 1, tzinfo=UTC)
 _MAX_QUOTED = 3
@@ -41,12 +41,12 @@ class Succession:
                     self._replaced[decision.id].append(each.decision)
             self.entries[decision.id] = entry
 
-    def list_decisions(self, at: datetime | None) -> list[Decision]:
+    def list_decisions(self, at: datetime | None) -> list[LoggedDecision]:
         """List the decisions that held at a time, oldest first. With None, list all."""
         decisions = [self.resolve(id, at or END_OF_TIME) for id in self.entries]
         return [each for each in decisions if at is None or each.holds_at(at)]
 
-    def resolve(self, id: str, at: datetime) -> Decision:
+    def resolve(self, id: str, at: datetime) -> LoggedDecision:
         """Return a decision with its period of validity, and with the items that it had at a time."""
         decision = self.entries[id].decision
         if not (self.replacements[id] or self._replaced[id]):
@@ -116,7 +116,7 @@ class Succession:
                 implied.append(Supersession(decision=id, at=entry.decision.valid_at))
         return implied
 
-    def _remove_overturned(self, decision: Decision, at: datetime) -> Decision:
+    def _remove_overturned(self, decision: LoggedDecision, at: datetime) -> LoggedDecision:
         overturned = {}
         for each in self.replacements[decision.id]:
             if each.item is not None and each.start <= at and (at < each.end or each.end == END_OF_TIME):

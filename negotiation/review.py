@@ -12,7 +12,7 @@ from negotiation.visibility import Visibility
 from parley.ballots import ObjectionKind, SealedBallot, SealedPosition, SealedStance
 from parley.context import describe_checks
 from parley.options import NO_OPINION
-from parley.plan_findings import Advice
+from parley.plan_findings import PlanAdvice
 from parley.proposals import Proposal
 from parley.public.plans import (
     ItemFinding,
@@ -81,7 +81,7 @@ def _explain(verdict: PublicVerdict) -> str:
     return " ".join(dict.fromkeys([*summary, *describe_checks(verdict.context)]))
 
 
-def _find_advice(visibility: Visibility, verdict: Verdict) -> Advice | None:
+def _find_advice(visibility: Visibility, verdict: Verdict) -> PlanAdvice | None:
     """Return what the LLM wrote if the reader may still see all that it read, whatever it has cited."""
     advised = visibility.record.advised
     if advised is None or advised.advice is None or not visibility.shows_prose:
@@ -91,14 +91,14 @@ def _find_advice(visibility: Visibility, verdict: Verdict) -> Advice | None:
     return advised.advice if prompt.digest == advised.advice.digest else None
 
 
-def _add_change(finding: ItemFinding, advice: Advice | None) -> ItemFinding:
+def _add_change(finding: ItemFinding, advice: PlanAdvice | None) -> ItemFinding:
     for suggestion in advice.suggestions if advice else ():
         if suggestion.item == finding.item:
             return finding.replace(change=suggestion.text)
     return finding
 
 
-def _list_omissions(dossier: Dossier, advice: Advice) -> Iterator[Omission]:
+def _list_omissions(dossier: Dossier, advice: PlanAdvice) -> Iterator[Omission]:
     for omission in advice.suggestions:
         if omission.item:
             continue

@@ -20,7 +20,7 @@ class OverturnedItem(Value):
     at: AwareDatetime
 
 
-class Decision(Value):
+class LoggedDecision(Value):
     """One entry of the log, as every member may read it."""
 
     id: str = Field(description="The journal ID of the verdict or context entry, by which it is cited.")
@@ -50,7 +50,7 @@ class Decision(Value):
         return self.valid_at <= at and (self.invalid_at is None or at < self.invalid_at)
 
 
-class ExplainedDecision(Decision):
+class ExplainedDecision(LoggedDecision):
     """A decision for one reader."""
 
     wording: str = Field(default="", description="The full text of the proposal that won, if it has one.")
@@ -93,7 +93,7 @@ class LogEntry(Value):
         reasons: The IDs of the remarks that its record gives as reasons. People can withdraw their words.
     """
 
-    decision: Decision
+    decision: LoggedDecision
     replaces: tuple[Supersession, ...] = ()
     related: tuple[str, ...] = ()
     first_version: RoomId | None = None

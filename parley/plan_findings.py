@@ -36,7 +36,7 @@ class Suggestion(Value):
     sources: tuple[str, ...] = ()
 
 
-class Advice(Value):
+class PlanAdvice(Value):
     """How to revise a plan. `digest` hashes all that the LLM read, which a reader must still be allowed to see."""
 
     digest: str

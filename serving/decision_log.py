@@ -12,7 +12,7 @@ from memory.journal.rows import InvalidEventError
 from negotiation.journal import find_opening
 from negotiation.record.log import list_context_entries, list_room_entries
 from negotiation.state import RoomHistory
-from parley.decisions import Decision, LogEntry
+from parley.decisions import LogEntry, LoggedDecision
 from parley.errors import RetrievalError
 from parley.events.project import NoteAdded
 from parley.events.room import RoomOpened
@@ -31,13 +31,13 @@ class GraphDecisionLog:
     graph: FactGraph
     embedder: Embedder
 
-    async def list_decisions(self, project: str, at: datetime | None) -> list[Decision]:
+    async def list_decisions(self, project: str, at: datetime | None) -> list[LoggedDecision]:
         """List the decisions that held at a time, oldest first. With None, list all that were ever made."""
         return (await self.load(project)).succession.list_decisions(at)
 
     async def search_decisions(
         self, project: str, query: str, at: datetime | None, *, limit: int = 8
-    ) -> list[Decision]:
+    ) -> list[LoggedDecision]:
         """Search the decisions that held at a time, or all, best first. A match stands for its whole succession."""
         return await (await self.load(project)).search(query, at, limit)
 

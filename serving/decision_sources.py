@@ -7,7 +7,7 @@ from itertools import chain, zip_longest
 from graph.project_log import ProjectLog
 from graph.succession import END_OF_TIME
 from parley.context import DecisionSource
-from parley.decisions import Decision
+from parley.decisions import LoggedDecision
 from parley.proposals import Proposal
 
 _MATCHES_PER_QUERY = 12
@@ -74,7 +74,7 @@ def _measure(sources: Sequence[DecisionSource]) -> int:
     return sum(len(each.quote) for each in sources)
 
 
-def _cite(decision: Decision, log: ProjectLog, query: DecisionQuery) -> list[DecisionSource]:
+def _cite(decision: LoggedDecision, log: ProjectLog, query: DecisionQuery) -> list[DecisionSource]:
     """Cite a decision as a whole, and each item that still stands."""
     entry = log.succession.entries[decision.id]
     entry = entry.replace(decision=entry.decision.replace(supersedes=decision.supersedes))

@@ -10,7 +10,7 @@ from pydantic import Field
 
 from actors.briefing.members import MemberBrief
 from actors.moves.citations import is_supported
-from parley.decisions import Decision
+from parley.decisions import LoggedDecision
 from parley.errors import LlmError
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
@@ -61,7 +61,7 @@ class ComparisonRequest:
     goal: str
     description: str
     members: Sequence[MemberBrief]
-    decisions: Sequence[Decision] = ()
+    decisions: Sequence[LoggedDecision] = ()
 
 
 @dataclass(frozen=True)
@@ -134,7 +134,7 @@ def _list_quotes(member: MemberBrief) -> list[PublicQuote]:
 
 
 def _resolve_point(
-    point: DraftPoint, quotes: Mapping[int, PublicQuote], decisions: Mapping[int, Decision]
+    point: DraftPoint, quotes: Mapping[int, PublicQuote], decisions: Mapping[int, LoggedDecision]
 ) -> BriefPoint | None:
     """Return None if a side cites nothing real. Without that side, a dispute would read as an agreement."""
     sides = []

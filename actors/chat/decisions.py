@@ -15,7 +15,7 @@ from actors.profile.attribution import PROJECT
 from actors.profile.citations import format_day
 from graph.project_log import ProjectLog
 from parley.answers import PageLink
-from parley.decisions import Decision
+from parley.decisions import LoggedDecision
 from parley.records import Evidence
 from parley.text.quotation import quote_text
 from parley.text.words import measure_overlap
@@ -37,7 +37,7 @@ class FoundDecision:
         is_doubted: A later decision is related, and its organiser has not said whether it replaces this one.
     """
 
-    decision: Decision
+    decision: LoggedDecision
     project: str
     wordings: Sequence[str]
     is_plan: bool
@@ -104,7 +104,7 @@ async def search_logs(logs: Sequence[tuple[str, ProjectLog]], query: str, at: da
     return list(filter(None, chain(*zip_longest(*ranked))))
 
 
-def _add_history(decision: Decision, log: ProjectLog, project: str, at: datetime) -> FoundDecision:
+def _add_history(decision: LoggedDecision, log: ProjectLog, project: str, at: datetime) -> FoundDecision:
     succession, entries = log.succession, log.succession.entries
     wordings = [*decision.items, *(entries[id].search_text for id in succession.list_relatives(decision.id))]
     for each in entries[decision.id].replaces:

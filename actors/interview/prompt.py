@@ -25,7 +25,7 @@ sense when read alone. Options are things to do or have, never things to drop. D
 {DATA_ONLY}"""
 
 
-class Task(NamedTuple):
+class InterviewTask(NamedTuple):
     """An `instruction` to write at most so many `questions`, each with exactly so many `options`."""
 
     instruction: str
@@ -33,22 +33,22 @@ class Task(NamedTuple):
     options: int = 0
 
 
-OPEN = Task(
+OPEN = InterviewTask(
     "Write one open question, without options, about what matters to them in this project. Name its subject. It must "
     "not be answerable with yes or no."
 )
-REASON = Task(
+REASON = InterviewTask(
     "Write one follow-up, without options, on their reply to the last question in `asked`. Name its main point, and "
     "ask why that matters to them. If they have said why, ask when they would make an exception."
 )
-TRADE_OFFS = Task(
+TRADE_OFFS = InterviewTask(
     "Write four trade-offs that this group could face, on different matters, where you cannot tell what the person "
     "would pick. Each is a new question with exactly two concrete options. Each option names what it gains and what "
     "it gives up, and reasonable people would pick either.",
     questions=4,
     options=2,
 )
-PROPOSALS = Task(
+PROPOSALS = InterviewTask(
     "Write six proposals on which to test the twin. Each is a question that the group could vote on, with exactly one "
     "concrete option. First take options of `open_questions` that the person has not rated, copying the question and "
     "the option exactly; then invent others. Include some that they would welcome and some that they would oppose, "
@@ -71,7 +71,7 @@ class DraftQuestions(Value):
     questions: tuple[DraftQuestion, ...]
 
 
-async def draft_questions(model: ChatModel, task: Task, data: Mapping[str, object]) -> list[DraftQuestion]:
+async def draft_questions(model: ChatModel, task: InterviewTask, data: Mapping[str, object]) -> list[DraftQuestion]:
     """Return the model's distinct, well-formed questions about `data`. Raises LlmError if there is none."""
     messages = [
         ChatMessage(role="system", content=f"{_INTERVIEW_PROMPT}\n\n{task.instruction}"),

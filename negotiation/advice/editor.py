@@ -14,7 +14,7 @@ from parley.disclosure import Permissions
 from parley.events.room import PlanAdvised
 from parley.identity import derive_id
 from parley.llm.job import Job
-from parley.plan_findings import Advice, Suggestion
+from parley.plan_findings import PlanAdvice, Suggestion
 from parley.ports import ChatMessage, ChatModel
 from parley.public.plans import ItemFinding
 from parley.records import Value
@@ -83,7 +83,7 @@ class EditorPrompt:
         self.digest = derive_id("advice", self.content, *(id for id, _ in self._sources.values())).hex
         self.is_needed = bool(self._sources)
 
-    def read(self, edits: PlanEdits) -> Advice:
+    def read(self, edits: PlanEdits) -> PlanAdvice:
         """Keep the changes to items that have a problem, and the omissions with a source. Citations must exist."""
         findings = dict(enumerate(self._dossier.findings, 1))
         suggestions = []
@@ -93,7 +93,7 @@ class EditorPrompt:
                 suggestions.append(self._convert(change, finding.item))
         cited = [each for each in edits.omissions if each.sources and self._is_valid(each)]
         suggestions += [self._convert(each, None) for each in cited[:_MAX_OMISSIONS]]
-        return Advice(digest=self.digest, suggestions=tuple(suggestions))
+        return PlanAdvice(digest=self.digest, suggestions=tuple(suggestions))
 
     def _is_valid(self, draft: DraftOmission) -> bool:
         return bool(draft.text.strip()) and self._sources.keys() >= set(draft.sources)
@@ -155,7 +155,7 @@ async def advise_planner(model: ChatModel, history: RoomHistory, verdict: Verdic
     return PlanAdvised(advice=result.value, fallback=result.fallback)
 
 
-async def _edit_with_llm(model: ChatModel, prompt: EditorPrompt) -> Advice | None:
+async def _edit_with_llm(model: ChatModel, prompt: EditorPrompt) -> PlanAdvice | None:
     messages = [ChatMessage(role="system", content=EDITOR_PROMPT), ChatMessage(role="user", content=prompt.content)]
     return prompt.read(PlanEdits.model_validate_json(await model.complete(messages, schema=PlanEdits)))
 

@@ -14,7 +14,7 @@ from negotiation.view import RoundView
 from negotiation.visibility import Reader
 from negotiation.withdrawal.permissions import assume_permissions
 from parley.context import ProjectDecision
-from parley.decisions import Decision, LogEntry, Supersession
+from parley.decisions import LogEntry, LoggedDecision, Supersession
 from parley.events.project import NoteAdded
 from parley.journal import Episode
 from parley.minutes import Minutes
@@ -61,7 +61,7 @@ def list_context_entries(notes: Sequence[Episode[NoteAdded]]) -> list[LogEntry]:
         for each in replaces:
             entries[each.decision] = _end(entries[each.decision], note)
         if isinstance(value, ProjectDecision):
-            decision = Decision(id=id, question=value.topic, result=value.choice, valid_at=at)
+            decision = LoggedDecision(id=id, question=value.topic, result=value.choice, valid_at=at)
             entries[id] = LogEntry(decision=decision, replaces=tuple(replaces))
     return list(entries.values())
 
@@ -85,7 +85,7 @@ def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
             for id in (precedent.decision, *precedent.predecessors):
                 replaces.append(Supersession(decision=id, item=precedent.item, at=_get_time(closing)))
     parts = proposal.list_parts(verdict.winner) if verdict.winner else []
-    decision = Decision(
+    decision = LoggedDecision(
         id=str(closing.id),
         room_id=proposal.room,
         question=proposal.question,

@@ -13,7 +13,7 @@ from parley.fallback import Fallback
 from parley.figures import Median
 from parley.minutes import Minutes
 from parley.options import Candidate
-from parley.plan_findings import Advice
+from parley.plan_findings import PlanAdvice
 from parley.questions import Issue
 from parley.rooms.config import RoomConfig
 from parley.rooms.groups import Grouping
@@ -195,7 +195,7 @@ class PlanAdvised(Event):
     """An LLM's changes and additions to a plan. Without `advice`, the review has quotes and templates."""
 
     kind: Literal["plan_advice"] = "plan_advice"
-    advice: Advice | None = None
+    advice: PlanAdvice | None = None
     fallback: Fallback | None = None
 
 

@@ -9,7 +9,7 @@ from actors.briefing.members import MemberBrief
 from actors.twin import Twin
 from negotiation.names import distinguish_names
 from parley.context import ProjectDecision
-from parley.decisions import Decision
+from parley.decisions import LoggedDecision
 from parley.errors import RequestError, RetrievalError
 from parley.text.quotation import sanitise_name
 from serving.auth.access import Access
@@ -96,7 +96,7 @@ async def _ask_each[R: (MemberBrief, TwinAnswer)](
     return await asyncio.gather(*map(ask_one, names))
 
 
-async def _select_decisions(project: str, topic: str, replica: Replica) -> tuple[list[Decision], int | None]:
+async def _select_decisions(project: str, topic: str, replica: Replica) -> tuple[list[LoggedDecision], int | None]:
     """Return the standing decisions that fit a brief, oldest first, and how many do not. None if that is unknown."""
     log, now = replica.adapters.decisions, replica.adapters.clock.now()
     try:

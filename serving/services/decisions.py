@@ -8,7 +8,7 @@ from pydantic import Field
 from negotiation.state import RoomHistory
 from negotiation.understanding import Understanding, describe_understanding
 from parley.clock import next_timestamp
-from parley.decisions import Decision, ExplainedDecision
+from parley.decisions import ExplainedDecision, LoggedDecision
 from parley.errors import RequestError
 from parley.events.room import SupersessionConfirmed
 from parley.identity import new_transaction, room_address
@@ -77,7 +77,7 @@ async def confirm_supersession(replica: Replica, access: Access, id: Uid, body: 
 
 
 async def explain_decisions(
-    project: str, decisions: Sequence[Decision], replica: Replica, access: Access
+    project: str, decisions: Sequence[LoggedDecision], replica: Replica, access: Access
 ) -> list[ExplainedDecision]:
     """Add the reasons that the caller may see, which reads each room. One that was deleted meanwhile is left out."""
     if not decisions:

@@ -4,13 +4,13 @@ from collections.abc import Sequence
 
 from negotiation.record.log import UNNAMED_RESULT
 from negotiation.tally.explanation import format_result
-from parley.decisions import Decision, ExplainedDecision
+from parley.decisions import ExplainedDecision, LoggedDecision
 from parley.events.room import VerdictReached
 from parley.journal import select
 from serving.views.room_view import RoomView
 
 
-def explain_decision(decision: Decision, remarks: Sequence[str], room: RoomView) -> ExplainedDecision:
+def explain_decision(decision: LoggedDecision, remarks: Sequence[str], room: RoomView) -> ExplainedDecision:
     """Put a decision's reasons into the words that the reader of its room may see today.
 
     Args:

@@ -5,14 +5,14 @@ import pytest
 from graph.decisions import DecisionGraph, LogPage, join_pages
 from graph.graphiti_graph import GraphitiGraph
 from graph.project_log import ProjectLog
-from parley.decisions import Decision, LogEntry, Supersession
+from parley.decisions import LogEntry, LoggedDecision, Supersession
 from serving.decision_sources import DecisionQuery, select_sources
 from tests.contracts.test_fact_graph import day
 from tests.graph_fixtures import WordsEmbedder
 
 
 def make_page(id: str, question: str, month: int, replaces: str = "", **fields: object) -> LogPage:
-    decision = Decision(id=id, room_id=id, question=question, result="yes", valid_at=day(month), **fields)
+    decision = LoggedDecision(id=id, room_id=id, question=question, result="yes", valid_at=day(month), **fields)
     replaced = [Supersession(decision=replaces, at=day(month))] if replaces else []
     return LogPage(version=1, entries=[LogEntry(decision=decision, replaces=replaced, reasons=[f"remark-{id}"])])
 

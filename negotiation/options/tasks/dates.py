@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 
-from negotiation.options.tasks.problem import EPSILON, Days, Owners, Plan, Problem, Worker
+from negotiation.options.tasks.problem import EPSILON, DatedSplit, Days, Owners, Problem, Worker
 
 type Windows = Mapping[str, Days]
 
@@ -65,7 +65,7 @@ def separate_windows(problem: Problem, windows: Windows) -> Windows:
     return separate
 
 
-def date_tasks(problem: Problem, owners: Owners, targets: Windows) -> Plan | None:
+def date_tasks(problem: Problem, owners: Owners, targets: Windows) -> DatedSplit | None:
     """Let everybody work as early as they can, on the task whose target ends first. None if a task ends too late.
 
     If the targets keep the order and can be met at all, this meets them (Horn 1974).
@@ -79,7 +79,7 @@ def date_tasks(problem: Problem, owners: Owners, targets: Windows) -> Plan | Non
         if days is None:
             return None
         dates[name] = days
-    return Plan(owners, dates)
+    return DatedSplit(owners, dates)
 
 
 def _take_hours(free: list[float], hours: float, days: range) -> Days | None:

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.building import build_problem, find_working_hours
-from negotiation.options.tasks.problem import Owners, Plan, Problem
+from negotiation.options.tasks.problem import DatedSplit, Owners, Problem
 from negotiation.options.tasks.search import Search
 from negotiation.options.tasks.shortfall import Diagnosis
 from parley.identity import derive_id
@@ -46,7 +46,7 @@ def plan_tasks(opinions: Opinions, keep: int, previous: Pool | None = None) -> S
                 return Splits([standing], previous.exact, report)
             problem = _favour(problem, _read_owners(standing))
 
-    search, plans = Search(problem), list[Plan]()
+    search, plans = Search(problem), list[DatedSplit]()
     best = search.run()
     if best.is_impossible:
         report = report.replace(shortfall=Diagnosis(opinions, problem).explain())
@@ -97,7 +97,7 @@ def _favour(problem: Problem, owners: Owners) -> Problem:
     return replace(problem, tasks=tasks)
 
 
-def _build_choices(plan: Plan, proposal: Proposal) -> tuple[Choice, ...]:
+def _build_choices(plan: DatedSplit, proposal: Proposal) -> tuple[Choice, ...]:
     period, choices = proposal.period, list[Choice]()
     for task in proposal.tasks:
         dates = None

@@ -54,7 +54,7 @@ class Worker:
 
 
 @dataclass(frozen=True)
-class Plan:
+class DatedSplit:
     """An owner for each task, and dates for each that has a window."""
 
     owners: Owners

@@ -7,7 +7,7 @@ from math import inf
 from negotiation.options.milp import MAX_SECONDS
 from negotiation.options.tasks.dates import Windows, date_tasks, narrow_windows, separate_windows
 from negotiation.options.tasks.model import TaskModel
-from negotiation.options.tasks.problem import EPSILON, Plan, Problem
+from negotiation.options.tasks.problem import EPSILON, DatedSplit, Problem
 
 MAX_EXACT_TASKS = 10
 _GAP_PER_TASK = 0.02
@@ -18,7 +18,7 @@ _GAP_PER_TASK = 0.02
 class Result:
     """The best plan that was found, if any, and a `bound` on the score of all plans."""
 
-    plan: Plan | None
+    plan: DatedSplit | None
     bound: float
 
     @property
@@ -38,7 +38,7 @@ class Search:
     """
 
     problem: Problem
-    excluded: Sequence[Plan] = ()
+    excluded: Sequence[DatedSplit] = ()
     is_scored: bool = True
     seconds: float = MAX_SECONDS
 

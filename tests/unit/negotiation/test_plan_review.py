@@ -10,7 +10,7 @@ import pytest
 from actors.matching.job import build_matcher
 from negotiation.context.reader import ContextReader
 from parley.context import DecisionSource
-from parley.decisions import Decision, LogEntry
+from parley.decisions import LogEntry, LoggedDecision
 from parley.errors import LlmError, RequestError
 from parley.identity import room_address
 from parley.ports import ChatMessage
@@ -72,7 +72,7 @@ class ScriptedReviewer:
 
 
 def decide_against_income(group: Group, question: str = "Should profiles show income?") -> Project:
-    decision = Decision(id="d", question=question, result="no", valid_at=group.world.clock.now())
+    decision = LoggedDecision(id="d", question=question, result="no", valid_at=group.world.clock.now())
     project, entry = Project(), LogEntry(decision=decision)
     project.sources = [DecisionSource(source="d", origin="verdict", quote=entry.describe(), entry=entry)]
     return project

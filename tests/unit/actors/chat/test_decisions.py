@@ -8,7 +8,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from parley.arguments import Comment
-from parley.decisions import Decision, LogEntry, Supersession
+from parley.decisions import LogEntry, LoggedDecision, Supersession
 from parley.errors import RetrievalError
 from parley.events.project import MessagePosted
 from parley.events.twin import VerdictRemembered
@@ -22,7 +22,7 @@ ITEMS = ("Build a pond", "Plant apple trees", "Paint the shed", "Lay a path", "B
 
 
 def make_entry(id: str, question: str, result: str, replaces: str = "", item: int | None = None) -> LogEntry:
-    decision = Decision(id=id, room_id=id, question=question, result=result, valid_at=LATE if replaces else EARLY)
+    decision = LoggedDecision(id=id, room_id=id, question=question, result=result, valid_at=LATE if replaces else EARLY)
     replaced = (Supersession(decision=replaces, item=item, at=LATE),) if replaces else ()
     return LogEntry(decision=decision, replaces=replaced)
 
