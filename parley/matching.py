@@ -16,7 +16,6 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
-from parley.questions.plan import needs_presence
 from parley.records import Evidence, Value
 
 PLAN_EVIDENCE_SCALE = 3
@@ -189,7 +188,7 @@ def assess_typed(request: MatchRequest, option: MatchOption) -> Assessment:
     Constraints that these do not decide get no check: see `list_open_constraints`.
     """
     profile, candidate = request.profile, option.candidate
-    if needs_presence(candidate, profile.person):
+    if candidate.needs_presence(profile.person):
         timed = assess_time(profile, candidate, request.asked_at, request.timezone, has_time=has_time(option))
     else:
         undated = Candidate(id=candidate.id, label=candidate.label)

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Literal, Self
 from zoneinfo import ZoneInfo
 
@@ -23,6 +23,9 @@ REFUSED_BELOW = 1.0
 """A lower score means "no". From here to `NO_OPINION`, it is a dislike that the person can live with."""
 
 MAX_PROPOSAL_LENGTH = 1200
+
+MAX_SHIFT = timedelta(days=4)
+"""The owner of work that is dated for no longer than this has to be free then. Longer work only has to fit."""
 
 SubjectKind = Literal["option", "time", "task"]
 """What a twin is asked to judge, which decides the parts of a profile that apply."""
@@ -123,6 +126,13 @@ class Candidate(Value):
     def is_dated(self) -> bool:
         """Whether it has a place in a calendar."""
         return bool(self.start and self.end) or self.series is not None
+
+    def needs_presence(self, person: str) -> bool:
+        """Return whether the person must be free at its time: not for others' work, or hours that they can spread."""
+        if self.owner != person:
+            return self.owner is None
+        is_long = self.start and self.end and self.end - self.start > MAX_SHIFT
+        return not (is_long and self.has_hours)
 
     def is_only_a_time(self, kind: SubjectKind) -> bool:
         """Return whether it stands for a time and nothing else, in an issue with this kind of subject."""

@@ -1,17 +1,16 @@
 """Settle what a room's tasks say about each other and about their period, however they were given."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import date, timedelta
+from datetime import date
 from graphlib import CycleError, TopologicalSorter
 from zoneinfo import ZoneInfo
 
 from negotiation.parsing.interface import ParseRequest
 from parley.errors import RequestError
+from parley.options import MAX_SHIFT
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
 from parley.schedule import SERIES_HORIZON, Period
-
-_MAX_SHIFT = timedelta(days=4)
 
 
 def link_tasks(
@@ -66,7 +65,7 @@ def _release_times(
         undated = task.replace(subject=task.subject.replace(start=None, end=None))
         if is_occasion:
             yield undated
-        elif task.hours and task.time and task.time.end - task.time.start > _MAX_SHIFT:
+        elif task.hours and task.time and task.time.end - task.time.start > MAX_SHIFT:
             yield undated.replace(period=task.period or task.find_fixed_days(zone))
         else:
             yield task

@@ -1,7 +1,12 @@
 """What goes into and comes out of reading a plan."""
 
+from collections import Counter
+from collections.abc import Callable, Mapping
+from typing import Protocol
+
 from pydantic import AwareDatetime, Field
 
+from negotiation.parsing.interface import ParseRequest
 from parley.attributes import Price
 from parley.identity import derive_id
 from parley.options import Candidate
@@ -59,3 +64,17 @@ class PlanReading(Value):
     sentences: dict[str, tuple[int, ...]] = Field(default_factory=dict)
     unread: tuple[str, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
+
+
+class ItemVerifier(Protocol):
+    """Compares an LLM's items with their text, and counts the corrections by reason in `rejected`."""
+
+    rejected: Counter[str]
+
+    def restore(self, candidate: Candidate) -> Candidate:
+        """Return the item with its written price and date."""
+        ...
+
+
+type VerifierFactory = Callable[[ParseRequest, Mapping[str, int]], ItemVerifier]
+"""Creates a verifier from the text and the counts so far."""

@@ -8,8 +8,7 @@ from pydantic import Field
 
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.llm import DraftOption, convert_option
-from negotiation.parsing.verification import Verifier
-from negotiation.plans.interface import PlanReading
+from negotiation.plans.interface import ItemVerifier, PlanReading, VerifierFactory
 from negotiation.plans.revision import TextDiff
 from parley.errors import LlmError, RequestError
 from parley.llm.structured import request_repair
@@ -80,20 +79,25 @@ class PlanDraft(Value):
     background: tuple[int, ...] = ()
 
 
-async def read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan) -> PlanReading:
+async def read_with_llm(
+    model: ChatModel, request: ParseRequest, previous: Plan, create_verifier: VerifierFactory
+) -> PlanReading:
     """Read the plan in `request.question`: a whole text, or only its changes to `previous`, which may be empty.
 
     Raises:
         LlmError: The model failed, or two of its answers failed a check.
     """
     diff = TextDiff(request.question, previous)
+    stays = (f"{x.nights} nights" for item in previous.items for x in item.attributes.prices if x.nights)
+    written = request.about("\n".join([request.question, *stays]))  # a revision need not repeat a stay's length
     if diff.repeated == diff.sentences.keys():
-        return _Converter(PlanDraft(), diff, request, previous, 0).convert()
+        return _Converter(PlanDraft(), diff, request, previous, create_verifier(written, {})).convert()
     messages = _write_messages(request, diff, previous)
     for attempt in range(2):
         answer = await model.complete(messages, schema=PlanDraft)
+        verifier = create_verifier(written, {"invalid_answer": attempt})
         try:
-            converter = _Converter(PlanDraft.model_validate_json(answer), diff, request, previous, attempt)
+            converter = _Converter(PlanDraft.model_validate_json(answer), diff, request, previous, verifier)
             return await asyncio.to_thread(converter.convert)
         except (ValueError, OverflowError, RequestError) as error:
             messages = request_repair(messages, answer, str(error))
@@ -124,14 +128,12 @@ class _Converter:
     """Checks one answer. `convert` raises ValueError with what the model has to correct."""
 
     def __init__(
-        self, draft: PlanDraft, diff: TextDiff, request: ParseRequest, previous: Plan, invalid_answers: int
+        self, draft: PlanDraft, diff: TextDiff, request: ParseRequest, previous: Plan, verifier: ItemVerifier
     ) -> None:
         self._draft, self._diff, self._request, self._previous = draft, diff, request, previous
         self._unread = list(previous.unread if draft.kept and not diff.unchanged else ())
         self._sentences = dict(diff.unchanged)
-        stays = (f"{x.nights} nights" for item in previous.items for x in item.attributes.prices if x.nights)
-        written = request.about("\n".join([request.question, *stays]))  # a revision need not repeat a stay's length
-        self._verifier = Verifier(written, {"invalid_answer": invalid_answers})
+        self._verifier = verifier
 
     def convert(self) -> PlanReading:
         draft, kept = self._draft, self._keep()

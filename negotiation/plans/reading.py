@@ -10,6 +10,7 @@ from negotiation.parsing.given import check_time
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.issues import derive_subject_id
 from negotiation.parsing.job import build_parser
+from negotiation.parsing.verification import Verifier
 from negotiation.plans.interface import ItemRequest, PlanReading, PlanRequest
 from negotiation.plans.llm import read_with_llm
 from negotiation.plans.offline import read_offline
@@ -17,7 +18,7 @@ from negotiation.plans.revision import identify_items
 from parley.attributes import OptionAttributes, Price
 from parley.errors import RequestError
 from parley.llm.job import Job
-from parley.options import Candidate
+from parley.options import MAX_SHIFT, Candidate
 from parley.ports import ChatModel
 from parley.pricing import MAX_FIXED_PERIOD
 from parley.profile.time import Availability
@@ -25,7 +26,6 @@ from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.plan import (
     MAX_PLAN_ITEMS,
-    MAX_SHIFT,
     PLAN_DATES,
     PLAN_SUM,
     PLAN_TOTAL,
@@ -99,7 +99,7 @@ async def parse_plan(
 async def _read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan | None, dates: str) -> PlanReading:
     if not request.question:
         return await _read_offline(request, previous, dates)
-    return await read_with_llm(model, request, previous or Plan())
+    return await read_with_llm(model, request, previous or Plan(), Verifier)
 
 
 async def _read_offline(request: ParseRequest, previous: Plan | None, dates: str) -> PlanReading:

@@ -15,19 +15,9 @@ from parley.records import Value
 from parley.schedule import SERIES_HORIZON, Period
 
 MAX_PLAN_ITEMS = 48
-MAX_SHIFT = timedelta(days=4)
-"""The owner of work that is dated for no longer than this has to be free then. Longer work only has to fit."""
 
 PLAN_DATES, PLAN_TOTAL, PLAN_SUM = "dates", "total", "sum"
 """The IDs of the items for a whole plan's time, its stated price, or else the sum of its items' prices."""
-
-
-def needs_presence(item: Candidate, person: str) -> bool:
-    """Return whether the person must be free at an item's time: not for others' work, or hours that they can spread."""
-    if item.owner != person:
-        return item.owner is None
-    is_long = item.start and item.end and item.end - item.start > MAX_SHIFT
-    return not (is_long and item.has_hours)
 
 
 def find_days(item: Candidate, zone: ZoneInfo) -> Period | None:
