@@ -85,7 +85,7 @@ class LogEntry(Value):
         decision: It ends when its room closes again, or its entry is replaced.
         related: The IDs of the decisions of which nobody has said whether it replaces them.
         first_version: For a plan, the room of its first version.
-        options: The labels of the options that its question listed.
+        options: The labels of the options and tasks that its question listed.
         voters: The IDs of the people whose scores counted.
         is_by_few: Fewer than half of them had an opinion.
         is_unchecked: Its room was checked against no decision, as before there was a log.

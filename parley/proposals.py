@@ -112,8 +112,9 @@ class Proposal(Value):
         return next((each for each in listed if each.id == candidate), None)
 
     def list_labels(self) -> list[str]:
-        """Return the labels of the candidates that make sense alone, unlike "yes" or a person's name."""
-        return [each.label for issue in self.lists for each in issue.candidates]
+        """Return the tasks, and the labels of the candidates that make sense alone, unlike "yes" or a person's name."""
+        labels = [each.label for issue in self.lists for each in issue.candidates]
+        return labels + [task.name for task in self.tasks]
 
     def list_parts(self, option: Option) -> list[tuple[Issue, Candidate]]:
         """Return the candidates of an option, each with its issue."""

@@ -80,6 +80,8 @@ def _is_repeated(entry: LogEntry, proposal: Proposal, *, is_read: bool) -> bool:
     if entry.first_version or _is_over(entry, proposal):
         return False
     old, new = set(map(collect_name_stems, entry.options)), set(map(collect_name_stems, proposal.list_labels()))
+    if proposal.tasks and not old <= new:  # The other tasks keep their owners.
+        return False
     if split_words(entry.decision.question) == split_words(proposal.question):
         return bool(old & new) or not (old and new)
     before, now = (collect_stems(text).difference(*new) for text in (entry.decision.question, proposal.question))
@@ -91,7 +93,8 @@ def _is_over(entry: LogEntry, proposal: Proposal) -> bool:
 
 
 def _list_related(sources: Sequence[DecisionSource], proposal: Proposal) -> list[Precedent]:
-    asked, overlaps = collect_stems(" ".join([proposal.question, *proposal.list_labels()])), {}
+    topic = proposal.question if proposal.shared_issues else ""  # All splits are asked in much the same words.
+    asked, overlaps = collect_stems(" ".join([topic, *proposal.list_labels()])), {}
     for source in reversed(sources):
         decision = source.entry.decision
         if source.entry.first_version and (source.item is None or proposal.tasks):

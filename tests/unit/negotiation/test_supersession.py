@@ -206,3 +206,12 @@ async def test_no_plan_is_accepted_while_the_log_is_down(team: Team) -> None:
     team.is_down = False
     await plan.submit(Reopened())
     assert (await team.vote(plan, YES)).review.status == "accepted"
+
+
+@pytest.mark.parametrize(("task", "standing"), [("paint", 2), ("dig", 1)])
+async def test_a_split_replaces_only_one_of_the_same_work(task: str, standing: int) -> None:
+    team, scores = Team(), {"ana": 5, "ben": 3, "cleo": 3}
+    for name in ("dig", task):
+        state = await team.decide("Who does what in the garden?", scores, issues=[{"name": name, "hours": 2}])
+    assert len(await team.list_binding()) == standing
+    assert bool(state.understanding.decisions) == (task == "dig")
