@@ -83,6 +83,12 @@ async def test_first_place_does_not_lift_an_allergy() -> None:
     assert "allerg" not in await group.read_everything(room, "ben")
 
 
+async def test_working_hours_put_no_order_in_doubt() -> None:
+    group = await Group.create(ana="I love search. I hate billing. I can work at most 10 hours a week.")
+    state = await group.read(await rank(group, "search, billing"), "ana")
+    assert (state.winner, state.verdict.provisional) == ("1. search; 2. billing", False)
+
+
 async def test_prices_do_not_add_up_and_times_are_not_booked() -> None:
     group = await Group.create(ana="I cannot spend more than €30.", ben="")
     room = await rank(group, "zoo (3 July 2027 10:00, €20), cinema (4 July 2027 10:00, €25)")
