@@ -4,7 +4,7 @@ import { get, path } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { createFoldedCard, tag } from "../lib/widgets.js";
 import { formatList, formatNumber } from "../lib/format.js";
-import { renderReasoning } from "../twin/evidence.js";
+import { renderQuotes, renderReasoning } from "../twin/evidence.js";
 import { isActive } from "./status.js";
 
 /** Return the `element` and `update(state)`. The reasons are loaded only while it is open. */
@@ -22,7 +22,7 @@ export function createOwnReasons() {
       stances.length
         ? h(
             "ul.rows",
-            stances.map((stance) => renderStance(state.me, stance)),
+            stances.map((stance) => renderStance(state, stance)),
           )
         : h("p.hint", "Your twin has not rated any option yet."),
       h("p.hint", h("a", { href: path`#/privacy/${state.project}` }, "Choose what your twin may share")),
@@ -38,9 +38,11 @@ export function createOwnReasons() {
   return { element: card.element, update };
 }
 
-/** @param {Session} me @param {Api.OwnStance} stance */
-function renderStance(me, stance) {
+/** @param {Room} state @param {Api.OwnStance} stance */
+function renderStance({ me, issues }, stance) {
   const { label, score, status, reasons, disclosed } = stance;
+  const isScored = !issues.some(({ name, kind }) => name === stance.issue && kind === "number");
+  const evidence = reasons.map((reason) => reason.evidence);
   return h(
     "li.stack.entry",
     { "aria-label": label },
@@ -48,13 +50,10 @@ function renderStance(me, stance) {
       ".spread",
       h("h3", label),
       status === "unknown" && tag("may not work", "fair"),
-      status === "violated" ? tag("ruled out", "bad") : h("small", `${formatNumber(score)} of 5`),
+      status === "violated" ? tag("ruled out", "bad") : isScored && h("small", `${formatNumber(score)} of 5`),
     ),
-    renderReasoning(
-      me,
-      stance,
-      reasons.map(({ evidence }) => evidence),
-    ),
+    isScored ? renderReasoning(me, stance, evidence) : renderQuotes(me, evidence, evidence.length),
+    !isScored && evidence.length === 0 && h("p.hint", "No value or limit from your twin was counted."),
     disclosed.length > 0 && h("small", `Shared with others: ${formatList(disclosed)}`),
   );
 }
