@@ -100,6 +100,8 @@ def _check_opinions(inputs: TallyInput, tally: Tally, answered: int, silent: int
         if outcome:
             return outcome, "" if outcome in _WITH_WINNER else f"{HEADLINES[outcome]}."
     if not answered and silent >= config.quorum:
+        if inputs.proposal.period and not inputs.proposal.shared_issues:  # A timeline is of use even as a guess.
+            return "decided_by_few", ""
         return "no_opinion", f"{HEADLINES['no_opinion']}."
     if any(_do_all_abstain(issue, inputs.opinions) for issue in inputs.proposal.issues):
         return "no_opinion", "Nothing was decided: everybody who answered has abstained."

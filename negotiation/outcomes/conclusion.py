@@ -86,12 +86,13 @@ def build_verdict(inputs: TallyInput, submissions: Submissions, report: RoundRep
     ratings = [] if accepted else _list_missing_ratings(inputs, ending, submissions)
     questions = select_questions(inputs, ending, confirmations.list_questions(), ratings, submissions)
     questions += terms.list_questions(report.listed, changed_result=before_debate is not None)
+    is_blind = ending.outcome == "decided_by_few" and len(ending.without_opinion) == len(inputs.ballots)
     result = RoundResult(
         outcome=ending.outcome,
         winner=ending.winner,
         certificate=build_certificate(inputs, tally, has_winner=ending.winner is not None),
         provisional=bool(pending),
-        is_best_guess=bool(ending.winner and (ratings or rests_on_disputed_veto(inputs, ending.winner))),
+        is_best_guess=bool(ending.winner and (ratings or is_blind or rests_on_disputed_veto(inputs, ending.winner))),
         pending=pending,
         without_opinion=ending.without_opinion,
         questions=tuple(questions),

@@ -169,7 +169,9 @@ def suggest_next_step(config: RoomConfig, verdict: PublicResult, *, is_open: boo
         return "Anybody in the room can suggest an option."
     if verdict.outcome == "no_candidates" and config.proposal.open_issues:
         step = "Suggest an option on your ballot, send your twin's draft, or let your twin speak for you."
-        return f"{step} If the answer is a number, ask again with “Number:” in front." if config.is_read_offline else step
+        return (
+            f"{step} If the answer is a number, ask again with “Number:” in front." if config.is_read_offline else step
+        )
     if verdict.outcome == "no_candidates" and config.proposal.is_left_to_solver:
         return "The organiser can allow more time, or plan fewer tasks at once."
     if verdict.outcome == "all_vetoed" and config.proposal.tasks:

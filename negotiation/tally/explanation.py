@@ -76,6 +76,8 @@ def state_outcome(config: RoomConfig, verdict: RoundResult | PublicResult, *, wi
     Args:
         with_tasks: As in `format_result`.
     """
+    if verdict.outcome == "all_vetoed" and config.proposal.tasks and not config.proposal.shared_issues:
+        return "Nothing was decided: the work could not be shared out."
     result = format_result(config, verdict, with_tasks=with_tasks)
     headline = "Provisional" if verdict.provisional else _name_outcome(verdict)
     return f"{headline}: {result}." if result else f"{headline}."

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.building import build_problem, find_working_hours
+from negotiation.options.tasks.dates import date_tasks, narrow_windows
 from negotiation.options.tasks.problem import DatedSplit, Owners, Problem
 from negotiation.options.tasks.search import Search
 from negotiation.options.tasks.shortfall import Diagnosis
@@ -52,7 +53,7 @@ def plan_tasks(opinions: Opinions, keep: int, previous: Pool | None = None) -> S
         report = report.replace(shortfall=Diagnosis(opinions, problem).explain())
     plan = best.plan
     while plan:
-        plans.append(plan)
+        plans.append(_date_coarsely(plan.owners, opinions) or plan)
         plan = Search(problem, excluded=plans).run().plan if len(plans) < keep else None
     return Splits([_build_choices(each, proposal) for each in plans], search.is_settled(best), report)
 
@@ -86,6 +87,12 @@ def _list_assumed(problem: Problem, opinions: Opinions) -> tuple[str, ...]:
     if period is None:
         return ()
     return tuple(x for x in problem.workers if x not in given and find_working_hours(x, opinions, period).assumed)
+
+
+def _date_coarsely(owners: Owners, opinions: Opinions) -> DatedSplit | None:
+    """A task's hours and days give its owner's pace, so round secret hours down. None if there is no time for that."""
+    problem = build_problem(opinions, opinions.proposal, is_coarse=True)
+    return date_tasks(problem, owners, narrow_windows(problem, owners))
 
 
 def _favour(problem: Problem, owners: Owners) -> Problem:

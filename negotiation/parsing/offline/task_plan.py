@@ -52,9 +52,11 @@ def read_task_plan(sentences: list[str], request: ParseRequest) -> TaskPlan | No
         task, unread = _read_task(item, request)
         tasks.append(task)
         unused += unread
-    if is_plain_split and not any(task.after or task.not_same_person or task.due for task in tasks):
+    has_rules = any(task.after or task.not_same_person or task.due for task in tasks)
+    dated = read_period(heading, request)
+    period = dated or read_period(heading.replace(" over ", " over the next "), request)
+    if is_plain_split and not has_rules and period == dated:
         return None  # The general parser also reads shifts and other issues.
-    period = read_period(heading, request)
     if not (period or is_plain_split) and heading.split()[1:]:
         unused.append(heading)
     return TaskPlan(tasks, period, unused)

@@ -114,7 +114,7 @@ async def test_a_period_can_be_added_later_and_a_no_moves_the_task() -> None:
     await group.submit(room, IssuesReviewed(issues=configure(task("backend", 16), period=TWO_WEEKS).proposal.issues))
     assert list_rows((await group.read(room, "ben")).verdict.summary) == [("backend", "ana", 7, 16)]
     await group.vote(room, "ana", answers={"backend": {"me": "no"}})
-    assert list_rows((await group.read(room, "ben")).verdict.summary) == [("backend", "ben", 7, 17)]
+    assert list_rows((await group.read(room, "ben")).verdict.summary) == [("backend", "ben", 7, 18)]
 
     episodes = (await group.view(room, "ben")).episodes
     erasure = RoomRedaction(episodes, "ben", lambda _: False, "gone")
@@ -122,8 +122,27 @@ async def test_a_period_can_be_added_later_and_a_no_moves_the_task() -> None:
     assert not any("1.8,1.8" in erasure.redact(each.event).model_dump_json() for each in episodes)
 
 
+@pytest.mark.parametrize(("weekly", "hours", "last_day"), [(6, 10, 17), (7, 10, 17), (7, 14, 18)])
+async def test_dates_hide_secret_hours_unless_the_work_needs_them(weekly: int, hours: int, last_day: int) -> None:
+    group = await Group.create(ana=f"I can work at most {weekly} hours a week.", ben=BEN)
+    assert list_rows(await plan(group, task("roof", hours, "ana"))) == [("roof", "ana", 7, last_day)]
+
+
+async def test_twins_that_know_nothing_give_a_plan_as_a_guess() -> None:
+    summary = await plan(await Group.create(ana="", ben=""), task("dig", 8), task("plant", 8, after=["dig"]))
+    assert summary.decision.startswith("Best guess")
+    assert [each.start.day for each in summary.timeline] == [7, 8]
+
+
+@pytest.mark.parametrize("heading", ["Split", "Who does what"])
+def test_offline_a_length_is_a_period_from_tomorrow(heading: str) -> None:
+    config = configure(question=f"{heading} over two months: dig (3 h), plant (2 h)")
+    assert (config.proposal.period, config.unused) == (Period(start=MONDAY, end=date(2030, 3, 7)), ())
+
+
 async def test_a_missing_period_is_asked_for() -> None:
     summary = await plan(await Group.create(ana=ANA, ben=BEN), task("a", 12), task("b", 20), period=None)
+    assert summary.decision == "Nothing was decided: the work could not be shared out."
     assert summary.next_step.startswith("Over which period")
     assert "do not fit" not in " ".join(summary.lines)
 
