@@ -5,7 +5,7 @@ from functools import cached_property
 
 from negotiation.context.guests import hide_citations
 from negotiation.people.own_input import OwnInput
-from negotiation.tally.plans import find_acceptance, keep_standing
+from negotiation.tally.plans import keep_standing
 from negotiation.visibility import Visibility
 from parley.ballots import Objection, SealedPosition
 from parley.context import ContextCheck, ContextCitation
@@ -84,8 +84,8 @@ class Dossier:
         visibility, position = self._visibility, self._positions[person]
         permissions = visibility.get_permissions(person, secret=position.secret)
         sealed = [seal_objection(each, permissions) for each in position.objections]
-        stance = find_acceptance(visibility.record.sealed_ballots[person], visibility.record.options)
-        return keep_standing(sealed, stance, has_voted=OwnInput(person, visibility.submissions).has_voted)
+        ballot, options = visibility.record.sealed_ballots[person], visibility.record.options
+        return keep_standing(sealed, ballot, options, has_voted=OwnInput(person, visibility.submissions).has_voted)
 
     def _publish(self, person: str, objection: Objection) -> PublicObjection:
         words = [each.text for each in self.quotes[person] if each.evidence_id == objection.evidence_id]

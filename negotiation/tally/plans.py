@@ -14,16 +14,19 @@ def find_acceptance(ballot: SealedBallot, options: Sequence[Option]) -> SealedSt
     return next((ballot.find_stance(each.id) for each in options if each.label == "yes"), None)
 
 
-def keep_standing(objections: Sequence[Objection], stance: SealedStance | None, *, has_voted: bool) -> list[Objection]:
+def keep_standing(
+    objections: Sequence[Objection], ballot: SealedBallot, options: Sequence[Option], *, has_voted: bool
+) -> list[Objection]:
     """Return a twin's objections, less those that its person or the audit has overruled.
 
     Args:
-        stance: The final stance on accepting the plan.
+        ballot: The person's final ballot on the `options`.
         has_voted: The person has voted by hand.
     """
+    stance = find_acceptance(ballot, options)
     if stance is None:
         return list(objections)
-    consents = has_voted and stance.score >= NO_OPINION
+    consents = has_voted and _is_in_favour(ballot, options)
 
     def stands(objection: Objection) -> bool:
         if objection.kind == "dislike":
@@ -41,19 +44,16 @@ def list_blockers(inputs: TallyInput) -> list[Blocker]:
     if plan is None:
         return []
     objections = defaultdict[str, list[Objection]](list)
-    opponents = defaultdict[str, set[str]](set)
     for ballot in inputs.ballots:
         for objection in _list_standing(inputs, ballot):
             objections[objection.candidate].append(objection)
-            if objection.kind == "dislike":
-                opponents[objection.candidate].add(ballot.person)
-    voters, blockers = set(inputs.opinions.voters), list[Blocker]()
+    opponents, blockers = _collect_opponents(inputs), list[Blocker]()
     for item in plan.items:
         if any(each.is_violation for each in objections[item.id]):
             blockers.append(Blocker(item=item.id, cause="constraint"))
         if any(each.kind == "unavailable" for each in objections[item.id]):
             blockers.append(Blocker(item=item.id, cause="unavailable"))
-        if 2 * len(opponents[item.id] & voters) > len(voters):
+        if 2 * len(opponents[item.id]) > len(inputs.opinions.voters):
             blockers.append(Blocker(item=item.id, cause="opposed"))
     return blockers
 
@@ -61,31 +61,43 @@ def list_blockers(inputs: TallyInput) -> list[Blocker]:
 def list_contenders(inputs: TallyInput) -> list[str]:
     """Return the IDs of the eligible options, less the answer to a plan that its items rule out.
 
-    The voting rule decides on a plan only if no item blocks, and half of those who answered reject it by hand.
+    Whoever rejects the plan by hand sides with each item's opponents, or their vote would dilute that majority.
+    The voting rule decides only if there is no such majority, and half of those who answered reject it by hand.
     """
     if inputs.proposal.plan is None:
         return inputs.eligibility.ids
     answers = {option.label: option.id for option in inputs.eligibility.options}
-    if list_blockers(inputs):
+    rejecters, half = _collect_rejecters(inputs), len(inputs.opinions.voters) / 2
+    if list_blockers(inputs) or any(len(each | rejecters) > half for each in _collect_opponents(inputs).values()):
         answers.pop("yes", None)
-    elif answers.get("yes") in inputs.viable and 2 * _count_rejections(inputs) < len(inputs.opinions.voters):
+    elif answers.get("yes") in inputs.viable and len(rejecters) < half:
         answers.pop("no", None)
     return list(answers.values())
+
+
+def _is_in_favour(ballot: SealedBallot, options: Sequence[Option]) -> bool:
+    stance = find_acceptance(ballot, options)
+    return stance is not None and NO_OPINION < stance.score == max(each.score for each in ballot.stances)
 
 
 def _list_standing(inputs: TallyInput, ballot: SealedBallot) -> list[Objection]:
     position = inputs.positions.get(ballot.person)
     if position is None:
         return []
-    stance = find_acceptance(ballot, inputs.options)
-    return keep_standing(position.objections, stance, has_voted=position.scored_by == "person")
+    return keep_standing(position.objections, ballot, inputs.options, has_voted=position.scored_by == "person")
 
 
-def _count_rejections(inputs: TallyInput) -> int:
-    """Count the people who have answered by hand, and do not prefer the plan to its rejection."""
-    rejections = 0
+def _collect_opponents(inputs: TallyInput) -> defaultdict[str, set[str]]:
+    """Return the voters who dislike each item, by its ID."""
+    opponents = defaultdict[str, set[str]](set)
     for ballot in inputs.ballots:
-        stance = find_acceptance(ballot, inputs.options)
-        if ballot.own and stance and ballot.person in inputs.opinions.voters:
-            rejections += stance.score <= NO_OPINION
-    return rejections
+        for objection in _list_standing(inputs, ballot):
+            if objection.kind == "dislike" and ballot.person in inputs.opinions.voters:
+                opponents[objection.candidate].add(ballot.person)
+    return opponents
+
+
+def _collect_rejecters(inputs: TallyInput) -> set[str]:
+    """Return who has voted by hand, and not for the plan. Confirming that it is possible is no vote."""
+    by_hand = {each for each in inputs.opinions.voters if inputs.positions[each].scored_by == "person"}
+    return by_hand & {each.person for each in inputs.ballots if not _is_in_favour(each, inputs.options)}

@@ -121,6 +121,21 @@ async def test_votes_by_hand_outrank_twins() -> None:
 
 
 @pytest.mark.parametrize(
+    ("person", "option", "scores"),
+    [("dev", "no", {}), ("ana", None, {"yes": 3, "no": 5}), ("ana", None, {"yes": 2.5})],
+)
+async def test_a_vote_that_is_not_for_a_blocked_plan_does_not_get_it_accepted(
+    person: str, option: str | None, scores: Json
+) -> None:
+    group = await Group.create(
+        ana="I hate museums.", ben="I hate museums.", cleo="I love hiking.", dev="I am allergic to peanuts."
+    )
+    room = (await submit(group, "Hiking, museums")).room_id
+    await group.submit(room, (await group.get_paper(room)).parse_vote(person, option, scores))
+    assert (await group.read(room, "ben")).review.status == "needs_revision"
+
+
+@pytest.mark.parametrize(
     ("view", "status"), [("", "awaiting_people"), ("I am against showing income.", "needs_revision")]
 )
 async def test_offline_a_related_decision_is_cited_and_prevents_acceptance(view: str, status: str) -> None:
@@ -233,6 +248,11 @@ async def test_a_review_takes_seven_calls_and_a_revision_only_its_changed_items(
     await add_entry(team["group"], "ben", TextConstraint(text="No gambling"))
     await submit(text=third.text, revises=third.room_id, **team)
     assert [content.count("We build") for job, content in prompts if job == "Judgements"] == [15]
+
+
+async def test_voting_no_keeps_a_dislike_that_the_llm_inferred(team: dict[str, Any]) -> None:
+    room = (await submit(team["group"], "We build parties. They have karaoke.", model=team["model"])).room_id
+    assert list_causes(await vote(team["group"], room, "ana", "no")) == {"parties": "opposed"}
 
 
 async def test_advice_goes_with_anything_that_the_editor_read(team: dict[str, Any]) -> None:
