@@ -52,7 +52,7 @@ def test_unknown_relation_is_rejected() -> None:
 
 
 def test_unknown_label_is_rejected() -> None:
-    with pytest.raises(ValueError, match="unknown label 'Robot': use one of DigitalTwin, Document"):
+    with pytest.raises(ValueError, match="unknown label 'Robot': use one of Decision, DigitalTwin, Document"):
         ontology.validate_label(Entity(label="Robot", key="r2", name="R2"))
 
 
