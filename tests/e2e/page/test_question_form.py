@@ -139,6 +139,9 @@ def test_a_number_is_asked_answered_drawn_and_remembered(server: RunningServer, 
     tab.type("At most", "37")
     tab.press("Send my answer")
     tab.expect_text("So far: 12.50 EUR")
+    tab.page.get_by_role("heading", name="Your twin\u2019s reasons").click()
+    tab.expect_text("No value or limit from your twin was counted.")
+    expect(tab.page.get_by_text("2.5 of 5")).to_have_count(0)
 
     room = tab.last_segment
     (asked,) = client.api.list_room_questions(room, vic)
