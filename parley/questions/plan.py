@@ -14,7 +14,7 @@ from parley.questions.yes_no import Motion
 from parley.records import Value
 from parley.schedule import SERIES_HORIZON, Period
 
-MAX_PLAN_ITEMS = 48
+MAX_PLAN_ITEMS = 64
 
 PLAN_DATES, PLAN_TOTAL, PLAN_SUM = "dates", "total", "sum"
 """The IDs of the items for a whole plan's time, its stated price, or else the sum of its items' prices."""
