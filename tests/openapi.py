@@ -19,13 +19,15 @@ class Operation:
 
     method: str
     path: str
+    query: dict[str, str]
     body: dict[str, Any]
     responses: dict[str, Any]
     document: Document
 
     def format_path(self, **ids: str) -> str:
-        """Fill in the path parameters. Missing ones become "described"."""
-        return re.sub(r"\{(\w+)\}", lambda found: ids.get(found[1], "described"), self.path)
+        """Fill in the path parameters, of which missing ones become "described", and add the required query."""
+        path = re.sub(r"\{(\w+)\}", lambda found: ids.get(found[1], "described"), self.path)
+        return str(httpx.URL(path, params=self.query))
 
     def check(self, response: httpx.Response) -> None:
         """Assert that the response's status, media type and body are documented."""
@@ -48,7 +50,12 @@ def list_operations(document: Document) -> Iterator[Operation]:
     for path, methods in document["paths"].items():
         for method, operation in methods.items():
             content = operation.get("requestBody", {}).get("content", {})
-            yield Operation(method.upper(), path, _build_body(content, document), operation["responses"], document)
+            query, body = _build_query(operation.get("parameters", [])), _build_body(content, document)
+            yield Operation(method.upper(), path, query, body, operation["responses"], document)
+
+
+def _build_query(parameters: list[dict[str, Any]]) -> dict[str, str]:
+    return {each["name"]: "described" for each in parameters if each["in"] == "query" and each.get("required")}
 
 
 def _build_body(content: dict[str, Any], document: Document) -> dict[str, Any]:
