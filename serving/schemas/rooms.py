@@ -115,6 +115,7 @@ class PreviewOut(Schema):
 class SupersessionIn(Schema):
     """Whether a room's result replaces one of the decisions in its `understanding.decisions`."""
 
+    model_config = ConfigDict(json_schema_extra={"examples": [{"decision": "launch-date", "replaces": False}]})
     decision: Uid
     item: int | None = None
     replaces: bool = True
