@@ -3,6 +3,7 @@
 import re
 from collections.abc import AsyncGenerator, AsyncIterator
 from typing import Any
+from uuid import uuid4
 
 import httpx
 import pytest
@@ -54,7 +55,9 @@ async def test_every_error_response_is_documented(app: FastAPI, client: httpx.As
     for error, status in ((SyncError("Postgres is unavailable", retryable=True), 503), (RuntimeError("a bug"), 500)):
         app.dependency_overrides[get_replica] = lambda error=error: Broken(error)
         for each in list_operations(app.openapi()):
-            response = await client.request(each.method, each.format_path(task="trim"), **each.body)
+            response = await client.request(
+                each.method, each.format_path(task="trim", message=str(uuid4())), **each.body
+            )
             assert response.status_code == status, (each.path, response.text)
             each.check(response)
     for each in list_operations(app.openapi()):
