@@ -4,9 +4,11 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence, Set
 from datetime import datetime, timedelta
 
+from parley.events.project import CONVERSATION, SHARED_CHAT
+from parley.profile.access import AccessNeed
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Profile, ProfileEntry, Statement
-from parley.profile.food import Diet
+from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Leaning
 from parley.profile.time import Availability
 
@@ -118,7 +120,14 @@ def _is_protected(earlier: Statement, later: Statement) -> bool:
     """Confirming an entry approves its value, but not the other keys that its extractor claimed to end."""
     is_approved = later.status == "confirmed" and later.value.key == earlier.value.key
     is_extracted = later.origin in ("llm", "offline") and not is_approved
-    return is_extracted and earlier.status == "confirmed" and earlier.value.is_hard
+    return is_extracted and earlier.value.is_hard and (earlier.status == "confirmed" or _outweighs_post(earlier, later))
+
+
+def _outweighs_post(earlier: Statement, later: Statement) -> bool:
+    """An uploader can forge a claimed line, and others write the context in which a message is read."""
+    if isinstance(earlier.value, Allergy | AccessNeed):
+        return later.source_file in (CONVERSATION, SHARED_CHAT)
+    return later.source_file == SHARED_CHAT and earlier.source_file != SHARED_CHAT
 
 
 def _merge_into_confirmed(entries: Sequence[ProfileEntry]) -> tuple[ProfileEntry, ...]:

@@ -8,8 +8,8 @@ from parley.events.base import Event, EventId
 from parley.events.imports import FileEvent
 from parley.records import Span
 
-CONVERSATION = "the project's conversation"
-"""What the citation of a message shows instead of a file's name."""
+CONVERSATION, SHARED_CHAT = "the project's conversation", "a shared chat"
+"""What the citations of a message and of a claimed line show instead of a file's name."""
 
 
 class NoteAdded(Event):

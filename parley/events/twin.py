@@ -11,7 +11,7 @@ from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
 from parley.events.imports import ImportEvent, Revision
 from parley.events.interview import InterviewEvent
-from parley.events.project import CONVERSATION
+from parley.events.project import CONVERSATION, SHARED_CHAT
 from parley.fallback import Fallback
 from parley.profile.account import ValueStatement
 from parley.profile.assessment import HeldView
@@ -57,7 +57,7 @@ class WordsPosted(ProjectScoped):
     @property
     def place(self) -> str:
         """What citations show instead of a file's name."""
-        return "a shared chat" if self.is_claimed else CONVERSATION
+        return SHARED_CHAT if self.is_claimed else CONVERSATION
 
 
 class ExtractionFinished(Event):

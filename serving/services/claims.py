@@ -25,7 +25,7 @@ async def list_chat_authors(replica: Replica, access: Access, uid: Uid, id: Uid)
 
 @operation(is_self("uid") & is_member("id"), limit="uploads")
 async def claim_lines(replica: Replica, access: Access, uid: Uid, id: Uid, body: ClaimIn) -> ChatAuthor:
-    """Confirm that you wrote the lines under a name. Your twin learns from them, and they count as posted.
+    """Confirm that you wrote the lines under a name. What your twin learns from them counts as posted.
 
     Lines that are shared later need another claim. Repeating one adds nothing.
     """

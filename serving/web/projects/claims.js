@@ -16,7 +16,7 @@ export function renderClaims(me, id, isOwner) {
   /** @param {Api.ChatAuthor} author */
   const claim = async ({ name, up_to }) => {
     await post("/people/{uid}/projects/{id}/claims", { uid: me.uid, id, body: { name, up_to } });
-    toast("Your twin is reading your lines. Your profile will show what it has learned.");
+    toast("Your twin is reading your lines. Check your profile: whoever shares a chat can edit it.");
     await load();
   };
   /** @param {Api.ChatAuthor} author */
