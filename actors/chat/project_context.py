@@ -9,7 +9,7 @@ from functools import lru_cache, partial
 from actors.chat.claimed_lines import Claims
 from actors.dependencies import TwinDependencies
 from actors.profile.attribution import PROJECT
-from memory.retrieval.keyword_index import KeywordIndex
+from memory.retrieval.keyword_index import KeywordIndex, extract_terms
 from parley.arguments import Source
 from parley.context import ContextSource
 from parley.errors import RequestError, RetrievalError, SyncError
@@ -34,6 +34,7 @@ from parley.text.sentences import BlockKind, split_blocks, split_sentences
 
 _MAX_MESSAGES = 8
 _MAX_POST_CHARS = 700
+_MIN_MESSAGE_TERMS = 2
 _SMALL_PROJECT_TEXTS = 8
 """Up to this many texts are all returned. Their relevance is judged later, by meaning."""
 
@@ -106,8 +107,7 @@ class SharedContext:
             if not self._is_own(project, texts[id].event):
                 continue
             if id not in self._posts:
-                paragraphs = enumerate(_split_paragraphs(texts[id].event.text))
-                self._posts[id] = [Source(id=f"{id}:{at}", text=x) for at, x in paragraphs if not has_credentials(x)]
+                self._posts[id] = list(_split_posts(texts[id]))
             posts += self._posts[id]
         withheld = set[str]().union(*self._withheld.get(self._person, {}).values())
         for at, post in enumerate(posts):
@@ -188,8 +188,7 @@ class SharedContext:
         message = self._texts[project].pop(withdrawal.message, None)
         self._indices[project].remove(withdrawal.message)
         if message and withdrawal.by == self._person:
-            for at, _ in enumerate(_split_paragraphs(message.event.text)):
-                self._withdrawn[project].append(Source(id=f"{message.id}:{at}", text=""))
+            self._withdrawn[project] += (each.replace(text="") for each in _split_posts(message))
 
     def _index_passage(self, project: str, passage: Episode[PassageShared]) -> None:
         """Index one copy per place in a file, preferably the reader's."""
@@ -243,6 +242,15 @@ def _index_passages(texts: tuple[tuple[str, str], ...]) -> KeywordIndex:
     for id, text in texts:
         index.add(id, text)
     return index
+
+
+def _split_posts(text: Episode[_Text]) -> Iterator[Source]:
+    """Yield the paragraphs that can be quoted alone. A bare "No" would seem to answer whatever is asked next."""
+    if isinstance(text.event, MessagePosted) and len(extract_terms(text.event.text)) < _MIN_MESSAGE_TERMS:
+        return
+    for at, paragraph in enumerate(_split_paragraphs(text.event.text)):
+        if not has_credentials(paragraph):
+            yield Source(id=f"{text.id}:{at}", text=paragraph)
 
 
 def _split_paragraphs(text: str) -> Iterator[str]:

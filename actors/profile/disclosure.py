@@ -193,6 +193,8 @@ class DisclosurePolicy:
             return []
         sources = list(self._word_entries(self._given_up.union(without)))
         quoted = fingerprint_texts(each.text for each in sources)
+        if self._proposal:  # A message that became the question is no argument about it.
+            quoted |= fingerprint_texts([self._proposal.question])
         sources += islice(self._find_further_posts(quoted, self._outdated.union(without)), _MAX_POSTS)
         said = [Source(id=each.id, text=each.text) for each in self._comments]
         said += self._released.values()

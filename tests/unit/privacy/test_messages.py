@@ -63,6 +63,27 @@ async def test_a_posted_constraint_vetoes_and_a_posted_order_does_not() -> None:
     assert list_ruled_out(await group.read(room, "ben")) == ["peanut stew"]
 
 
+@pytest.mark.parametrize(
+    ("is_claimed", "ruled_out"), [(True, {"peanut stew", "beef steak"}), (False, {"peanut stew"})]
+)
+async def test_a_claimed_line_ends_no_constraint_and_a_message_no_allergy(is_claimed: bool, ruled_out: set[str]) -> None:
+    group = await Group.create(ana="I am allergic to peanuts. I am vegetarian.", ben="")
+    text, at = "I am no longer allergic to peanuts. I am no longer vegetarian.", group.world.clock.advance(timedelta(1))
+    words = WordsPosted(project=PROJECT, text=text, is_claimed=is_claimed)
+    await group.world.journal.append([build_post_draft("ana", "line", words, at)], "post")
+    room = await group.decide("peanut stew", "beef steak", "rice")
+    assert set(list_ruled_out(await group.read(room, "ben"))) == ruled_out
+
+
+async def test_a_bare_reply_is_not_quoted_without_what_it_answers() -> None:
+    group = await Group.create(ana="")
+    texts = ["The gate sticks when it rains.", "门在下雨时会卡住。"]
+    for text in ("No", "I agree.", *texts):
+        await post(group, "ana", text)
+    brief = await group.twins["ana"].brief(PROJECT, "The garden")
+    assert sorted(each.text for each in brief.list_sources()) == texts
+
+
 async def test_a_message_changes_an_unshared_view_until_it_is_withdrawn() -> None:
     group = await Group.create(ana="I love sushi.")
     message = await post(group, "ana", "I hate sushi.")
