@@ -232,8 +232,11 @@ class JournalErasure:
         return [each for each in found if each.stream == twin_address(self._person)]
 
     async def _erase_memory(self, id: str) -> None:
-        """Blank a memory's sentences wherever the person wrote them, keeping the surrounding text."""
-        for origin in await self._load_own_events([id]):
+        """Blank a memory's sentences wherever the person wrote them, keeping the surrounding text.
+
+        The ID of a project's message stands for the twin's copy, which is no longer listed once it is withdrawn.
+        """
+        for origin in await self._load_own_events([id, derive_post_id(self._person, id)]):
             event = origin.event
             if isinstance(event, PreferenceStated) and event.copy_of:
                 await self._erase_memory(event.copy_of)  # It has the whole sentence, and takes the copy with it.
