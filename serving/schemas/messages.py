@@ -4,11 +4,11 @@ from datetime import datetime
 
 from pydantic import ConfigDict, Field
 
+from negotiation.config import MAX_QUESTION_LENGTH
 from parley.identity import PersonId, RoomId
 from parley.public.conversation import Remark
 from serving.schemas.base import FreeText, Schema, ShortText
 
-MAX_QUESTION_LENGTH = 2_000
 
 
 class ProjectMessage(Remark):
@@ -32,7 +32,7 @@ class MessageQuestionIn(Schema):
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"wait_for_people": True}]})
     question: FreeText | None = Field(
-        None, min_length=3, max_length=MAX_QUESTION_LENGTH, description="Defaults to the message's text."
+        None, min_length=3, max_length=MAX_QUESTION_LENGTH, description="Defaults to the message, after the one that it replies to."
     )
     wait_for_people: bool = Field(False, description="Keep the room open until all members have answered.")
     secret: bool = Field(False, description="A secret poll shows nobody's vote.")

@@ -5,7 +5,7 @@ from collections.abc import AsyncGenerator, Sequence
 
 from memory.journal.messages import MessageStore, StoredMessage
 from negotiation.comments import build_reply_error, compose_comment
-from negotiation.config import RoomRequest
+from negotiation.config import MAX_QUESTION_LENGTH, RoomRequest
 from negotiation.conversation import publish_comment
 from negotiation.understanding import describe_understanding
 from parley.errors import RequestError
@@ -20,7 +20,7 @@ from serving.auth.tokens import identify_caller
 from serving.replica import Replica
 from serving.schemas.base import Limit, Offset, StreamEvent, Uid
 from serving.schemas.comments import CommentIn, RemarkIn
-from serving.schemas.messages import MAX_QUESTION_LENGTH, MessagePage, MessageQuestionIn, ProjectMessage
+from serving.schemas.messages import MessagePage, MessageQuestionIn, ProjectMessage
 from serving.schemas.rooms import RoomOut
 from serving.services.choices import next_event_time
 from serving.services.operation import operation
@@ -97,7 +97,7 @@ async def correct_message(replica: Replica, access: Access, id: Uid, message: st
 async def raise_question(replica: Replica, access: Access, id: Uid, message: str, body: MessageQuestionIn) -> RoomOut:
     """Put a message to all members as a question. If it has been asked in that way, that room is returned."""
     said = await get_message(replica, access, id, message)
-    question = body.question or said.text
+    question = body.question or await _quote_exchange(id, said, replica, access)
     if said.is_withdrawn:
         raise RequestError("This message has been withdrawn.", 409, "Ask a question of your own: POST /rooms.")
     if len(question) > MAX_QUESTION_LENGTH:
@@ -105,7 +105,8 @@ async def raise_question(replica: Replica, access: Access, id: Uid, message: str
     for room in said.rooms:
         history = await load_history(room, replica)
         config = history.get_config()
-        if history.status != "cancelled" and (config.proposal.question, config.is_secret) == (question, body.secret):
+        is_same = config.proposal.question.split() == question.split() and config.is_secret == body.secret
+        if is_same and history.status != "cancelled":
             await replica.hosts.start_room(room)
             return _describe_room(config)
     members = (await replica.adapters.registry.get_project(id)).members
@@ -117,6 +118,15 @@ async def raise_question(replica: Replica, access: Access, id: Uid, message: str
 
     head = await replica.adapters.journal.head(project_address(id))  # equal for a double click
     return _describe_room(await create_room(body, configure, replica, access, f"{said.id}:{head}"))
+
+
+async def _quote_exchange(project: str, said: ProjectMessage, replica: Replica, access: Access) -> str:
+    """A reply such as "Shall we do that?" needs the message that it answers, unless that was taken back."""
+    store, texts = MessageStore(replica.adapters.postgres, project), list[str]()
+    for id in said.replies_to:
+        if await store.find(id):
+            texts.append((await get_message(replica, access, project, id)).text)
+    return "\n".join([*texts, said.text]).strip()
 
 
 def _describe_room(config: RoomConfig) -> RoomOut:

@@ -8,7 +8,8 @@ from zipfile import ZipFile
 import pytest
 
 from parley.client import Problem
-from tests.e2e.server import ApiClient, get_winner
+from tests.e2e import stores
+from tests.e2e.server import ApiClient, RunningServer, get_winner
 
 CHAT = """\
 13/03/2026, 10:00 - Bo: I love hiking.
@@ -33,6 +34,7 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     assert api.raise_question("choir", asked.id).room_id == room
     state = client.wait_for_verdict(room)
     assert (get_winner(state), state["from_message"]) == ("jazz", asked.id)
+    assert {quote for each in state["conversation"] for quote in each["quotes"]} == {"I love jazz.", "I hate opera."}
     page = api.list_messages("choir", limit=1)
     earlier = api.list_messages("choir", limit=1, offset=page.older)
     assert (page.messages, earlier.messages[0].rooms, earlier.older) == ([said], [room], None)
@@ -56,6 +58,28 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     api.erase_person(jon)
     assert {each.author for each in api.list_messages("choir").messages} == {ida}
     assert client.list_preferences(ida) == ["like gospel"]
+
+
+def test_a_reply_is_asked_with_its_context_and_a_withdrawn_message_can_be_erased(
+    server: RunningServer, client: ApiClient
+) -> None:
+    api, (eve, fay) = client.api, client.create_group("plot", {"eve": {}, "fay": {}})
+    asked = api.post_message("plot", person=eve, text="Which crop: leeks or kale?")
+    reply = api.post_message("plot", person=fay, text="Let us vote on it.", replies_to=asked.id)
+    said = api.post_message("plot", person=fay, text="I love kale.\n\nThe leeks rotted in the zqxbed.")
+    room = api.raise_question("plot", reply.id).room_id
+    assert api.raise_question("plot", reply.id).room_id == room
+    state = client.wait_for_verdict(room)
+    assert state["question"] == f"{asked.text} {reply.text}"
+    assert get_winner(state) == "kale" and "zqxbed" in str(state)
+    assert "zqxbed" in str(client.ask(eve, "What did Fay say about leeks?", project="plot"))
+
+    api.withdraw_message("plot", said.id)
+    with pytest.raises(Problem, match="no such memory"):
+        api.erase_memory(eve, said.id)
+    api.erase_memory(fay, said.id)
+    for stream in ("project/plot", f"room/{room}", f"twin/{eve}", f"twin/{fay}"):
+        assert [each for each in stores.events(server, stream) if "zqxbed" in str(each)] == []
 
 
 def test_an_author_claims_only_the_lines_that_they_were_offered(client: ApiClient) -> None:

@@ -15,13 +15,17 @@ export async function renderMessages({ me, id, signal }, members) {
   const known = new Map();
   const { log, composer, show } = createConversation(me, {
     noun: "message",
-    notice: "All members and planners see it. Your twin learns from it, and may quote it in this project’s rooms.",
+    notice:
+      "All members and planners see it. Your twin learns from it, and may quote it in this project’s rooms and briefs.",
     withdrawal:
       "It disappears for everybody. Your twin forgets what it learned from it, including any hard limit. Questions and decisions that came from it stay.",
     post: (body) => post("/projects/{id}/messages", { id, body: { ...body, person: me.uid } }).then(showOwn),
     correct: (message, text) => put("/projects/{id}/messages/{message}", { id, message, body: { text } }).then(showOwn),
     withdraw: (message) => del("/projects/{id}/messages/{message}", { id, message }),
-    renderActions: (remark) => renderQuestionLinks(id, known.get(remark.id)),
+    renderActions: (remark) => [
+      quietButton("Put to a vote", () => raiseQuestion(id, remark, known.get(remark.replies_to[0]))),
+      known.get(remark.id).rooms.map((room) => h("a.button.quiet", { href: path`#/rooms/${room}` }, "Open the vote")),
+    ],
   });
   const earlier = quietButton("Earlier messages", async () => {
     page = await get("/projects/{id}/messages", { id, offset: known.size });
@@ -74,22 +78,17 @@ async function follow(id, position, add, signal) {
   }
 }
 
-/** @param {string} id @param {Api.ProjectMessage} message */
-function renderQuestionLinks(id, message) {
-  if (!message.rooms.length) return quietButton("Put to a vote", () => raiseQuestion(id, message));
-  return message.rooms.map((room) => h("a.button.quiet", { href: path`#/rooms/${room}` }, "Open the vote"));
-}
-
-/** @param {string} id @param {Api.ProjectMessage} message */
-function raiseQuestion(id, message) {
+/** @param {string} id @param {Api.Remark} message @param {Api.Remark} [answered] */
+function raiseQuestion(id, message, answered) {
   /** @param {Fields} data */
   const ask = async (data) => {
     const body = { question: data.get("question"), wait_for_people: true };
     const room = await post("/projects/{id}/messages/{message}/question", { id, message: message.id, body });
     navigate(path`#/rooms/${room.room_id}`);
   };
-  const box = h("textarea", { name: "question", rows: 3, required: true, dir: "auto" }, message.text);
-  const hint = "It should make sense without the conversation.";
+  const text = `${answered?.text ?? ""}\n${message.text}`.trim();
+  const box = h("textarea", { name: "question", rows: 3, required: true, dir: "auto" }, text);
+  const hint = "Word it as a question that makes sense today, and without the conversation.";
   openFormDialog("Put this to a vote", ask, field("Question", box, hint), submitButton("Ask all members"));
 }
 
