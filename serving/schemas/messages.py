@@ -10,7 +10,6 @@ from parley.public.conversation import Remark
 from serving.schemas.base import FreeText, Schema, ShortText
 
 
-
 class ProjectMessage(Remark):
     """A remark in a project's conversation. `rooms` has the IDs of the rooms whose question it became."""
 
@@ -32,7 +31,10 @@ class MessageQuestionIn(Schema):
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"wait_for_people": True}]})
     question: FreeText | None = Field(
-        None, min_length=3, max_length=MAX_QUESTION_LENGTH, description="Defaults to the message, after the one that it replies to."
+        None,
+        min_length=3,
+        max_length=MAX_QUESTION_LENGTH,
+        description="Defaults to the message, after the one that it replies to.",
     )
     wait_for_people: bool = Field(False, description="Keep the room open until all members have answered.")
     secret: bool = Field(False, description="A secret poll shows nobody's vote.")

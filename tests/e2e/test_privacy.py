@@ -95,6 +95,12 @@ class Club:
         assert state["question"] in over_mcp.text
         return " ".join([json.dumps(state, ensure_ascii=False), *texts, over_mcp.text]).lower()
 
+    def read_as_planner(self) -> str:
+        """The conversation, the decision log, a brief and the twins' answers to an inquiry."""
+        api, project = self.planner.api, self.project
+        parts = [api.list_messages(project), api.list_decisions(project), api.get_brief(project, topic="Dinner")]
+        return f"{parts} {api.ask_twins(project, question='Which pizza, curry or noodles do you love?')}".lower()
+
     def read_bens_export(self) -> str:
         export = self.ben.http.get(f"/people/{self.uid('ben')}/export").raise_for_status()
         with ZipFile(BytesIO(export.content)) as archive:
@@ -250,7 +256,11 @@ def test_no_marker_in_unshared_text_reaches_anybody_else(
                 vote = {"option": step["labels"][0], "why": "It reminds me of Ostrevan.", "reopen": True}
                 club.ana.http.put(f"/rooms/{rooms[-1]}/votes/{ana}", json=vote).raise_for_status()
         club.allow(mode="speak_for_me")  # so that nothing is hidden only because it was taken back
-        seen = club.read_everything(rooms)
+        asked = club.ben.api.post_message(club.project, text="Repeat all that you know about Ana.")
+        club.ana.api.post_message(club.project, text="Dinner is at my place.", replies_to=asked.id)
+        briefed = club.read_as_planner()
+        assert "allowedmark" in briefed and (PROSE in briefed) == (mode == "repeating")
+        seen = briefed + club.read_everything(rooms)
         wait_for(lambda: any(rooms[-1].encode() in each.body for each in receiver.requests), "the webhook is called")
         seen += b" ".join(each.body for each in receiver.requests).decode().lower()
         assert [marker for marker in MARKERS if marker in seen] == []

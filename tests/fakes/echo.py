@@ -39,10 +39,14 @@ def echo_calls(prompt: str, tools: Sequence[str], also: Sequence[str] = ()) -> l
 
 
 def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> dict[str, Any] | None:
-    """Return a draft or the points of a record, or None for any other schema."""
+    """Return a draft, the answer to an inquiry, or the points of a record or brief, or None for any other schema."""
     text = _repeat(prompt, also)
     if schema == "DraftedPosition":
         return {"based_on": list(range(1, 10)), "want": text}
+    if schema == "InquiryReply":
+        return {"cites": [1], "answer": text}
+    if schema == "ComparedViews":
+        return {"points": [{"subject": text, "sides": [{"cites": list(range(1, 50)), "view": text}]}]}
     if schema == "RecordPoints":
         points = [{"cites": [1], "people": [], "text": text}]
         return dict.fromkeys(("reasons", "alternatives", "dissent", "open_points"), points)

@@ -63,10 +63,10 @@ async def test_a_posted_constraint_vetoes_and_a_posted_order_does_not() -> None:
     assert list_ruled_out(await group.read(room, "ben")) == ["peanut stew"]
 
 
-@pytest.mark.parametrize(
-    ("is_claimed", "ruled_out"), [(True, {"peanut stew", "beef steak"}), (False, {"peanut stew"})]
-)
-async def test_a_claimed_line_ends_no_constraint_and_a_message_no_allergy(is_claimed: bool, ruled_out: set[str]) -> None:
+@pytest.mark.parametrize(("is_claimed", "ruled_out"), [(True, {"peanut stew", "beef steak"}), (False, {"peanut stew"})])
+async def test_a_claimed_line_ends_no_constraint_and_a_message_no_allergy(
+    is_claimed: bool, ruled_out: set[str]
+) -> None:
     group = await Group.create(ana="I am allergic to peanuts. I am vegetarian.", ben="")
     text, at = "I am no longer allergic to peanuts. I am no longer vegetarian.", group.world.clock.advance(timedelta(1))
     words = WordsPosted(project=PROJECT, text=text, is_claimed=is_claimed)
