@@ -45,8 +45,12 @@ concrete thing in at most twelve words. Leave out owners, hours and what will no
 REVISE = """The plan was not accepted. Replace or drop each item that blocks it, and add what it omits if that serves
 the goal and has not been refused before. Return the whole plan, with all other items word for word."""
 SPLIT = """The plan is accepted. Break it into tasks for one person each, with short distinct names, realistic hours,
-and in `after` the names of the tasks that must be done first. Give the first and last day of the work: as the goal
-says, or else from tomorrow for as long as the team's hours require. A solver will choose owners and dates."""
+in `after` the names of the tasks that must be done first, and in `due` any deadline that the plan sets. If a task must
+happen on one day, end its name with "on", the date and its start and end time. A solver chooses owners, and puts all
+other tasks on weekdays, at least a day after those that they wait for. Give the first and last day of the work,
+follow-up included: as the goal says, or else from tomorrow for as long as the team's hours require."""
+RESPLIT = """The solver found no schedule. Correct the tasks or their period, but keep to the goal and the accepted
+plan, and lower no estimate just to fit. If that is impossible, return them unchanged: the team will then decide."""
 
 
 class Preparation(BaseModel):
@@ -69,6 +73,7 @@ class WrittenTask(BaseModel):
     name: str
     hours: float
     after: list[str]
+    due: date | None
 
 
 class Work(BaseModel):
@@ -138,7 +143,7 @@ async def pursue(goal: str, today: date, planner: PlanningAgent, team: Team) -> 
     preparation = await planner.write(Preparation, PREPARE, goal=goal, today=str(today), brief=brief["sections"])
     findings = await consult(preparation, members, team)
     plan = await agree(await planner.write(WrittenPlan, DRAFT, findings=findings), planner, team)
-    await schedule(plan.title, await planner.write(Work, SPLIT), members, team)
+    await schedule(plan.title, members, planner, team)
 
 
 async def consult(preparation: Preparation, members: list[str], team: Team) -> Json:
@@ -173,21 +178,32 @@ async def agree(plan: WrittenPlan, planner: PlanningAgent, team: Team) -> Writte
         plan = await planner.write(WrittenPlan, REVISE, review=review["report"])
 
 
-async def schedule(title: str, work: Work, members: list[str], team: Team) -> None:
-    """Get owners and dates. If the work does not fit, the team chooses what gives way."""
-    room = await team.decide(
-        "open_room",
-        question=f"Who does what for “{title}”?",
-        participants=members,
-        issues=[{"kind": "assignment", **each.model_dump()} for each in work.tasks],
-        period={"start": str(work.start), "end": str(work.end)},
-    )
-    show(room["question"], summarise(room))
+async def schedule(title: str, members: list[str], planner: PlanningAgent, team: Team) -> None:
+    """Get owners and dates. If the work does not fit even after a correction, the team chooses what gives way."""
+    work = await planner.write(Work, SPLIT)
+    room = await assign(title, work, members, team)
+    if not room["verdict"]["summary"]["timeline"]:
+        corrected = await planner.write(Work, RESPLIT, result=summarise(room))
+        if corrected != work:
+            room = await assign(title, corrected, members, team)
     timeline = room["verdict"]["summary"]["timeline"]
     if timeline:
         show("Timeline", ["{start} to {end}  {name}: {task} ({hours:g} h)".format(**x) for x in timeline])
     if not timeline or room["verdict"]["provisional"]:
         raise NeedsPeople("The plan is accepted, but its tasks are not settled.", room)
+
+
+async def assign(title: str, work: Work, members: list[str], team: Team) -> Json:
+    """Open a room that shares out the work, and return it."""
+    room = await team.decide(
+        "open_room",
+        question=f"Who does what for “{title}”?",
+        participants=members,
+        issues=[{"kind": "assignment", **each.model_dump(mode="json")} for each in work.tasks],
+        period={"start": str(work.start), "end": str(work.end)},
+    )
+    show(room["question"], summarise(room))
+    return room
 
 
 def summarise(room: Json) -> list[str]:

@@ -86,11 +86,12 @@ async def run_planner(*scripted: dict[str, Any]) -> list[str]:
 
 @pytest.mark.usefixtures("tutorial")
 async def test_the_planner_revises_its_plan_and_gets_a_timeline(capsys: pytest.CaptureFixture[str]) -> None:
-    tasks = [{"name": "Design", "hours": 6, "after": []}, {"name": "Backend", "hours": 8, "after": ["Design"]}]
+    tasks = [{"name": "Design", "hours": 6, "after": [], "due": None}, {"name": "Backend", "hours": 8, "after": ["Design"], "due": None}]
     prompts = await run_planner(
         {"inquiries": ["Who can do testing?"], "votes": ["Should we send push notifications?"]},
         {"title": "Second release", "items": ["Shopping lists", "Video ads"]},
         {"title": "Second release", "items": ["Shopping lists", "Dark mode"]},
+        {"start": "2026-07-04", "end": "2026-08-14", "tasks": [tasks[0] | {"due": "2026-07-05"}, tasks[1]]},
         {"start": "2026-07-06", "end": "2026-08-14", "tasks": tasks},
     )
     printed = capsys.readouterr().out
@@ -98,6 +99,7 @@ async def test_the_planner_revises_its_plan_and_gets_a_timeline(capsys: pytest.C
     assert printed.index("Omar: Design (6 h)") < printed.index("Mia: Backend (8 h)")
     assert "people forget to shop" in prompts[0] and "There is no majority for it." in prompts[1]
     assert "Must change: Video ads" in prompts[2]
+    assert "would fit if" in prompts[4]
     assert "good at testing" not in prompts[-1].lower(), "Priya has not allowed that"
 
 
