@@ -63,6 +63,9 @@ class Diagnosis:
 
     def _name_bottleneck(self) -> str:
         """Lift one kind of rule after another. The last one that it takes is the bottleneck."""
+        for name, window in self._problem.windows.items():
+            if window.first > window.last:
+                return f"No day is left for “{name}”, given the period and the tasks before and after it."
         problem = replace(self._problem, apart=())
         if self._fits(problem):
             return "Too few people can take on the tasks that need different people."

@@ -140,6 +140,12 @@ def test_offline_a_length_is_a_period_from_tomorrow(heading: str) -> None:
     assert (config.proposal.period, config.unused) == (Period(start=MONDAY, end=date(2030, 3, 7)), ())
 
 
+async def test_hours_are_not_blamed_if_a_task_has_no_day_left() -> None:
+    tasks = task("stall on 20 January 2030", 2), task("sweep", 1, after=["stall on 20 January 2030"])
+    summary = await plan(await Group.create(ana=ANA, ben=BEN), *tasks)
+    assert summary.why[0].startswith("No day is left for “sweep”")
+
+
 async def test_a_missing_period_is_asked_for() -> None:
     summary = await plan(await Group.create(ana=ANA, ben=BEN), task("a", 12), task("b", 20), period=None)
     assert summary.decision == "Nothing was decided: the work could not be shared out."
