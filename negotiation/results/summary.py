@@ -331,4 +331,7 @@ def _describe_favourites(inputs: TallyInput, verdict: PublicResult) -> str:
         return "It is a compromise between people's first choices."
     if len(satisfied) == len(config.electors):
         return "Nobody prefers another of the possible options."
-    return f"It is the favourite of {join_some([*map(inputs.get_name, satisfied)])}."
+    names = join_some([*map(inputs.get_name, satisfied)])
+    if verdict.ineligible or verdict.certificate.vetoes:
+        return f"Of the options left, it is the best for {names}."
+    return f"It is the favourite of {names}."

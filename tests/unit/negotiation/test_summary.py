@@ -31,6 +31,15 @@ async def test_somebody_without_an_opinion_is_not_called_a_supporter() -> None:
     assert summary.why == ("It is the favourite of Ana and Ben.",)
 
 
+async def test_the_lesser_evil_is_not_called_a_favourite() -> None:
+    summary = await summarise(
+        ScriptedTwin("ana", {"tea": 4, "ale": 4.5}, frozenset({"gin"})),
+        ScriptedTwin("ben", {"tea": 5, "ale": 3.5, "gin": 0}),
+        ScriptedTwin("cy", {"tea": 2.4, "ale": 1, "gin": 5}),
+    )
+    assert "Of the options left, it is the best for Ben and Cy." in summary.why
+
+
 async def test_a_caveat_comes_first() -> None:
     ana = ScriptedTwin("ana", {"tea": 5}, frozenset({"ale", "gin"}), unchecked=frozenset({"tea"}))
     summary = await summarise(ana, ScriptedTwin("ben", {"tea": 4}))
