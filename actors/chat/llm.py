@@ -199,6 +199,9 @@ class _CheckedOutput:
         self._rejected["unattributed_quote"] += 1
         if source.id:
             self._cited[source.id] = source
+        indent, bullet, item = sentence.partition("- ")
+        if source.whose == "record" and bullet and "\n" in indent and indent.isspace():  # such as a plan's items
+            return f"{indent}- {quote_text(item)}"
         return f" {'Somebody wrote' if source.whose == 'own' else introduce_author(source)}: {quote_text(sentence)}"
 
 

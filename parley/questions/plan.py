@@ -132,5 +132,8 @@ def _describe_item(item: Candidate, zone: ZoneInfo) -> str:
     """Its wording names its owner and hours. A typed item has none."""
     name = describe_candidates([item], zone)
     work = (item.owner, item.hours and f"{item.hours:g} h", item.weekly_hours and f"{item.weekly_hours:g} h a week")
-    details = item.text or ", ".join(str(each) for each in work if each)
+    wording = item.text.removeprefix("- ")
+    if wording.startswith(name):
+        return wording
+    details = wording or ", ".join(str(each) for each in work if each)
     return f"{name}: {details}" if details else name

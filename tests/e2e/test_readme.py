@@ -86,7 +86,10 @@ async def run_planner(*scripted: dict[str, Any]) -> list[str]:
 
 @pytest.mark.usefixtures("tutorial")
 async def test_the_planner_revises_its_plan_and_gets_a_timeline(capsys: pytest.CaptureFixture[str]) -> None:
-    tasks = [{"name": "Design", "hours": 6, "after": [], "due": None}, {"name": "Backend", "hours": 8, "after": ["Design"], "due": None}]
+    tasks = [
+        {"name": "Design", "hours": 6, "after": [], "due": None},
+        {"name": "Backend", "hours": 8, "after": ["Design"], "due": None},
+    ]
     prompts = await run_planner(
         {"inquiries": ["Who can do testing?"], "votes": ["Should we send push notifications?"]},
         {"title": "Second release", "items": ["Shopping lists", "Video ads"]},

@@ -67,6 +67,17 @@ async def test_a_plan_is_listed_without_its_overturned_item() -> None:
     assert "sandpit" in (await send(set_up(), "What did we decide about the pond?")).text
 
 
+async def test_items_that_a_model_copies_stay_a_list_of_quotations() -> None:
+    search = json.dumps({"calls": [{"name": "search_decisions", "arguments": {"query": "garden"}}]})
+    world = make_world(
+        ScriptedModel("[tools]", search, "The plan is [1]:\n- Plant six apple trees.\n- Paint the shed green.")
+    )
+    items = ("Plant six apple trees", "Paint the shed green")
+    world.set_log([PLAN.replace(decision=PLAN.decision.replace(items=items), first_version="plan")])
+    answer = await send(world, "What is in the plan?")
+    assert answer.text.splitlines()[1:] == [f'- "{each}."' for each in items]
+
+
 async def test_a_model_sees_what_stands_and_gets_the_past_from_a_tool() -> None:
     call = {"name": "search_decisions", "arguments": {"query": "fence", "as_of": str(BETWEEN.date())}}
     model = ScriptedModel("[tools]", json.dumps({"calls": [call]}), "Chain link [5], but now a hedge [1].")
