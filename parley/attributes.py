@@ -78,7 +78,7 @@ class OptionAttributes(Value):
     categories: tuple[Category, ...] = ()
     prices: tuple[Price, ...] = Field(default=(), max_length=8)
     recurrence: Recurrence | None = None
-    contains: tuple[Phrase, ...] = Field(default=(), max_length=50)
+    contains: tuple[Phrase, ...] = Field(default=(), max_length=64)  # also the items of a plan
     free_from: tuple[Phrase, ...] = Field(default=(), max_length=50)
     diets: dict[DietName, bool] = Field(default_factory=dict)
     access: dict[AccessFeature, bool] = Field(default_factory=dict)

@@ -17,6 +17,7 @@ from parley.ports import ChatMessage
 from parley.profile.conditions import TextConstraint
 from parley.profile.work import Capacity
 from parley.public.plans import PlanReview
+from parley.questions.plan import MAX_PLAN_ITEMS
 from parley.records import Value
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.judgements import make_judgement
@@ -161,6 +162,14 @@ async def test_offline_the_very_thing_that_was_refused_blocks() -> None:
     group = await Group.create(ana="I love hiking.", ben="I love hiking.")
     review = await submit(group, "Hiking, show income", project=decide_against_income(group, "Should we show income?"))
     assert (review.status, list_causes(review)) == ("needs_revision", {"show income": "decision"})
+
+
+async def test_the_longest_plan_is_reviewed_to_its_end() -> None:
+    group = await Group.create(ana="I hate museums.", ben="I hate museums.")
+    text = "\n".join([*(f"- Part{number}x" for number in range(MAX_PLAN_ITEMS - 1)), "- Museums"])
+    assert list_causes(await submit(group, text, price={"amount": 20})) == {"Museums": "opposed"}
+    with pytest.raises(RequestError, match="items"):
+        await submit(group, f"{text}\n- Hiking")
 
 
 async def test_offline_omissions_are_quotes() -> None:
