@@ -262,7 +262,7 @@ class Operations:
 
     @operation("POST", "/people/{uid}/projects/{id}/claims")
     def claim_lines(self, uid: str, id: str, *, name: str, up_to: int | None = NOT_GIVEN) -> models.ChatAuthor:
-        """Confirm that you wrote the lines under a name. Your twin learns from them, and they count as posted.
+        """Confirm that you wrote the lines under a name. What your twin learns from them counts as posted.
 
         Lines that are shared later need another claim. Repeating one adds nothing.
         """
