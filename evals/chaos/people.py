@@ -22,7 +22,7 @@ _MESSAGES_PER_SESSION = 80  # few enough to be listed at once
 
 
 class AcceptedMessage(NamedTuple):
-    """A chat message and the answer that the client received."""
+    """A chat message and the answer that the client received, less the reasons, which are never stored."""
 
     person: str
     session: str
@@ -111,7 +111,8 @@ class ChaosWorkload:
         )
         session, id = f"s{number // _MESSAGES_PER_SESSION}", f"m{number}"
         reply = retry_request(lambda: self._api.chat(person, session_id=session, message_id=id, message=text))
-        self.accepted.messages.append(AcceptedMessage(person, session, id, text, reply.answer))
+        answer = reply.answer.removesuffix(reply.reasons)
+        self.accepted.messages.append(AcceptedMessage(person, session, id, text, answer))
         return reply
 
     def upload(self) -> str:

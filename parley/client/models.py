@@ -358,6 +358,8 @@ class ChatOut(Model):
     """The rooms that the answer is about."""
     message_id: str
     answer: str
+    reasons: str = ""
+    """The end of `answer` that explains decisions. The chat does not keep it."""
     cost: parley.cost.Cost | None = None
 
 

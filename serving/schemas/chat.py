@@ -66,6 +66,7 @@ class ChatOut(AnswerDetails):
 
     message_id: str
     answer: str
+    reasons: str = Field("", description="The end of `answer` that explains decisions. The chat does not keep it.")
     cost: Cost = Cost()
 
 

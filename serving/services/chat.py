@@ -159,7 +159,10 @@ async def fetch_answer(thread: ChatThread, message_id: str, replica: Replica, ac
 
 def _publish(message_id: str, answer: Answer, reasons: str) -> ChatOut:
     return ChatOut(
-        message_id=message_id, answer=answer.text + reasons, **answer.model_dump(exclude={"text", "pending"})
+        message_id=message_id,
+        answer=answer.text + reasons,
+        reasons=reasons,
+        **answer.model_dump(exclude={"text", "pending"}),
     )
 
 
