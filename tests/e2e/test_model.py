@@ -256,8 +256,10 @@ def test_llm_sums_up_a_room_when_it_closes(client: ApiClient) -> None:
 
 
 def test_ungrounded_question_parse_falls_back_to_offline(client: ApiClient) -> None:
+    client.api.put_project("undecided", title="Dinner", members=["ana-dinner", "ben-dinner"])
+
     def preview(question: str) -> tuple[str, str]:
-        asked = {"project": "dinner", "question": question, "participants": ["ana-dinner", "ben-dinner"]}
+        asked = {"project": "undecided", "question": question, "participants": ["ana-dinner", "ben-dinner"]}
         result = client.http.post("/rooms/preview", json=asked).json()["understanding"]
         return result["read_by"], result["text"]
 
