@@ -463,13 +463,13 @@ def test_a_deleted_room_is_gone_from_twins_too_but_not_from_the_disclosure_log(o
         kept = club.decide("Sushi", "Pizza", by=club.ana)
         room = club.decide("Sushi", "Pizza", question="What do we eat at the gribbler party?")
         club.ben.wait_for_projections()
-        memories = f"/twin/{club.uid('ben')}/memories"
-        assert "gribbler" in club.ben.http.get(memories).text
+        assert "gribbler" in club.ben.ask(club.uid("ben"), "What did we decide?")["answer"]
         assert_problem(club.ben.http.delete(f"/rooms/{kept}"), 403)
         receipt = club.ben.http.delete(f"/rooms/{room}").raise_for_status().json()
         assert receipt["what"] == "room" and any("disclosure log" in each for each in receipt["remains"])
         assert_problem(club.ben.http.get(f"/rooms/{room}"), 403)
         assert "gribbler" not in club.read_everything([kept])
+        assert "gribbler" not in club.ben.ask(club.uid("ben"), "What did we decide?")["answer"]
         assert {each["room_id"]: each["question"] for each in club.read_own("disclosures")}[room] is None
 
 
