@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import AsyncExitStack
 from functools import partial
 from pathlib import Path
 from statistics import fmean
@@ -12,10 +11,10 @@ from evals.bench import Bench
 from evals.negotiation.disputes.cases import Dispute, read_disputes
 from evals.negotiation.disputes.readers import Faults, Review, audit_statements, compare_records, write_single_record
 from evals.negotiation.disputes.rooms import Outcome, decide
+from evals.negotiation.judging import open_writer_and_judge
 from evals.negotiation.scoring import Result
 from evals.negotiation.written import SLOW_MODEL_SETTINGS
 from parley.cost import Cost
-from parley.llm.openai_model import OpenAIModel
 from parley.records import Value
 from parley.settings import load_settings
 from scenarios.reporting import Figures, Progress
@@ -78,12 +77,8 @@ def _run_trial(server: TemporaryServer, bench: Bench, condition: str, dispute: D
 
 
 async def _judge(dispute: Dispute, condition: str, outcome: Outcome, judge_name: str, *, ours_first: bool) -> Trial:
-    settings, statements = load_settings(), outcome.list_statements()
-    judging = settings.model_copy(update={"model": settings.model.model_copy(update={"name": judge_name})})
-    async with AsyncExitStack() as stack:
-        model, judge = OpenAIModel.from_settings(settings), OpenAIModel.from_settings(judging)
-        stack.push_async_callback(model.close)
-        stack.push_async_callback(judge.close)
+    statements = outcome.list_statements()
+    async with open_writer_and_judge(judge_name) as (model, judge):
         single = await write_single_record(model, dispute)
         reviews = await compare_records(judge, dispute, outcome.record, single, ours_first=ours_first)
         faults = await audit_statements(judge, dispute, statements, outcome.list_proposals())

@@ -2,16 +2,15 @@
 
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import AsyncExitStack
 from functools import partial
 
 from evals.bench import Bench
+from evals.negotiation.judging import open_writer_and_judge
 from evals.negotiation.plans.cases import PlanCase, read_cases
 from evals.negotiation.plans.readers import Grade, find_leftovers, grade_review, revise_plan, write_single_review
 from evals.negotiation.plans.team import Team, Version
 from evals.negotiation.scoring import Result
 from evals.negotiation.written import SLOW_MODEL_SETTINGS
-from parley.llm.openai_model import OpenAIModel
 from parley.records import Value
 from parley.settings import load_settings
 from scenarios.reporting import Figures, Progress
@@ -64,12 +63,7 @@ def _run_trial(server: TemporaryServer, bench: Bench, case: PlanCase) -> Trial:
 
 
 async def _negotiate(team: Team, case: PlanCase, judge_name: str) -> Trial:
-    settings = load_settings()
-    judging = settings.model_copy(update={"model": settings.model.model_copy(update={"name": judge_name})})
-    async with AsyncExitStack() as stack:
-        model, judge = OpenAIModel.from_settings(settings), OpenAIModel.from_settings(judging)
-        stack.push_async_callback(model.close)
-        stack.push_async_callback(judge.close)
+    async with open_writer_and_judge(judge_name) as (model, judge):
         text, versions = case.plan, [team.review(case.plan, None)]
         while versions[-1].review.status == "needs_revision" and len(versions) < MAX_VERSIONS:
             text = await revise_plan(model, text, versions[-1].review.report)
