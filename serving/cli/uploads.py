@@ -21,6 +21,7 @@ _MAX_BATCH_FILES = 200
 _MAX_BATCH_BYTES = 100 * 1024 * 1024
 _POLL_INTERVAL_S = 0.3
 _TIERS = {
+    "extraction": "Reading with the LLM",
     "journal": "Storing",
     "recent": "Reading recent messages",
     "ranking": "Looking for constraints",

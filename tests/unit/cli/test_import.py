@@ -5,13 +5,13 @@ import os
 import re
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any
+from typing import Any, get_args
 
 import httpx
 import pytest
 
 from ingestion.folders import format_path, list_files
-from parley.client import Client
+from parley.client import Client, models
 from tests.cli import run_cli
 
 
@@ -100,6 +100,17 @@ def test_hidden_files_are_skipped(server: FakeServer, tmp_path: Path) -> None:
     folder = write_files(tmp_path / ".mine", "a.md", "deep/b.md", ".git/objects/c.md", "deep/.cache/more/d.md", ".e.md")
     assert run_import(folder) == 0
     assert server.sent == ["a.md", "deep/b.md"]
+
+
+@pytest.mark.parametrize("tier", get_args(models.ImportProgress.model_fields["tier"].annotation))
+def test_it_waits_through_every_tier(
+    server: FakeServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, tier: str
+) -> None:
+    server.details = {"progress": {"tier": tier, "seconds_left": 5, "tokens_left": 3000, "cost_left": None}}
+    unfinished, build_status = [server.build_status(["a.md"], "reading") | {"done": False}], server.build_status
+    monkeypatch.setattr(server, "build_status", lambda *args: unfinished.pop() if unfinished else build_status(*args))
+    assert run_import(write_files(tmp_path, "a.md")) == 0
+    assert not unfinished
 
 
 def test_undecodable_name_is_sanitised(server: FakeServer, tmp_path: Path) -> None:
