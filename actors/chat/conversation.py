@@ -102,6 +102,7 @@ class TwinChat:
             self._dependencies.publish,
             make_answer_channel(self._principal.uid, event.session_id, event.message_id),
         )
+        was_importing = await self._dependencies.is_importing(self._principal.uid)  # It may end while the LLM writes.
         search, fresh = await self._plan_search(message), self._build_memories(unprojected, message.version)
         found = await self._retrieve(search, fresh, fold)
         turns = found.turns = [turn for turn in found.turns if _precedes(turn, message)]
@@ -145,6 +146,8 @@ class TwinChat:
             confidential = _find_newly_confidential(message, turns, fold, reported=answer.evidence if command else ())
             report = await self._report_changes(message, recorded, confidential, fold, is_statement=reply.is_statement)
             answer = await _append(answer, report, sink)
+            if was_importing:
+                answer = await _append(answer, Answer(text=IMPORT_RUNNING, importing=True), sink)
             standing = [entry for entry in stated if entry.value in (each.value for each in recorded.entries)]
             if pending and not (command and command.action == pending.action):
                 answer = await _append(answer, report_unconfirmed(pending.action), sink)
@@ -256,15 +259,12 @@ class TwinChat:
             sentences.append(NOTHING_RECORDED)
         if message.event.is_edit:
             sentences.append(_EDITED)
-        if importing := await self._dependencies.is_importing(self._principal.uid):
-            sentences.append(IMPORT_RUNNING)
         return Answer(
             text=" ".join(sentences),
             evidence=cite_entries([*recorded.entries, *recorded.ended, *recorded.protected, *confidential]),
             recorded=list_changes(recorded, fold.timezone),
             fallbacks=(recorded.fallback,) if recorded.fallback else (),
             rejected=recorded.rejected,
-            importing=importing,
             links=tuple(
                 PageLink(label=f"Your list for {x.title}", fragment=f"#/privacy/{x.project}") for x in additions
             ),

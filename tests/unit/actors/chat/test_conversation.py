@@ -90,6 +90,13 @@ async def test_only_the_owner_hears_of_a_running_import(world: TwinWorld) -> Non
     assert IMPORT_RUNNING not in await world.ask("ana", "What do you like?", "m1", "ben")
 
 
+async def test_an_import_that_ends_during_the_answer_is_still_mentioned(world: TwinWorld) -> None:
+    answerer = AsyncMock(wraps=world.dependencies.answerer)
+    is_importing = AsyncMock(side_effect=lambda _: not answerer.answer.called)
+    world.dependencies = replace(world.dependencies, answerer=answerer, is_importing=is_importing)
+    assert (await send(world, "What do I like?")).importing
+
+
 async def test_fallbacks_and_rejections_of_both_jobs_are_journaled() -> None:
     world = make_world(ScriptedModel(LlmError("down")))
     extraction = Extraction(rejected={"no_quote": 2}, fallback=Fallback(job="extract", reason="down"))
