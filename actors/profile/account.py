@@ -104,8 +104,9 @@ class AccountState(BaseModel):
                 return event.change != "confirm"
             case MessageSent():
                 return event.role == "person" and event.requests_secrecy
-            case PreferenceStated():  # A file's text is stored first, and may turn out to be private.
-                return event.statement.private and event.statement.span is not None
+            case PreferenceStated(statement=statement):
+                # The writer may have read a file before its extraction, or a secret in other words.
+                return statement.private and (statement.span is not None or statement.confidential)
             case Retracted():
                 return self.written is not None and not set(event.ids).isdisjoint(self.written.seen)
             case _:

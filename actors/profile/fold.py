@@ -33,6 +33,7 @@ from parley.events.twin import (
 from parley.journal import Episode
 from parley.profile.bookings import Booking
 from parley.profile.calendars import CalendarSpan, KnownBusy
+from parley.profile.claims import identify_claim
 from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Profile, Statement
 from parley.profile.ratings import Rating
@@ -245,13 +246,31 @@ class ProfileFold:
             name=self.name,
             timezone=self.timezone,
             position=state.position,
-            entries=resolve_entries(select(state.statements), state.read_at, withdrawn),
+            entries=resolve_entries(select(self._hide_repeated_secrets()), state.read_at, withdrawn),
             busy=self._list_appointments(is_visible),
             calendars=self._list_calendars(is_visible),
             decisions=dict(sorted(select(state.decisions).items(), key=lambda item: (item[1].at, item[0]))),
             corrected=select(state.corrected),
             tuning=derive_tuning(state.ratings),
         )
+
+    def _hide_repeated_secrets(self) -> dict[str, Statement]:
+        """Return the statements, with each repetition of a confidential one made confidential, whatever its date.
+
+        What a project already knows stays as it is, and so does what the person has entered in the form since.
+        """
+        statements = dict(self.statements)
+        confided = [each for each in statements.values() if each.private and each.confidential]
+        secrets = {identify_claim(each): each for each in sorted(confided, key=lambda each: each.stated_at)}
+        if not secrets:
+            return statements
+        for entry_id, statement in self.statements.items():
+            secret = secrets.get(identify_claim(statement))
+            if secret is None or entry_id in self.projects:
+                continue
+            if statement.origin != "form" or statement.stated_at < secret.stated_at:
+                statements[entry_id] = statement.inherit_privacy([secret])
+        return statements
 
     def _list_calendars(self, is_visible: Callable[[str], bool]) -> tuple[CalendarSpan, ...]:
         """While one calendar is stale, a gap in the others does not mean that the person is free."""

@@ -242,14 +242,9 @@ def _may_be_one_off(value: ProfileValue, source: SourceText) -> bool:
 
 
 def _keep_secret(statement: Statement, known: Sequence[Statement]) -> Statement:
-    """Let no public repetition replace a secret, whether it is read after the secret or has the same date."""
+    """Store the repetition of a known secret as a secret, so that it is not shared with its file."""
     claim = identify_claim(statement)
-    for repeated in (each for each in known if identify_claim(each) == claim):
-        if repeated.private and repeated.confidential:
-            return statement.inherit_privacy([repeated])
-        if statement.confidential and repeated.stated_at == statement.stated_at:
-            return statement.replace(stated_at=statement.stated_at + _INSTANT)
-    return statement
+    return statement.inherit_privacy(each for each in known if each.confidential and identify_claim(each) == claim)
 
 
 def _may_end(successor: Statement, statement: Statement) -> bool:

@@ -368,14 +368,11 @@ async def test_allergy_added_by_the_tables_is_as_secret_as_the_llm_found_its_sen
     assert [statement.statement.confidential for statement in extraction.statements] == [True, True]
 
 
-@pytest.mark.parametrize(("was_secret", "is_secret"), [(True, False), (False, True), (False, False)])
-@pytest.mark.parametrize("ids", ["ab", "ba"])
-async def test_what_two_files_state_is_secret_if_either_says_so(was_secret: bool, is_secret: bool, ids: str) -> None:
-    known = make_entry(KARTING).replace(stated_at=NOW, origin="llm", private=was_secret, confidential=was_secret)
-    repetition = claim("like", "Karting", "karting", private=is_secret)
-    [found] = (await extract("Karting is fun.", repetition, known=[known])).statements
-    entries = resolve_entries({ids[0]: known, ids[1]: found.statement}, NOW)
-    assert [entry.private for entry in entries if not entry.superseded_at] == [was_secret or is_secret]
+@pytest.mark.parametrize("is_secret", [True, False])
+async def test_a_repetition_is_as_secret_as_the_known_entry(is_secret: bool) -> None:
+    known = make_entry(KARTING).replace(private=is_secret, confidential=is_secret)
+    [found] = (await extract("Karting is fun.", claim("like", "Karting", "karting"), known=[known])).statements
+    assert found.statement.confidential == is_secret
 
 
 class BuggyExtractor:

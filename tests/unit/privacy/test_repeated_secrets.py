@@ -1,0 +1,60 @@
+"""What a person has told in confidence stays secret, although another of their texts states it too."""
+
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from parley.journal import Draft
+from parley.profile.tastes import Preference
+from tests.fakes.events import make_stated
+from tests.profiles import make_entry
+from tests.unit.actors.world import PROJECT
+from tests.unit.parsers.builders import NOW
+from tests.unit.profile.test_values import DIARY, VALUE, Pair
+
+YESTERDAY = NOW - timedelta(days=1)
+COPY = {"quote": "I love sushi.", "stated_at": YESTERDAY}
+SECRET = {"quote": "Sushi is my vice.", "stated_at": NOW, "private": True, "confidential": True}
+
+
+async def state(pair: Pair, fields: dict[str, Any]) -> None:
+    entry = make_entry(Preference(subject="sushi", score=1)).replace(
+        origin="llm", status="suggested", valid_from=fields["stated_at"], **fields
+    )
+    draft = Draft(stream="twin/ana", key=entry.quote, occurred_at=NOW, event=make_stated(entry))
+    await pair.world.journal.append([draft], entry.quote)
+    await pair.restart()
+
+
+async def find_leaks(pair: Pair) -> set[str]:
+    await pair.allow("ana", mode="speak_for_me")
+    await pair.ana.refresh_values()
+    texts = {"brief": await pair.ana.brief(PROJECT, "sushi"), "values": pair.model.prompts["WrittenValues"][-1]}
+    return {name for name, text in texts.items() if "sushi" in str(text).lower()}
+
+
+@pytest.fixture
+async def pair() -> Pair:
+    pair = Pair()
+    await pair.world.upload("ana", "diary.md", DIARY)
+    return pair
+
+
+@pytest.mark.parametrize("order", [1, -1])
+@pytest.mark.parametrize("date", [{"dated_by": "upload"}, {}, {"stated_at": YESTERDAY}])
+async def test_a_copy_is_secret_until_the_person_releases_it(pair: Pair, date: dict[str, Any], order: int) -> None:
+    for fields in [COPY, SECRET | date][::order]:
+        await state(pair, fields)
+    assert await find_leaks(pair) == set()
+
+    [entry] = [each for each in (await pair.ana.profile()).current if each.private]
+    await pair.ana.correct(entry.id, "not_private", "release")
+    assert await find_leaks(pair) == {"brief", "values"}
+
+
+async def test_values_that_were_written_from_a_copy_are_withdrawn(pair: Pair) -> None:
+    await state(pair, COPY)
+    await pair.ana.refresh_values()
+    await state(pair, SECRET)
+    assert VALUE not in str((await pair.ana.profile()).account)
