@@ -37,7 +37,7 @@ _PRIVATE_VIEW = (
 def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str]:
     """Yield sentences on what was recorded, what that replaced, and what it will rule out."""
     if recorded.entries:
-        yield f"Recorded: {describe_entries(recorded.entries, fold.timezone)}."
+        yield f"Recorded: {describe_entries(recorded.entries, fold.timezone)}.".replace("?.", "?")
     if recorded.ended:
         yield f"This replaces: {describe_entries(recorded.ended, fold.timezone)}."
     if recorded.protected:

@@ -153,7 +153,7 @@ def split_clauses(sentence: str) -> list[Clause]:
     runs: list[list[ClauseToken]] = [[]]
     for index, token in enumerate(tokens):
         following = [each.word for each in tokens[index + 1 : index + 6] if each.word not in _ADVERBS | {"and"}]
-        if token.word in _CONJUNCTIONS or _starts_clause(runs[-1], token.word, following, tokens[-1].word == "?"):
+        if token.word in _CONJUNCTIONS or (runs[-1] and _starts_clause(runs[-1], token.word, following)):
             runs.append([])
         else:
             runs[-1].append(token)
@@ -207,9 +207,7 @@ def _expand(word: str) -> list[str]:
     return [word.removesuffix(suffix), _SUFFIXES[suffix]] if suffix else [word]
 
 
-def _starts_clause(before: Sequence[ClauseToken], word: str, following: Sequence[str], is_question: bool) -> bool:
-    if not before:  # "Since I'm vegan, ...?"
-        return is_question and word in ("as", "since") and "i" in following[:1]
+def _starts_clause(before: Sequence[ClauseToken], word: str, following: Sequence[str]) -> bool:
     if not following or (before[-1].word in _SPEECH and all(token.word != "i" for token in before)):
         return False
     if word == "and" and any(token.word in _SPEECH for token in before):
@@ -219,8 +217,6 @@ def _starts_clause(before: Sequence[ClauseToken], word: str, following: Sequence
     if word == "," and following[0] in ("maybe", "perhaps"):  # the doubt concerns only what follows
         return len(split_words(" ".join(following))) > 1
     openers = {"i", "my", "it", "that", "we", "he", "she", "they", "what", "where", "is", "could", "no"}
-    if is_question and word == "," and before[0].word == "i":
-        openers |= AUXILIARIES | {"how", "which", "who", "any", "shall"}
     return word in (",", "and", "-") and following[0] in openers | _LEADING_VERBS
 
 

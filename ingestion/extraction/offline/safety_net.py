@@ -71,6 +71,8 @@ def catch_constraint(
         topic = _weigh_signals(sentence, detect(sentence), context, judge)
     elif topic is None and any(map(_may_state_a_limit, statements)):
         topic = _select_topic(detect(sentence))
+    if topic is None and any(_may_presuppose_a_limit(clause, context) for clause in unread):
+        topic = _select_topic(detect(sentence))
     if topic is None or any(_TOPICS.get(value.type, topic) == topic for value in held):
         return []
     constraint = TextConstraint(text=sentence[:MAX_PHRASE_CHARS], topic=topic)
@@ -190,3 +192,10 @@ def _may_state_a_limit(clause: Clause) -> bool:
     """Skip what is unlikely to matter, since the model is by far the slowest step of an import."""
     text = clause.text
     return clause.has(*_LIMIT_WORDS) or any(map(str.isdigit, text)) or is_habitual(text) or bool(find_foods(text))
+
+
+def _may_presuppose_a_limit(clause: Clause, context: ExtractionContext) -> bool:
+    """Choose the questions that are worth the model's time. It tells those that state a limit from those that ask."""
+    names_condition = any(clause.has(*words) for words in _CONDITION_WORDS.values())
+    has_lead_in = context.to_twin and clause.has(",") and clause.has(*_LIMIT_WORDS)
+    return clause.has("?") and (names_condition or has_lead_in)

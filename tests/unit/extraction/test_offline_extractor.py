@@ -73,8 +73,6 @@ def exclude(*foods: str) -> list[ProfileValue]:
         ("im severely allergic to nuts and eggs", [NUT, EGG]),
         ("I have asthma and a severe nut allergy, is that a problem?", [NUT]),
         ("Did I mention that I'm allergic to nuts?", [NUT]),
-        ("Since I'm allergic to nuts, where should we eat?", [NUT]),
-        ("I'm allergic to nuts, should we skip dessert?", [NUT]),
         ("I'm no longer allergic to eggs, only nuts.", [NUT]),
         ("I'm vegan and allergic to nuts, but my son is allergic to eggs.", [VEGAN, NUT]),
         ("I can't eat nuts or eggs, I am allergic to them.", [NUT, EGG]),

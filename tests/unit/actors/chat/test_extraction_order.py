@@ -90,3 +90,22 @@ async def test_a_statement_survives_a_crash_after_the_answer() -> None:
     assert len((await successor.profile()).constraints) == 1
     assert "Recorded: Allergic to sesame" in (await successor.reply("of ana", "m1")).text
     assert len(extractor.prompts) == 1
+
+
+@pytest.mark.parametrize(
+    ("question", "states_limit"),
+    [
+        (SESAME, True),
+        ("I'm allergic to nuts, should we skip dessert?", True),
+        ("Where can I eat with my nut allergy?", True),
+        ("As I'm vegan, how about Thai?", True),
+        ("Am I allergic to nuts, eggs or milk?", False),
+        ("If I'm allergic to nuts, what should I order?", False),
+        ("Can I do Monday, Tuesday or Friday?", False),
+    ],
+)
+async def test_offline_a_limit_inside_a_question_is_kept_for_rooms_to_ask(question: str, states_limit: bool) -> None:
+    world = TwinWorld({"ana": "Ana"})
+    [answer] = await world.chat("ana", question)
+    profile = await (await world.twin("ana")).profile()
+    assert bool(profile.constraints) == ("I'll ask you" in answer) == states_limit
