@@ -7,7 +7,7 @@ import asyncio
 import logging
 import shlex
 import time
-from collections import Counter
+from collections import Counter, deque
 from collections.abc import Awaitable, Callable
 from copy import deepcopy
 from dataclasses import dataclass, field
@@ -40,6 +40,7 @@ log = logging.getLogger(__name__)
 
 _TICK_S = 2.0
 _RETRY_DELAY_S = 10.0
+_REBUILD_STEP_S = 2.0
 _ZERO_COUNTS = {"journal": 0, "mem0": 0, "graph": 0, "originals": 0}
 _KINDS_WITHOUT_FACTS = (ChunkImported.get_kind(), ItemImported.get_kind())
 _ONLY_COMPACTION = PendingErasure()
@@ -69,6 +70,7 @@ class Eraser:
     sleep: Callable[[str], Awaitable[None]]
     clear_vectors: Callable[[], Awaitable[None]]
     _lock: asyncio.Lock = field(default_factory=asyncio.Lock)
+    _unrestored: deque[Callable[[], Awaitable[None]]] = field(default_factory=deque, init=False)
 
     async def erase(self, target: ErasureTarget) -> ErasureReceipt:
         """Erase the target and return its receipt. Repeating the call returns the same receipt.
@@ -105,12 +107,12 @@ class Eraser:
                 except InvalidEventError as error:  # It must not stop other people's erasures.
                     log.warning("%s; a request to forget waits for it", error)
             failures = await self._finish()
-            await self._reset_graph_if_due()
+            await self._advance_graph_reset()
             for failure in failures.values():
                 raise failure
 
     async def run(self) -> None:
-        """Call `catch_up` forever, pausing longer than it ran so that table locks cannot starve others."""
+        """Call `catch_up` forever, pausing longer than it ran so that table locks and rebuilds starve nobody."""
         while True:
             started = time.monotonic()
             try:
@@ -184,17 +186,47 @@ class Eraser:
         )
         await self._save_progress(number, receipt, pending)
 
-    async def _reset_graph_if_due(self) -> None:
+    async def _list_graph_resets(self) -> dict[int, GraphReset]:
+        pending = await self._list_pending()
+        return {each.number: each.pending.graph_reset for each in pending if each.pending.graph_reset}
+
+    async def _advance_graph_reset(self) -> None:
+        """Continue the rebuild of an emptied graph, or else empty it if that is due."""
         command, now = self.adapters.settings.erasure.empty_graph, self.adapters.clock.now()
-        if command is None:
-            return
-        resets = {
-            each.number: each.pending.graph_reset for each in await self._list_pending() if each.pending.graph_reset
-        }
-        if any(reset.due <= now for reset in resets.values()):
-            await self._reset_graph(command)
+        resets = await self._list_graph_resets()
+        if emptied := {number: reset for number, reset in resets.items() if reset.is_emptied}:
+            if await self._continue_rebuild():
+                for number, reset in emptied.items():
+                    await self._save_progress(number, reset.final_receipt, None)
+        elif command is None:  # It was unset after they were scheduled.
             for number, reset in resets.items():
+                reset.final_receipt.files_rewritten = False
+                reset.final_receipt.remains.append(_REMAINS_IN_NEO4J)
                 await self._save_progress(number, reset.final_receipt, None)
+        elif any(reset.due <= now for reset in resets.values()):
+            await self._empty_graph(command)
+            for number, reset in resets.items():
+                reset.is_emptied = True
+                await self._save_progress(number, reset.final_receipt, PendingErasure(graph_reset=reset))
+
+    async def _continue_rebuild(self) -> bool:
+        """Restore one partition after another for a moment, and return whether all are back. A restart begins anew."""
+        if not self._unrestored:
+            projects, people = await self.adapters.registry.list_projects(), await self.adapters.registry.list_people()
+            self._unrestored += [partial(self.projector.restore_project_facts, each.id) for each in projects]
+            self._unrestored += [partial(self.projector.restore_personal_facts, each.uid) for each in people]
+        deadline = time.monotonic() + _REBUILD_STEP_S
+        while self._unrestored:
+            try:
+                await self._unrestored[0]()
+            except TwinError as error:
+                if error.retryable:
+                    raise  # A store is unavailable, which affects everybody.
+                log.warning("a part of the graph cannot be restored; run `parley rebuild`", exc_info=error)
+            self._unrestored.popleft()
+            if time.monotonic() >= deadline:
+                break
+        return not self._unrestored
 
     async def _save_progress(self, number: int, receipt: ErasureReceipt, pending: PendingErasure | None) -> None:
         remaining = pending.model_dump_json() if pending else None
@@ -259,11 +291,8 @@ class Eraser:
         if pending.gone and pending.person:
             receipt.removed["logs"] = await asyncio.to_thread(erase_from_logs, settings.folder, pending.person)
 
-    async def _reset_graph(self, command: str) -> None:
-        """Empty the graph, and queue all events again. The projector works through them in order of their streams."""
+    async def _empty_graph(self, command: str) -> None:
         async with self.projector.pause(None):
-            await self.adapters.leases.rewind("twin/")
-            await self.adapters.outbox.refill()
             with translate_errors(SyncError, "PARLEY_ERASURE__EMPTY_GRAPH cannot be run", OSError, retryable=True):
                 process = await asyncio.create_subprocess_exec(
                     *shlex.split(command), cwd=REPOSITORY, env=copy_environment(), stdout=DEVNULL

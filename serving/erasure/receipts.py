@@ -44,6 +44,7 @@ class GraphReset(BaseModel):
 
     due: datetime
     final_receipt: ErasureReceipt
+    is_emptied: bool = False  # only the rebuild is left
 
 
 class PendingErasure(BaseModel):

@@ -12,8 +12,9 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from itertools import batched
 
+from actors.profile.memories import list_retracted_ids
 from graph.decisions import DecisionGraph
-from graph.projection import build_project_facts, build_proposal_nodes
+from graph.projection import build_personal_facts, build_project_facts, build_proposal_nodes
 from memory.journal.documents import DocumentStore
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
@@ -25,7 +26,7 @@ from parley.errors import SyncError, TwinError
 from parley.events.chat import ChatTurn
 from parley.events.project import NoteAdded
 from parley.events.room import BallotCast, RecordWritten, RoomOpened, Submitted, SupersessionConfirmed, VerdictReached
-from parley.events.twin import ExtractionFinished
+from parley.events.twin import ExtractionFinished, Forgotten, Retracted
 from parley.identity import parse_owner, project_address, project_group, twin_address
 from parley.journal import Episode, select
 from parley.llm.cause import Cause, Priority, bind_cause
@@ -135,10 +136,31 @@ class Projector:
             await self._deps.graph.clear(project_group(project))
         await self._write_decisions(project)
         await self._write_shared_facts(project, await read_stream(journal, project_address(project)))
-        openings = await journal.list_room_configs()
-        rooms = [each.stream for each in openings if each.event.config.proposal.project == project]
-        async for episodes in read_rooms(journal, rooms):
+        async for episodes in read_rooms(journal, await self._list_rooms(project)):
             await self._write_shared_facts(project, episodes, [*list_all_participants(episodes)])
+
+    async def restore_project_facts(self, project: str) -> None:
+        """Write a project's facts to an emptied graph. Only its own new events wait meanwhile."""
+        async with self.pause([project_address(project), *await self._list_rooms(project)]):
+            await self.rebuild_project(project)
+
+    async def restore_personal_facts(self, uid: str) -> None:
+        """Write a person's facts to an emptied graph. Their twin keeps running, and only their own new events wait."""
+        journal, stream = self._deps.journal, twin_address(uid)
+        people = await self._deps.registry.list_people([uid])
+        if not people:  # erased meanwhile
+            return
+        name, position = sanitise_name(people[0].name, uid), 0
+        async with self.pause([stream]):
+            retracted = set(list_retracted_ids(await journal.read_kinds(stream, [Retracted, Forgotten])))
+            while episodes := await journal.read(stream, after=position, limit=_BATCH_ROWS):
+                facts = build_personal_facts(uid, name, episodes)
+                await self._deps.graph.put_facts([each for each in facts if each.evidence_id not in retracted])
+                position = episodes[-1].version
+
+    async def _list_rooms(self, project: str) -> list[str]:
+        openings = await self._deps.journal.list_room_configs()
+        return [each.stream for each in openings if each.event.config.proposal.project == project]
 
     async def _write_decisions(self, project: str) -> None:
         async with self._log_locks[project]:

@@ -11,6 +11,7 @@ import pytest
 
 from graph import local_neo4j
 from memory.erasure.inventory import IMPERSONAL_TABLES, INDIRECTLY_ERASED_TABLES, PERSONAL_TABLES
+from memory.erasure.rewrite import JournalRewrite
 from parley.clock import FixedClock
 from parley.errors import RequestError, SyncError
 from parley.identity import person_group, twin_address
@@ -140,10 +141,17 @@ def a_day_later(eraser: Eraser) -> Eraser:
     return replace(eraser, adapters=replace(eraser.adapters, clock=clock))
 
 
+async def has_pending(eraser: Eraser) -> bool:
+    return bool(await eraser.adapters.postgres.run(lambda each: JournalRewrite(each).fetch_all("pending_erasures")))
+
+
+async def finish_erasures(eraser: Eraser) -> None:
+    while await has_pending(eraser):
+        await eraser.catch_up()
+
+
 async def test_erasures_of_a_day_share_one_rebuild_of_the_graph(harness: TwinHarness, tmp_path: Path) -> None:
     targets = [await create_person(harness, uid, "I love medlars.") for uid in ("day-one", "day-two")]
-    adapters = replace(harness.adapters, leases=AsyncMock(), outbox=AsyncMock())  # other tests share the real ones
-    harness = replace(harness, adapters=adapters)
     eraser = make_eraser(harness, empty_graph=f"mktemp {tmp_path}/run-XXXXXX")
     for target in targets:
         receipt = await eraser.erase(target)
@@ -154,12 +162,51 @@ async def test_erasures_of_a_day_share_one_rebuild_of_the_graph(harness: TwinHar
 
     with pytest.raises(SyncError, match="ended with 1"):
         await a_day_later(make_eraser(harness, empty_graph="false")).catch_up()
-    for _ in range(2):
-        await a_day_later(eraser).catch_up()
+    await finish_erasures(a_day_later(eraser))
     assert len(list(tmp_path.iterdir())) == 1
     for target in targets:
         receipt = await eraser.erase(target)
         assert receipt.files_rewritten and "graph" not in " ".join(receipt.remains)
+
+
+async def test_rebuild_takes_turns_beside_running_twins_and_survives_a_restart(
+    harness: TwinHarness, tmp_path: Path
+) -> None:
+    async def read_facts(uid: str) -> str:
+        return str(await harness.graph.list_facts(person_group(uid), NOW + timedelta(days=9_000)))
+
+    uids = ["turn-a", "turn-b"]
+    for uid in uids:
+        await create_person(harness, uid, "I love figs.")
+    eraser = make_eraser(harness, empty_graph=f"mktemp {tmp_path}/run-XXXXXX")
+    await eraser.erase(await create_person(harness, "turn-gone", "I love sloes."))
+    eraser = a_day_later(eraser)
+    await eraser.catch_up()
+    for uid in uids:  # as a real command would
+        await harness.graph.clear(person_group(uid))
+    assert (await harness.adapters.outbox.measure_lag()).rows == 0
+
+    restored = list[str]()
+    with patch("serving.erasure.eraser._REBUILD_STEP_S", 0):
+        while not restored:
+            await eraser.catch_up()
+            restored = [uid for uid in uids if "figs" in await read_facts(uid)]
+    [waiting] = set(uids).difference(restored)
+    await harness.upload(waiting, "more.md", "I love plums.")
+    await harness.project_everything()
+    assert "plums" in await read_facts(waiting)
+
+    await finish_erasures(replace(eraser))
+    assert "figs" in await read_facts(waiting) and len(list(tmp_path.iterdir())) == 1
+
+
+async def test_scheduled_erasure_ends_honestly_once_the_command_is_unset(harness: TwinHarness) -> None:
+    target = await create_person(harness, "unset", "I love sloes.")
+    await make_eraser(harness, empty_graph="false").erase(target)
+    await make_eraser(harness).catch_up()
+    assert not await has_pending(make_eraser(harness))
+    receipt = await make_eraser(harness).erase(target)
+    assert not receipt.files_rewritten and "EMPTY_GRAPH" in receipt.remains[-1]
 
 
 async def test_graph_files_lose_only_the_erased_persons_facts(
@@ -173,12 +220,9 @@ async def test_graph_files_lose_only_the_erased_persons_facts(
 
     eraser = make_eraser(harness, empty_graph=local_neo4j.build_reset_command(folder) if database == "neo4j" else None)
     await eraser.erase(target)
-    await a_day_later(eraser).catch_up()
+    await finish_erasures(a_day_later(eraser))
     receipt = await eraser.erase(target)
 
-    for person in await harness.adapters.registry.list_people():
-        await harness.wake(person.uid)
-    await harness.project_everything()
     assert receipt.files_rewritten and receipt.removed["graph"] and search_files(folder, "tamarillo") == {}
     assert any(
         "tea" in fact.text for fact in await graph.list_facts(person_group(stays.of), harness.adapters.clock.now())
