@@ -61,7 +61,7 @@ spec:
                   valueFrom: {secretKeyRef: {name: parley, key: PARLEY_STORES__REDIS_URL}}
                 - name: PARLEY_S3__BUCKET
                   valueFrom: {secretKeyRef: {name: parley, key: PARLEY_S3__BUCKET}}
-                - name: PARLEY_AUTH__ISSUER  # a URL: with `local`, each pod would have its own key
+                - name: PARLEY_AUTH__ISSUER  # a URL, or `local` together with PARLEY_SECRET_KEY
                   valueFrom: {secretKeyRef: {name: parley, key: PARLEY_AUTH__ISSUER}}
                 - name: PARLEY_SERVE__HOSTS  # parley-serve-svc,parley.example
                   valueFrom: {secretKeyRef: {name: parley, key: PARLEY_SERVE__HOSTS}}

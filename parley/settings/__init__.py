@@ -86,7 +86,9 @@ class Settings(BaseSettings):
     )
     token: SecretStr | None = Field(None, description="Bearer token used by the `parley` command")
     secret_key: SecretStr | None = Field(
-        None, min_length=32, description="Encrypts the LLM key entered on the page; empty: a key in the state folder"
+        None,
+        min_length=32,
+        description="Encrypts the page's LLM key; on a cluster with a bucket, also signs sessions. Empty: a local key",
     )
     openai_api_key: SecretStr | None = Field(
         None, validation_alias=AliasChoices("OPENAI_API_KEY"), description="API key of the LLM endpoint"
@@ -165,6 +167,13 @@ class Settings(BaseSettings):
         return self.s3.bucket is None or not self.on_cluster
 
     @property
+    def cluster_key(self) -> bytes | None:
+        """The signing key of nodes that do not share a state folder. With None, the key in that folder is used."""
+        if self.shares_folder or self.secret_key is None:
+            return None
+        return self.secret_key.get_secret_value().encode()
+
+    @property
     def has_model(self) -> bool:
         """Whether an LLM is configured."""
         return self.openai_api_key is not None or self.openai_base_url is not None
@@ -215,6 +224,7 @@ def load_settings(**overrides: Any) -> Settings:
     if settings.share:
         settings = _read_settings(**overrides | _build_sharing_overrides(settings))
     _require_auth_if_exposed(settings)
+    _require_one_signing_key(settings)
     return settings
 
 
@@ -275,6 +285,14 @@ def _require_auth_if_exposed(settings: Settings) -> None:
             f"PARLEY_SERVE__HOST={serve.host} without sign-in would let anybody read everybody's memories.\n"
             "  Set PARLEY_AUTH__ISSUER to your issuer's address, or run `parley serve --share`.\n"
             "  In a container whose port is published on 127.0.0.1 only: PARLEY_SERVE__PUBLISHED_LOCALLY=true."
+        )
+
+
+def _require_one_signing_key(settings: Settings) -> None:
+    if settings.auth.issuer == "local" and not (settings.shares_folder or settings.cluster_key):
+        raise ValueError(
+            "Built-in sign-in needs the same key on every node of the cluster.\n"
+            "  Set PARLEY_SECRET_KEY, for example to the output of `openssl rand -hex 32`."
         )
 
 

@@ -63,7 +63,7 @@ class AuthenticationMiddleware:
 
     def __init__(self, app: ASGIApp, settings: Settings) -> None:
         self._app, self._settings = app, settings
-        self._verifier = TokenVerifier(settings.auth, settings.folder)
+        self._verifier = TokenVerifier(settings.auth, settings.folder, cluster_key=settings.cluster_key)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Store the caller in the scope, or reject the request unless its route is public."""

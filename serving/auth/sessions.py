@@ -47,4 +47,5 @@ def read_sign_in_token(settings: Settings, token: str) -> SignInToken:
 
 def derive_signing_key(settings: Settings, purpose: str) -> str:
     """Derive a separate key for each purpose from the server's own."""
-    return hmac.new(load_local_key(settings.folder), purpose.encode(), "sha256").hexdigest()
+    key = settings.cluster_key or load_local_key(settings.folder)
+    return hmac.new(key, purpose.encode(), "sha256").hexdigest()

@@ -87,7 +87,13 @@ def build_auth_error(reason: str) -> RequestError:
 
 
 def issue_local_token(
-    folder: Path, name: str, plans: Iterable[str] = (), operator: bool = False, hours: float = 24.0
+    folder: Path,
+    name: str,
+    plans: Iterable[str] = (),
+    operator: bool = False,
+    hours: float = 24.0,
+    *,
+    cluster_key: bytes | None = None,
 ) -> str:
     """Issue a token that only the server with this state folder accepts.
 
@@ -97,12 +103,13 @@ def issue_local_token(
         plans: The projects for which the token has the planner role.
         operator: Whether it has the operator role.
         hours: How long it is valid.
+        cluster_key: Signs it instead of the folder's key.
     """
     roles = [*(_PLAN + project for project in plans), *([_OPERATE] if operator else [])]
     now = time.time()
     claims = {"iss": LOCAL_ISSUER, "aud": LOCAL_ISSUER, "sub": name, "iat": now, "exp": int(now + hours * 3600)}
     program = {"client_id": name, "scope": " ".join(roles)} if roles else {}
-    return jwt.encode(claims | program, load_local_key(folder), "HS256")
+    return jwt.encode(claims | program, cluster_key or load_local_key(folder), "HS256")
 
 
 def load_local_key(folder: Path) -> bytes:
@@ -172,8 +179,11 @@ class IssuerKeys:
 class TokenVerifier:
     """Verifies the tokens of the configured issuer, or else the server's own."""
 
-    def __init__(self, auth: AuthSettings, folder: Path, keys: IssuerKeys | None = None) -> None:
+    def __init__(
+        self, auth: AuthSettings, folder: Path, keys: IssuerKeys | None = None, *, cluster_key: bytes | None = None
+    ) -> None:
         self._auth, self._folder, self._keys = auth, folder, keys or IssuerKeys(auth)
+        self._cluster_key = cluster_key
 
     async def verify(self, token: str) -> Caller:
         """Check a token's signature and claims, and return its caller.
@@ -184,9 +194,8 @@ class TokenVerifier:
         auth = self._auth
         try:
             if auth.issuer is None or auth.issuer == LOCAL_ISSUER:
-                return _read_caller(
-                    _decode_claims(token, load_local_key(self._folder), ["HS256"], LOCAL_ISSUER, LOCAL_ISSUER), "sub"
-                )
+                secret = self._cluster_key or load_local_key(self._folder)
+                return _read_caller(_decode_claims(token, secret, ["HS256"], LOCAL_ISSUER, LOCAL_ISSUER), "sub")
             key = await self._keys.get_key(_read_key_id(token))
             claims = _decode_claims(token, key, list(_ASYMMETRIC_ALGORITHMS), auth.issuer, auth.audience)
             return _read_caller(claims, auth.person_claim, trust_person_scopes=auth.trust_person_scopes)

@@ -139,7 +139,7 @@ def token(
         raise ValueError(f"This server only accepts tokens from {settings.auth.issuer}. Request one there.")
     if not all(re.fullmatch(UID_PATTERN, identifier) for identifier in (name, *projects)):
         raise ValueError("Names and project IDs may have up to 64 characters from a-z, 0-9, _ and -.")
-    encoded = issue_local_token(settings.folder, name, projects, operator, hours)
+    encoded = issue_local_token(settings.folder, name, projects, operator, hours, cluster_key=settings.cluster_key)
     report(as_json, {"token": encoded}, encoded)
     for project in projects:
         print(f"A member has to admit the planner: PUT /projects/{project}/planners/{name}", file=sys.stderr)

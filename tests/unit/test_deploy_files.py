@@ -112,6 +112,7 @@ def test_pods_require_auth_and_external_stores() -> None:
         [container] = group["template"]["spec"]["containers"]
         given = {each["name"]: each["value"] for each in container["env"] if "value" in each}
         required = {each["name"]: "local" for each in container["env"] if "valueFrom" in each}
+        required["PARLEY_SECRET_KEY"] = "k" * 32  # for the issuer "local"
         assert container["image"] == services()["app"]["image"]
         assert import_attr(given["RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH"]) is build_proxy_middleware
         with patch.dict(os.environ, given | required, clear=True, PARLEY_ENV_FILE=""):

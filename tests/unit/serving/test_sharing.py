@@ -12,6 +12,7 @@ from serving.api.authentication import build_session_middleware
 from serving.api.gate import OriginPolicy
 from serving.app import create_app
 from serving.auth.sessions import LINK_MINUTES, issue_sign_in_link, read_sign_in_token
+from serving.auth.tokens import TokenVerifier, issue_local_token
 
 
 @pytest.mark.parametrize(("scheme", "bound"), [("http", "0.0.0.0"), ("https", "127.0.0.1")])
@@ -43,3 +44,14 @@ async def test_browser_at_an_unknown_host_is_told_how_to_share(tmp_path: Path) -
     async with httpx.AsyncClient(transport=httpx.ASGITransport(create_app(load_settings(state=tmp_path)))) as http:
         page = await http.get("http://laptop.local/", headers={"accept": "text/html"})
     assert page.status_code == 403 and "<h1>" in page.text and "parley serve --share" in page.text
+
+
+async def test_nodes_with_their_own_folders_accept_each_others_sign_ins(tmp_path: Path) -> None:
+    cluster = {"share": True, "ray": {"address": "auto"}, "s3": {"bucket": "files"}}
+    with pytest.raises(ValueError, match="PARLEY_SECRET_KEY"):
+        load_settings(**cluster)
+    head, worker = (load_settings(state=tmp_path / node, secret_key="k" * 32, **cluster) for node in ("head", "worker"))
+    assert build_session_middleware(head)[0].args == build_session_middleware(worker)[0].args
+    assert read_sign_in_token(worker, issue_sign_in_link(head, "", "ana").rpartition("/")[2]).person == "ana"
+    verifier = TokenVerifier(worker.auth, worker.folder, cluster_key=worker.cluster_key)
+    assert (await verifier.verify(issue_local_token(head.folder, "ana", cluster_key=head.cluster_key))).person == "ana"
