@@ -15,7 +15,7 @@ from parley.events.twin import Forgotten, Retracted
 from parley.identity import person_group, twin_address
 from parley.journal import Episode, select
 from parley.ports import NO_EVENT, Clock, FactGraph, Journal, NewMemory, Recall
-from parley.records import Fact, Fence
+from parley.records import Fact, Fence, Memory
 
 _BATCH_SIZE = 1000
 _MAX_PASSES = 3  # delete stray entries, restore those deleted with them, verify
@@ -69,6 +69,14 @@ def _get_event_id(entry: NewMemory | Fact) -> str:
     return entry.journal_id if isinstance(entry, NewMemory) else entry.evidence_id
 
 
+def _index_memories(person: str, memories: Sequence[Memory]) -> tuple[dict[str, str], ProjectionDifference[NewMemory]]:
+    """Return the texts by memory ID, and a difference in which nothing is accounted for yet."""
+    placeholders = list_profile_memory_ids(person)
+    events = {each.id: str(each.metadata.get("journal_id") or NO_EVENT) for each in memories}
+    stored = {id: event for id, event in events.items() if event not in placeholders}
+    return {each.id: each.text for each in memories}, ProjectionDifference[NewMemory](stored)
+
+
 @dataclass(frozen=True)
 class ProjectionAuditor:
     """Compares projections with the journal. It only reads, so it needs no lease."""
@@ -94,11 +102,7 @@ class ProjectionAuditor:
             RetrievalError: A projection cannot be read.
             SyncError: The journal cannot be read.
         """
-        stored = {each.id: each for each in await self.recall.list_memories(person)}
-        events = {id: str(each.metadata.get("journal_id") or NO_EVENT) for id, each in stored.items()}
-        mem0 = ProjectionDifference[NewMemory](
-            {id: event for id, event in events.items() if event not in list_profile_memory_ids(person)}
-        )
+        texts, mem0 = await asyncio.to_thread(_index_memories, person, await self.recall.list_memories(person))
         rows = await self.graph.cypher(person_group(person), FACT_IDS)
         graph = ProjectionDifference[Fact]({pair[0]: pair[1] or NO_EVENT for row in rows for pair in row["facts"]})
 
@@ -108,9 +112,7 @@ class ProjectionAuditor:
                     derive_memory_id(person, memory),
                     compute_expiry(memory.expiration_date) > self.clock.now(),
                 )
-                mem0.expect(
-                    id, memory, due=due and is_unexpired, intact=id in stored and stored[id].text == memory.text
-                )
+                mem0.expect(id, memory, due=due and is_unexpired, intact=texts.get(id) == memory.text)
             for fact in build_personal_facts(person, name, episodes):
                 graph.expect(id := derive_fact_id(fact), fact, due=due, intact=graph.stored.get(id) == fact.evidence_id)
 

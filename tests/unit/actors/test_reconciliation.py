@@ -1,0 +1,14 @@
+"""The hourly comparison shares its event loop with rooms."""
+
+import threading
+from unittest.mock import AsyncMock, MagicMock
+
+from actors.reconciliation import ProjectionAuditor
+
+
+async def test_memories_are_not_read_in_the_event_loop() -> None:
+    threads, memory, stores = set[int](), MagicMock(), AsyncMock()
+    memory.metadata.get.side_effect = lambda _: threads.add(threading.get_ident())
+    stores.list_memories.return_value, stores.read.return_value, stores.cypher.return_value = [memory], [], []
+    await ProjectionAuditor(stores, stores, stores, MagicMock()).compare("ana", "Ana", 0)
+    assert threads and threading.get_ident() not in threads
