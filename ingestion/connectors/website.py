@@ -4,6 +4,7 @@ import asyncio
 import re
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
+from importlib.metadata import version
 from typing import Any
 
 from pydantic import Field
@@ -16,7 +17,7 @@ from ingestion.connectors.web.ssrf import AddressGuard, Resolver, WebAddress, re
 from ingestion.parsers.base import RejectedInputError
 from parley.settings import WebsiteSettings
 
-USER_AGENT = "ParleyBot/0.1"
+USER_AGENT = f"ParleyBot/{version('parley')}"
 _BATCH_S = 300.0  # after which a crawl pauses until the next poll
 
 

@@ -1,5 +1,7 @@
 """The LinkedIn connector against a local fake site."""
 
+from importlib.metadata import version
+
 import pytest
 
 from ingestion.connectors.linkedin import LinkedInConnector
@@ -26,7 +28,7 @@ async def test_public_profile_is_fetched_once_with_own_user_agent() -> None:
     assert (file.name, file.data, file.own) == ("https://www.linkedin.com/in/ana-sousa", PROFILE.body, None)
     assert LinkedInPageParser().can_parse(file.name, file.data)
     assert second.files == ()
-    assert {request.headers["user-agent"] for request in site.requests} == {"ParleyBot/0.1"}
+    assert {request.headers["user-agent"] for request in site.requests} == {f"ParleyBot/{version('parley')}"}
 
 
 @pytest.mark.parametrize(

@@ -3,6 +3,7 @@
 import gzip
 import ssl
 from datetime import UTC, datetime
+from importlib.metadata import version
 from pathlib import Path
 from typing import Any
 
@@ -92,7 +93,7 @@ async def test_disallowed_pages_are_not_requested() -> None:
         fetched = await net.crawl()
     assert net.names(fetched) == ["/", "/private/open", "/public"]
     assert net.requested == ["/", "/private/open", "/public"]
-    assert {request.headers["user-agent"] for request in server.requests} == {"ParleyBot/0.1"}
+    assert {request.headers["user-agent"] for request in server.requests} == {f"ParleyBot/{version('parley')}"}
 
 
 async def test_fully_disallowed_site_is_rejected() -> None:
