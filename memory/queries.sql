@@ -453,10 +453,8 @@ WHERE snapshot.version < excluded.version OR snapshot.shape <> excluded.shape;
 UPDATE lease SET position = 0, epoch = epoch + 1, transaction_id = %(transaction_id)s
 WHERE starts_with(address, %(prefix)s);
 
--- name: lease_state
-SELECT owner, epoch, position, released,
-       beat_at > clock_timestamp() - make_interval(secs => %(within_s)s) AS fresh
-FROM lease WHERE address = %(address)s;
+-- name: lease_position
+SELECT position FROM lease WHERE address = %(address)s;
 
 -- name: abandoned
 SELECT s.address

@@ -96,13 +96,8 @@ class PostgresLeases:
 
     async def get_position(self, address: str) -> int:
         """Return the last version that the address's owners processed, or 0."""
-        row = await self._postgres.fetch_one("lease_state", address=address, within_s=0.0)
-        return row[2] if row else 0
-
-    async def find_live_owner(self, address: str, within_s: float) -> str | None:
-        """Return the owner of an unreleased lease with a heartbeat in the last `within_s` seconds, or None."""
-        row = await self._postgres.fetch_one("lease_state", address=address, within_s=within_s)
-        return row[0] if row and row[4] and not row[3] else None
+        row = await self._postgres.fetch_one("lease_position", address=address)
+        return row[0] if row else 0
 
     async def list_abandoned(self, prefix: str, within_s: float) -> list[str]:
         """List the non-empty streams under `prefix` that need a new owner.

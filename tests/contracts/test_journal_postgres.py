@@ -138,11 +138,8 @@ async def test_lease_without_heartbeat_is_abandoned(journal: PostgresJournal, le
         await journal.append([event(stream, "first")], "t")
     await leases.claim(owned, "host")
     await leases.claim(silent, "host")
-    assert await leases.find_live_owner(owned, 60) == "host"
-    assert await leases.find_live_owner(orphan, 60) is None
     assert set(await leases.list_abandoned("room/", 60)) & {owned, orphan, silent} == {orphan}
     assert set(await leases.list_abandoned("room/", 0)) >= {owned, orphan, silent}
-    assert await leases.find_live_owner(silent, 0) is None
 
 
 async def test_failed_room_backs_off_and_reports_idle_time(
@@ -165,9 +162,8 @@ async def test_released_lease_is_not_abandoned(journal: PostgresJournal, leases:
     epoch, _ = await leases.claim(room, "host")
     await leases.release(Fence(address=room, epoch=epoch))
     assert room not in await leases.list_abandoned("room/", 0)
-    assert await leases.find_live_owner(room, 60) is None
     assert await leases.claim(room, "other") == (epoch + 1, 0)
-    assert await leases.find_live_owner(room, 60) == "other"
+    assert room in await leases.list_abandoned("room/", 0)
 
 
 async def test_waiting_room_resumes_on_alarm_or_submission(journal: PostgresJournal, leases: PostgresLeases) -> None:

@@ -43,4 +43,4 @@ async def test_twin_moves_after_release_or_host_removal(postgres: Postgres) -> N
 async def test_unknown_person_gets_no_lease(postgres: Postgres) -> None:
     leases, [nobody] = PostgresLeases(postgres), make_names(1)
     assert await leases.assign_host(nobody, ["a"]) == "a"
-    assert await leases.find_live_owner(f"twin/{nobody}", 3600) is None
+    assert await postgres.fetch_one("lease_position", address=f"twin/{nobody}") is None
