@@ -17,7 +17,6 @@ from typing import Annotated, Any, Literal, TextIO
 from typer import Argument, BadParameter, Exit, Option, Typer
 
 from evals.bench import Bench, collect_versions, write_json
-from parley.extras import require_extra
 from scenarios.reporting import Figures, Progress, print_table
 from serving.cli import run_program
 from serving.cli.console import Json, report
@@ -86,8 +85,6 @@ def register(configure: Callable[..., Benchmark]) -> None:
         as_json: Json = False,
         **options: Any,
     ) -> None:
-        if "plots" in options:
-            require_extra("plots")
         benchmark, started = configure(**options), time.monotonic()
         with redirect_stdout(sys.stderr if as_json else sys.stdout), Progress(sys.stderr) as progress:
             figures, baselines = benchmark.run(Bench(name, benchmark.data, seed, limit, benchmark.options), progress)

@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Mapping
+from importlib.util import find_spec
 from pathlib import Path
 from typing import TextIO
 
@@ -19,6 +20,9 @@ OURS = "parley"
 def save_plot(bench: Bench, name: str, chart: Chart) -> None:
     """Write `<name>.svg` to the `--plots` folder. A failure is only printed, so the results are kept."""
     file = Path(bench.options["plots"]) / f"{name}.svg"
+    if find_spec("matplotlib") is None:
+        print(f"{file} is not plotted: that needs `make extras`", file=sys.stderr)
+        return
     try:
         write_chart(file, chart)
         print(f"plotted: {file}", file=sys.stderr)

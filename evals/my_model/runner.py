@@ -14,6 +14,7 @@ import typer
 from rich.console import Console
 from rich.table import Table
 
+from evals.my_model.data_sets import REPOSITORIES, prepare_data_set
 from evals.my_model.proxy import PaidUsage, ReplayingProxy
 from evals.my_model.suite import SuiteBenchmark, count_fallbacks
 from evals.scale.load import print_progress
@@ -27,7 +28,7 @@ _TIMEOUT_S, _PROGRESS_EVERY_S = 1_800, 60
 
 
 def run(suite: Mapping[str, SuiteBenchmark], data: Path, out: Path, *, confirmed: bool) -> tuple[dict[str, str], bool]:
-    """Run the benchmarks whose data sets are below `data`, and print their table.
+    """Run the benchmarks, with data sets that are downloaded to `data`, and print their table.
 
     Args:
         out: Keeps results and responses, in a folder per model.
@@ -69,30 +70,31 @@ class SuiteRun:
         self._spent = PaidUsage()
 
     def list_pending(self) -> list[str]:
-        """Return the benchmarks that have their data, and no result yet that is free of fallbacks."""
+        """Return the benchmarks that have no result yet that is free of fallbacks."""
         pending = []
-        for name, benchmark in self._suite.items():
+        for name in self._suite:
             figures = self._load_figures(name)
-            if not benchmark.list_missing(self._data) and (figures is None or count_fallbacks(figures)):
+            if figures is None or count_fallbacks(figures):
                 pending.append(name)
         return pending
 
     def print_estimate(self) -> None:
-        """Print what the pending benchmarks will cost, and how to get the missing data sets."""
-        model, pending, total, advice = self._settings.model, self.list_pending(), PaidUsage(), list[str]()
+        """Print what the pending benchmarks will cost, and what they will download."""
+        model, pending, total = self._settings.model, self.list_pending(), PaidUsage()
         table = Table("Benchmark", "Estimate", title=f"{model.name} at {self._url}")
         for name, benchmark in self._suite.items():
-            missing = benchmark.list_missing(self._data)
-            advice += [f"Data for {name}: {each}" for each in missing]
             if name in pending:
                 total = total.add(benchmark.estimate_usage())
                 table.add_row(name, self._describe(benchmark.estimate_usage()))
             else:
-                table.add_row(name, "skipped: no data" if missing else "done earlier")
+                table.add_row(name, "done earlier")
         table.add_row("total", self._describe(total), style="bold")
         self._console.print(table)
+        needed = {path for name in pending for path in self._suite[name].needs}
+        for path, (url, licence) in REPOSITORIES.items():
+            if path in needed and not (self._data / path).exists():
+                print(f"Will download {url} ({licence}) to {self._data / path}.")
         print(
-            *advice,
             f"This assumes ${model.price_read:g} a million tokens in and ${model.price_written:g} out. "
             "Set your prices in PARLEY_MODEL__PRICE_READ and PARLEY_MODEL__PRICE_WRITTEN.",
             "Sizes were measured with a scripted endpoint. A model that reasons or debates at length can cost "
@@ -104,6 +106,12 @@ class SuiteRun:
 
     def run_benchmark(self, name: str) -> None:
         """Run a benchmark, which saves its result or prints why it failed."""
+        try:
+            for path in self._suite[name].needs:
+                prepare_data_set(self._data, path)
+        except ValueError as error:
+            print_progress(f"{name}: {error}")
+            return
         key, file = self._settings.openai_api_key, self._locate_result(name)
         headers = {"authorization": f"Bearer {key.get_secret_value() if key else 'none'}"}
         with (
@@ -124,11 +132,14 @@ class SuiteRun:
             if figures := self._load_figures(name):
                 rows.update(benchmark.format_rows(figures))
             else:
-                rows[benchmark.rows[0].label] = "no data" if benchmark.list_missing(self._data) else "failed: see above"
+                rows[benchmark.rows[0].label] = "failed: see above"
         table = Table("", self._settings.model.name, caption=f"This run used {self._describe(self._spent)}")
         for row in rows.items():
             table.add_row(*row)
         self._console.print(table)
+        for name, benchmark in self._suite.items():
+            if benchmark.note:
+                print(f"{name}: {benchmark.note}")
         print(f"All figures are in {self._folder}.")
         if pending := self.list_pending():
             print(f"Failed, or partly done offline: {', '.join(pending)}. See `parley doctor`, then run this again.")

@@ -5,7 +5,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 import yaml
-from pydantic import Field, TypeAdapter
+from pydantic import TypeAdapter
 
 from evals.my_model.proxy import PaidUsage
 from parley.records import Value
@@ -31,14 +31,16 @@ class SuiteBenchmark(Value):
         size: The size of the published run.
         sample: The size of a quick one.
         usage: What a quick one uses.
-        needs: How to get each data set, by its path below `{data}`.
+        needs: The paths of its data sets below `{data}`, in the order in which they are prepared.
+        note: How it differs from the published run.
     """
 
     command: str
     size: int
     sample: int
     usage: PaidUsage = PaidUsage()
-    needs: dict[str, str] = Field(default_factory=dict)
+    needs: tuple[str, ...] = ()
+    note: str = ""
     rows: tuple[SuiteRow, ...]
 
     def build_arguments(self, data: Path) -> list[str]:
@@ -48,10 +50,6 @@ class SuiteBenchmark(Value):
     def estimate_usage(self) -> PaidUsage:
         """Scale `usage` to `size`."""
         return PaidUsage(*(count * self.size // self.sample for count in self.usage))
-
-    def list_missing(self, data: Path) -> list[str]:
-        """Say how to get each data set that is not below `data`."""
-        return [advice.format(path=data / path) for path, advice in self.needs.items() if not (data / path).exists()]
 
     def format_rows(self, families: Mapping[str, Figures]) -> Iterator[tuple[str, str]]:
         """Yield each row's label and value. After a fallback, the value says that it is not the model's."""

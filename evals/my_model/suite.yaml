@@ -31,26 +31,22 @@ constraints:
     - {label: "  made provisional", family: harmless, shows: "{provisional} of {cases}"}
 
 real-people:
-  command: real-people --with-model --data {data}/real_people --limit {size}
-  size: 12
-  sample: 1
+  command: real-people --with-model --data {data}/drawn/real_people --task casino --limit {size}
+  size: 60
+  sample: 6
   usage: [19, 48000, 1400]
-  needs:
-    real_people: >-
-      Our selection has no download. Make your own in {path}, as evals/faithfulness/real_people.py describes, from
-      google-research-datasets/circa, ReDialData/website, kushalchawla/CaSiNo and compdemocracy/openData on GitHub.
+  needs: [casino, drawn/real_people/casino.jsonl]
+  note: The README's figure is the mean of six tasks, whose cases we do not distribute. This is one of them, CaSiNo.
   rows:
     - {label: "Preferences predicted from real people's text (chance: 50%)", family: mean, shows: "{score:.1f}%"}
 
 opinions:
-  command: opinions --with-model --data {data} --split test --only words --limit {size}
-  size: 60
-  sample: 2
+  command: opinions --with-model --data {data}/drawn --split test --only words --limit {size}
+  size: 90
+  sample: 4
   usage: [16, 28000, 2600]
-  needs:
-    opinions: >-
-      Our selection has no download. Make your own in {path}, as evals/opinions/data.py describes, from
-      akonya/polarized-issues-data and compdemocracy/openData on GitHub.
+  needs: [polis_votes, drawn/opinions/polis.jsonl]
+  note: These are other people than the README's, and only from Polis. Compare with the LLM reading directly.
   rows:
     - {label: "Real people's opinions: pairs in their order", family: "order, all: twin", shows: "{order:.0f}%"}
     - {label: "  by the LLM reading directly", family: "order, all: direct reading", shows: "{order:.0f}%"}
@@ -62,8 +58,7 @@ room-gain:
   size: 36
   sample: 2
   usage: [23, 51000, 3600]
-  needs:
-    polis_votes: git clone --depth 1 https://github.com/compdemocracy/openData {path}
+  needs: [polis_votes]
   rows:
     - {label: "Room gain, with nobody asked", family: "rooms: before asking", shows: "{gain:.0f}"}
     - {label: "  after up to three ratings each", family: "rooms: after asking", shows: "{gain:.0f}"}
@@ -73,9 +68,7 @@ entities:
   size: 400
   sample: 50
   usage: [2, 3300, 1300]
-  needs:
-    ner/uner_english_ewt: git clone --depth 1 https://github.com/UniversalNER/UNER_English-EWT {path}
-    ner/wnut17: git clone --depth 1 https://github.com/leondz/emerging_entities_17 {path}
+  needs: [ner/uner_english_ewt, ner/wnut17]
   rows:
     - {label: "Entity F1 on UNER-EWT (goal: 85%)", family: "*/UNER-EWT dev/llm", shows: "{overall f1:.1f}%"}
     - {label: "  on WNUT-17", family: "*/WNUT-17 dev/llm", shows: "{overall f1:.1f}%"}
@@ -84,8 +77,7 @@ recall:
   command: prefeval --data {data}/prefeval --limit {size}
   size: 100
   sample: 5
-  needs:
-    prefeval: git clone --depth 1 https://github.com/amazon-science/PrefEval {path} && make extras
+  needs: [prefeval]
   rows:
     - {label: "Preference recall, top 5 of 50 (goal: 90%; uses no LLM)", family: "hit@k*", shows: "{top 5:.1%}"}
 

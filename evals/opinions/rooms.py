@@ -91,8 +91,12 @@ async def run(
     return {method: _summarise(panels, [room[method] for room in rooms]) for method in rooms[0]}
 
 
-def _draw_panels(file: Path, seed: int) -> Iterator[Panel]:
-    """Yield random rooms of one conversation in which the choice matters."""
+def read_export(file: Path) -> tuple[dict[str, list[str]], dict[str, str], dict[str, dict[str, float]]]:
+    """Return the comments by author, the statements by ID, and the scores from 0 to 5 by voter and statement ID.
+
+    Args:
+        file: The `participants-votes.csv` of a Polis export.
+    """
     comments, texts, votes = defaultdict[str, list[str]](list), dict[str, str](), dict[str, dict[str, float]]()
     for row in _read_rows(file.with_name("comments.csv")):
         text = " ".join(row["comment-body"].split())
@@ -101,7 +105,12 @@ def _draw_panels(file: Path, seed: int) -> Iterator[Panel]:
             texts[row["comment-id"]] = text
     for row in _read_rows(file):
         votes[row["participant"]] = {id: MAX_SCORE * (float(row[id]) + 1) / 2 for id in texts if row.get(id)}
+    return comments, texts, votes
 
+
+def _draw_panels(file: Path, seed: int) -> Iterator[Panel]:
+    """Yield random rooms of one conversation in which the choice matters."""
+    comments, texts, votes = read_export(file)
     authors, rng = sorted(comments.keys() & votes.keys()), Random(f"{seed}:{file.parent.name}")
     for _ in range(_MAX_ATTEMPTS if len(authors) >= len(_PEOPLE) else 0):
         drawn = rng.sample(authors, len(_PEOPLE))

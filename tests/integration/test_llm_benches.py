@@ -2,6 +2,7 @@
 
 import io
 import json
+import subprocess
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -13,8 +14,10 @@ from evals.llm_service import endpoint
 from evals.llm_service.endpoint import INSTANT, ScriptedService, ServiceConditions
 from evals.llm_service.script import answer_request
 from evals.llm_service.world import NOTES
+from evals.my_model.data_sets import REPOSITORIES, DataRepository, prepare_data_set
 from evals.my_model.proxy import ReplayingProxy
 from evals.my_model.runner import SuiteRun
+from evals.opinions.data import read_respondents
 from ingestion.extraction.schema import ExtractionResponse
 from parley.llm.structured import strict_schema
 from tests.cli import run_evals
@@ -94,15 +97,35 @@ def test_my_model_asks_first_and_repeats_only_what_fell_back(
 
     monkeypatch.setattr(SuiteRun, "_run_process", run_process)
     monkeypatch.setattr("sys.stdin", io.StringIO("n\n"))
-    command = ["my-model", "--only=negotiation", "--only=entities", f"--data={tmp_path}", f"--out={tmp_path}"]
+    command = ["my-model", "--only=negotiation", f"--data={tmp_path}", f"--out={tmp_path}"]
     with ScriptedService(answer_request) as service:
         for name, value in service.environment.items():
             monkeypatch.setenv(name, value)
-        assert run_evals(command) == 1
-        assert "git clone" in capsys.readouterr().out and not service.calls
+        assert run_evals([*command, "--only=entities"]) == 1
+        assert "Will download" in capsys.readouterr().out and not service.calls
 
         assert run_evals([*command, "--yes"]) == 1
         assert "NOT YOUR MODEL'S: 1 of 2" in capsys.readouterr().out
         assert run_evals([*command, "--yes"]) == run_evals(command) == 0
     printed = capsys.readouterr().out
     assert "done earlier" in printed and "1 of 2" in printed and "NOT YOUR" not in printed
+
+
+def test_cases_are_drawn_from_a_download_that_can_be_retried(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    source, data = tmp_path / "source", tmp_path / "data"
+    monkeypatch.setitem(REPOSITORIES, "polis_votes", DataRepository(source.as_uri(), "CC0"))
+    with pytest.raises(ValueError, match="cannot be downloaded"):
+        prepare_data_set(data, "polis_votes")
+
+    source.mkdir()
+    comments = "".join(f"{number},{'ana' if number == 0 else 'host'},Idea {number}\n" for number in range(5))
+    (source / "comments.csv").write_text(f"comment-id,author-id,comment-body\n{comments}")
+    votes = "participant,0,1,2,3,4\nana,1,1,1,-1,-1\nben,1,1,1,1,1\ncy,-1,-1,-1,-1,-1\n"
+    (source / "participants-votes.csv").write_text(votes)
+    for command in ("init", "add .", "-c user.name=a -c user.email=a@example.org commit -m Add"):
+        subprocess.run(["git", *command.split()], cwd=source, check=True)
+    for name in ("polis_votes", "drawn/opinions/polis.jsonl"):
+        prepare_data_set(data, name)
+    [ana] = read_respondents(data / "drawn/opinions", "both", None)["polis"]
+    assert ana.ratings == {"Idea 1": 1, "Idea 2": 1, "Idea 3": 0, "Idea 4": 0} and ana.answers == [("", "Idea 0")]
+    assert set(ana.popularity.values()) == {0.5}
