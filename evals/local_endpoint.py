@@ -7,7 +7,6 @@ from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, NamedTuple, Self, override
 
-from parley.llm.tool_calling import encode_call
 from parley.ports import ToolCall
 
 _HEAD = {"id": "0", "created": 0, "model": "scripted"}
@@ -69,7 +68,7 @@ def build_completion(
     """Build a response with text or tool calls. If the request asks for a stream, that has one chunk."""
     message: dict[str, object] = {"role": "assistant", "content": content}
     if not isinstance(content, str):
-        message |= {"content": None, "tool_calls": list(map(encode_call, content))}
+        message |= {"content": None, "tool_calls": list(map(_encode_call, content))}
     if request.get("stream"):
         chunk = encode_chunk(message, is_last=True, usage=usage)
         return EndpointResponse(200, {"content-type": "text/event-stream"}, [chunk])
@@ -101,3 +100,7 @@ class _Handler(BaseHTTPRequestHandler):
     @override
     def log_message(self, format: str, *args: object) -> None:
         """Nothing is logged."""
+
+
+def _encode_call(call: ToolCall) -> dict[str, Any]:
+    return {"id": call.id, "type": "function", "function": {"name": call.name, "arguments": call.arguments_json}}

@@ -302,13 +302,11 @@ class ToolCall(Value):
 
     Attributes:
         arguments: An object or JSON text, not yet validated.
-        extra_content: Provider data that must be sent back with the call, such as Gemini's thought signature.
     """
 
     id: str = ""
     name: str
     arguments: JsonValue = Field(default_factory=dict)
-    extra_content: JsonValue = None
 
     @property
     def arguments_json(self) -> str:
@@ -317,12 +315,10 @@ class ToolCall(Value):
 
 
 class ChatMessage(Value):
-    """One message of an LLM prompt. See `parley.llm.tool_calling` for tool calls and their results."""
+    """One message of an LLM prompt."""
 
-    role: str  # system, user, assistant, tool
+    role: str  # system, user, assistant
     content: str
-    tool_calls: tuple[ToolCall, ...] = Field(default=(), exclude_if=lambda calls: not calls)
-    tool_call_id: str = Field(default="", exclude_if=lambda id: not id)
 
 
 class ChatModel(Protocol):

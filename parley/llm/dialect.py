@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Self
 
 from parley.llm.structured import build_response_format, describe_schema
-from parley.llm.tool_calling import ToolReply, describe_tool, encode_call, flatten_message
+from parley.llm.tool_calling import ToolReply, describe_tool
 from parley.ports import ChatMessage
 from parley.records import Value
 
@@ -59,9 +59,7 @@ class Dialect:
             request |= {"response_format": build_response_format(schema), "temperature": 0}
         if stream:
             request["stream_options"] = {"include_usage": True}
-        request["messages"] = self._normalise_roles(
-            messages if "tools" in request else [*map(flatten_message, messages)]
-        )
+        request["messages"] = self._normalise_roles(messages)
         return {name: value for name, value in request.items() if name not in self.refused}
 
     def without(self, parts: Iterable[str]) -> Self:
@@ -79,14 +77,10 @@ class Dialect:
         ]
         merged: list[dict[str, Any]] = []
         for message in (*instructions, *turns):
-            if merged and merged[-1]["role"] == message.role != "tool":
+            if merged and merged[-1]["role"] == message.role:
                 merged[-1]["content"] += f"\n\n{message.content}"
             else:
                 merged.append({"role": message.role, "content": message.content})
-            if message.tool_call_id:
-                merged[-1]["tool_call_id"] = message.tool_call_id
-            if message.tool_calls:
-                merged[-1]["tool_calls"] = list(map(encode_call, message.tool_calls))
         return merged
 
 

@@ -4,7 +4,6 @@ A set of tools is passed to the model as an output schema, so tool calls are met
 request. `Dialect` sends that schema as OpenAI `tools`, or as structured output to an endpoint that has none.
 """
 
-import json
 import operator
 from collections.abc import Sequence
 from functools import cache, reduce
@@ -30,10 +29,8 @@ class ToolReply(Value):
 
 async def call_tools(
     model: ChatModel, messages: Sequence[ChatMessage], tools: Sequence[type[Tool]], *, required: bool = False
-) -> ChatMessage:
+) -> ToolReply:
     """Let the model call tools, in one request. Nothing is executed.
-
-    To continue the conversation, append the returned message and one `build_tool_result` per call.
 
     Args:
         model: The LLM.
@@ -43,18 +40,13 @@ async def call_tools(
             without an error.
 
     Returns:
-        The assistant's message. Validate each of its `tool_calls` with `parse_call`.
+        The reply. Validate each of its `calls` with `parse_call`.
 
     Raises:
         LlmError: The request failed.
     """
     schema = _build_reply_schema(tuple(tools), required=required)
-    reply = schema.model_validate_json(await model.complete(messages, schema=schema))
-    calls = tuple(
-        call if call.id else call.replace(id=f"call_{len(messages)}_{number}")
-        for number, call in enumerate(reply.calls)
-    )
-    return ChatMessage(role="assistant", content=reply.text, tool_calls=calls)
+    return schema.model_validate_json(await model.complete(messages, schema=schema))
 
 
 def parse_call[T: Tool](call: ToolCall, tools: Sequence[type[T]]) -> T:
@@ -72,11 +64,6 @@ def parse_call[T: Tool](call: ToolCall, tools: Sequence[type[T]]) -> T:
         raise ValueError(describe_problems(cause)) from None
 
 
-def build_tool_result(call: ToolCall, content: str) -> ChatMessage:
-    """Build the message that gives the model the result of a call."""
-    return ChatMessage(role="tool", content=content, tool_call_id=call.id)
-
-
 def describe_tool(tool: type[Tool]) -> dict[str, Any]:
     """Build one item of the `tools` parameter of a chat completion."""
     parameters = {name: part for name, part in strict_schema(tool, described=True).items() if name != "description"}
@@ -84,32 +71,10 @@ def describe_tool(tool: type[Tool]) -> dict[str, Any]:
     return {"type": "function", "function": function}
 
 
-def encode_call(call: ToolCall) -> dict[str, Any]:
-    """Convert a call to the OpenAI wire format."""
-    encoded = {"id": call.id, "type": "function", "function": {"name": call.name, "arguments": call.arguments_json}}
-    return encoded | ({"extra_content": call.extra_content} if call.extra_content else {})
-
-
 def decode_call(encoded: dict[str, Any]) -> ToolCall:
     """Convert a call from the OpenAI wire format."""
     function = encoded["function"]
-    return ToolCall(
-        id=encoded.get("id") or "",
-        name=function["name"],
-        arguments=function.get("arguments") or {},
-        extra_content=encoded.get("extra_content"),
-    )
-
-
-def flatten_message(message: ChatMessage) -> ChatMessage:
-    """Rewrite a tool call or result as plain text, for a request without `tools`."""
-    if message.role == "tool":
-        return ChatMessage(role="user", content=json.dumps({"tool_result": message.content}, ensure_ascii=False))
-    if not message.tool_calls:
-        return message
-    calls = [call.model_dump(include={"name", "arguments"}) for call in message.tool_calls]
-    content = json.dumps({"text": message.content, "calls": calls}, ensure_ascii=False)
-    return ChatMessage(role=message.role, content=content)
+    return ToolCall(id=encoded.get("id") or "", name=function["name"], arguments=function.get("arguments") or {})
 
 
 @cache

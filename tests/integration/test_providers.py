@@ -17,7 +17,7 @@ from parley.errors import LlmError, LlmTooLarge
 from parley.llm.gate import GatedModel
 from parley.llm.openai_model import OpenAIModel
 from parley.llm.structured import strict_schema
-from parley.llm.tool_calling import build_tool_result, call_tools, parse_call
+from parley.llm.tool_calling import call_tools, parse_call
 from parley.ports import ChatMessage, Tool
 from parley.records import Value
 from parley.settings import ModelSettings, Settings
@@ -181,26 +181,20 @@ class BookTable(Tool):
     seats: int = Field(description="How many people come")
 
 
-async def test_tool_calls_and_results_use_the_openai_format() -> None:
+async def test_tool_calls_use_the_openai_format() -> None:
     calls: list[Json] = [
         {"id": f"c{at}", "type": "function", "function": {"name": name, "arguments": arguments}}
         for at, (name, arguments) in enumerate([("book_table", '{"seats":4}'), ("book_table", '{"sea'), ("pay", "{}")])
     ]
-    calls[0]["extra_content"] = {"google": {"thought_signature": "abc"}}
-    replies, costs = iter([{"content": None, "tool_calls": calls}, {"content": "Booked."}]), list[Cost]()
+    replies, costs = iter([{"content": None, "tool_calls": calls}]), list[Cost]()
     async with connect(lambda _: next(replies)) as (model, requests):
         with collect_costs(costs):
             reply = await call_tools(model, MESSAGES, [BookTable])
-        results = [build_tool_result(call, "ok") for call in reply.tool_calls]
-        final = await call_tools(model, [*MESSAGES, reply, *results], [BookTable])
-    assert parse_call(reply.tool_calls[0], [BookTable]) == BookTable(seats=4)
-    for call, problem in zip(reply.tool_calls[1:], ("Invalid JSON", "no such tool"), strict=True):
+    assert parse_call(reply.calls[0], [BookTable]) == BookTable(seats=4)
+    for call, problem in zip(reply.calls[1:], ("Invalid JSON", "no such tool"), strict=True):
         with pytest.raises(ValueError, match=problem):
             parse_call(call, [BookTable])
-    assert final == ChatMessage(role="assistant", content="Booked.")
     assert "How many people come" in str(requests[0]["tools"]) and "response_format" not in requests[0]
-    assert requests[1]["messages"][-4]["tool_calls"] == calls
-    assert [each["tool_call_id"] for each in requests[1]["messages"][-3:]] == ["c0", "c1", "c2"]
     assert sum(costs, Cost()).calls == 1 and sum(costs, Cost()).tokens_written > 0
 
 
@@ -209,13 +203,10 @@ async def test_endpoint_without_tools_gets_structured_output(reaction: Json) -> 
     answer = '{"calls":[{"name":"book_table","arguments":{"seats":4}}]}'
     async with connect(lambda body: dict(reaction) if "tools" in body else {"content": answer}) as (model, requests):
         reply = await call_tools(model, MESSAGES, [BookTable], required=True)
-        await call_tools(
-            model, [*MESSAGES, reply, build_tool_result(reply.tool_calls[0], "ok")], [BookTable], required=True
-        )
-    assert parse_call(reply.tool_calls[0], [BookTable]) == BookTable(seats=4)
+        await call_tools(model, [*MESSAGES, ChatMessage(role="user", content="Again.")], [BookTable], required=True)
+    assert parse_call(reply.calls[0], [BookTable]) == BookTable(seats=4)
     assert ["tools" in each for each in requests[-3:]] == [True, False, False]
     assert "How many people come" in requests[-2]["messages"][0]["content"]
-    assert requests[-1]["messages"][-1] == {"role": "user", "content": '{"tool_result": "ok"}'}
 
 
 async def test_a_refusal_that_a_plain_request_also_gets_teaches_nothing() -> None:
