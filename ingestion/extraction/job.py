@@ -177,6 +177,7 @@ _CASES = (
         "I have given up all motor sport, I don't enjoy it any more.",
         lambda found: _KARTING.value.key in (found.value.key, *found.supersedes) and found.value != _KARTING.value,
     ),
+    _Case("invented a statement from a mere question", "What am I allergic to?", lambda _: True, forbidden=True),
 )
 
 
