@@ -60,9 +60,14 @@ class ProjectorDependencies:
 
 
 class Projector:
-    """Drains the outbox, one `step` at a time. Its host holds a lock, so that only one runs."""
+    """Drains the outbox, one `step` at a time. Its host holds a lock, so that only one runs.
+
+    Attributes:
+        has_files: Whether an uploaded file was waiting for the last step, and with it the person who uploaded it.
+    """
 
     def __init__(self, dependencies: ProjectorDependencies) -> None:
+        self.has_files = False
         self._deps = dependencies
         self._running: dict[str, asyncio.Task[int]] = {}
         self._paused: Collection[str] | None = ()
@@ -225,7 +230,9 @@ class Projector:
 
     async def _finish_files(self) -> None:
         """Mark files as ingested once their twin has projected their last event."""
-        for file in await self._deps.documents.list_unprojected_files():
+        files = await self._deps.documents.list_unprojected_files()
+        self.has_files = bool(files)
+        for file in files:
             stream = twin_address(file.person)
             if await self._deps.leases.get_position(stream) >= file.version:
                 await self._deps.documents.mark_ingested(file)

@@ -145,8 +145,8 @@ class ProjectorHost(RoomHost):
                 progressed = bool(await work) or progressed
             except Exception as error:  # One failing step must not stop the other.
                 log.warning("a projector step failed", exc_info=error)
-        # Under load, wait for larger batches: requests take priority over projections.
-        await asyncio.sleep(min(2 * (time.monotonic() - started), _MAX_BATCH_DELAY_S))
+        if not projector.has_files:  # Under load, wait for larger batches: requests take priority over projections.
+            await asyncio.sleep(min(2 * (time.monotonic() - started), _MAX_BATCH_DELAY_S))
         if not progressed:
             with suppress(TimeoutError):
                 await asyncio.wait_for(self._has_work.wait(), _POLL_S)
