@@ -196,7 +196,8 @@ async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, Gra
     from memory.encoders.embedding import make_embedder
 
     configure(settings)
-    embedder, stores = CachingEmbedder(make_embedder(settings, threads=settings.ray.cpus)), settings.stores
+    traffic = RedisTrafficStore(RedisStreams(redis_source(settings)))  # It connects only if it is used.
+    embedder, stores = CachingEmbedder(make_embedder(settings, traffic, threads=settings.ray.cpus)), settings.stores
     recall = _build_memory_store(settings, embedder)
     login = (stores.graph_user, stores.graph_password.get_secret_value())
     start_graph = partial(embedded_falkordb.start_or_join, graph_folder(settings))

@@ -11,6 +11,8 @@ from ingestion.entities.llm import LlmEntityExtractor
 from ingestion.entities.spacy_pipeline import SpacyExtractor
 from parley.errors import LlmUnavailable, NerError
 from parley.extras import require_extra
+from parley.llm.limiter import TrafficStore
+from parley.llm.metered import UsageMeter
 from parley.ports import ChatModel
 from parley.resilience.breaker import CircuitBreaker
 from parley.settings import Settings
@@ -58,10 +60,10 @@ class EntityExtractor:
             for index in range(len(texts))
         ]
 
-    def close(self) -> None:
+    async def close(self) -> None:
         """Close all backends."""
         for tier in self._tiers:
-            tier.extractor.close()
+            await tier.extractor.close()
 
     async def _run_tier(
         self, tier: _Tier, texts: Sequence[str], pending: Sequence[int]
@@ -117,14 +119,18 @@ def _split_batches(texts: Sequence[str], indices: Sequence[int], max_chars: int)
     return batches
 
 
-def select_backends(settings: Settings, model: ChatModel | None = None) -> list[EntityBackend]:
-    """Return Gemini if it is configured, else the LLM `model` if given; and spaCy as the fallback."""
+def select_backends(
+    settings: Settings,
+    model: ChatModel | None = None,
+    store: TrafficStore | None = None,
+    meter: UsageMeter | None = None,
+) -> list[EntityBackend]:
+    """Return Gemini, with `store` and `meter`, if it is configured, else `model` if given; and spaCy as a fallback."""
     if settings.has_gemini:
         require_extra("gemini")
         from ingestion.entities.gemini import GeminiExtractor  # takes a second, and most servers never need it
 
-        key = settings.gemini_api_key.get_secret_value() if settings.gemini_api_key else None
-        return [GeminiExtractor(settings.gemini, key, settings.model.retries), SpacyExtractor()]
+        return [GeminiExtractor(settings, store, meter), SpacyExtractor()]
     return [LlmEntityExtractor(model), SpacyExtractor()] if model else [SpacyExtractor()]
 
 

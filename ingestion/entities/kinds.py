@@ -76,7 +76,7 @@ class EntityBackend(Protocol):
         """Return the mentions of each text, in order. Raises `NerError`."""
         ...
 
-    def close(self) -> None:
+    async def close(self) -> None:
         """Close any connections."""
         ...
 

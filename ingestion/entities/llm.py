@@ -60,11 +60,9 @@ class LlmEntityExtractor:
         except LlmUnavailable:
             raise
         except LlmError as cause:
-            if isinstance(cause, LlmTooLarge) and (middle := len(texts) // 2):
-                return await self.find(texts[:middle]) + await self.find(texts[middle:])
             raise NerError(f"The LLM failed: {cause}", retryable=cause.retryable) from cause
 
-    def close(self) -> None:
+    async def close(self) -> None:
         """Do nothing: the model belongs to the caller."""
 
     async def _complete(self, prompt: str) -> str:
@@ -73,14 +71,14 @@ class LlmEntityExtractor:
 
 
 async def request_mentions(texts: Sequence[str], complete: Callable[[str], Awaitable[str]]) -> list[list[Mention]]:
-    """Find the mentions of each text with one request. Names that are not in their text are dropped.
+    """Find the mentions of each text with one request, or several if it is too large. Invented names are dropped.
 
     Args:
         texts: The texts. If all are blank, no request is made.
         complete: Sends a user message under `SYSTEM_PROMPT` and returns an `EntityResponse` as JSON.
 
     Raises:
-        NerError: The response does not follow the schema.
+        NerError: The response does not follow the schema, or a single text is too large.
     """
     mentions: list[list[Mention]] = [[] for _ in texts]
     if not (parts := list(split_texts(texts, MAX_PART_CHARS))):
@@ -88,6 +86,10 @@ async def request_mentions(texts: Sequence[str], complete: Callable[[str], Await
     numbered = [{"number": number, "text": part.text} for number, part in enumerate(parts)]
     try:
         response = EntityResponse.model_validate_json(await complete(json.dumps(numbered, ensure_ascii=False)))
+    except LlmTooLarge as cause:
+        if middle := len(texts) // 2:
+            return await request_mentions(texts[:middle], complete) + await request_mentions(texts[middle:], complete)
+        raise NerError("The text is too long for the model") from cause
     except ValidationError as cause:
         raise NerError("The model's output did not follow the schema", retryable=True) from cause
     names = {each.number: each.names[:_MAX_NAMES_PER_PART] for each in response.texts}

@@ -47,7 +47,7 @@ class SpacyExtractor:
         """Return the mentions of each text, in order. Raises `NerError`."""
         return await asyncio.to_thread(self._find, texts)
 
-    def close(self) -> None:
+    async def close(self) -> None:
         """Do nothing: the loaded model is shared by the process."""
 
     def _find(self, texts: Sequence[str]) -> list[list[Mention]]:

@@ -15,6 +15,7 @@ from memory.encoders.priority import run_in_thread
 from memory.encoders.tokenizer import WordPieceTokenizer
 from parley.errors import DownloadError
 from parley.inference.loader import ENGLISH_ENCODER, open_onnx_session
+from parley.llm.limiter import TrafficStore
 from parley.ports import Embedder
 from parley.settings import Settings
 
@@ -105,11 +106,12 @@ def _load_quantised() -> "InferenceSession | None":
         return None
 
 
-def make_embedder(settings: Settings, *, threads: int = 1) -> Embedder:
+def make_embedder(settings: Settings, store: TrafficStore | None = None, *, threads: int = 1) -> Embedder:
     """Create a client of the configured endpoint, or the local embedder if there is none.
 
     Args:
         settings: The `embedding` group and the OpenAI key are used.
+        store: Shares the endpoint's queue with other processes.
         threads: How many batches the local embedder computes at once.
     """
     config = settings.embedding
@@ -118,4 +120,4 @@ def make_embedder(settings: Settings, *, threads: int = 1) -> Embedder:
     from memory.encoders.remote_embedding import OpenAIEmbedder  # openai takes a second to import
 
     key = settings.openai_api_key.get_secret_value() if settings.openai_api_key else None
-    return OpenAIEmbedder(config.base_url, key, config.model, config.dimension)
+    return OpenAIEmbedder(config.base_url, key, config.model, config.dimension, store)

@@ -17,6 +17,7 @@ _OVERSIZE = re.compile(
     r"""
     context[ _](length|size|window|limit)               # OpenAI, vLLM, llama.cpp, Ollama, LM Studio, Mistral
     | (request|prompt|input|string)([ ]is)?[ _]too[ _](long|large)  # Anthropic, Bedrock; above a minute's tokens
+    | too[ ]large[ ]to[ ]process                        # llama.cpp, for embeddings
     | maximum[ ](prompt|model)[ ]length                 # xAI, vLLM
     | reduce[ ]the[ ]length                             # Groq, Cerebras
     | token[ ]count.{0,30}exceeds                       # Gemini
@@ -45,7 +46,9 @@ def translate_errors(model: str) -> Generator[None]:
     try:
         yield
     except openai.APIStatusError as cause:
-        raise _convert_status_error(model, cause) from cause
+        message = f"{model} answered {cause.status_code}: {cause.message[:300]}"
+        retry_after_s = parse_retry_after(cause.response.headers)
+        raise classify_error(message, model, cause.status_code, read_error_text(cause), retry_after_s) from cause
     except (openai.APIConnectionError, httpx2.HTTPError) as cause:
         raise LlmError(f"{model} cannot be reached: {cause}", retryable=True, model=model) from cause
     except TimeoutError as cause:
@@ -86,9 +89,8 @@ def parse_retry_after(headers: Mapping[str, str]) -> float | None:
     return None
 
 
-def _convert_status_error(model: str, cause: Any) -> LlmError:
-    status, text = int(cause.status_code), read_error_text(cause)
-    message = f"{model} answered {status}: {cause.message[:300]}"
+def classify_error(message: str, model: str, status: int, text: str, retry_after_s: float | None) -> LlmError:
+    """Build the error that a response's HTTP `status` and `text` call for."""
     if status in _LASTING_STATUSES or "insufficient_quota" in text:
         return LlmError(message, model=model, status=status)
     if status == 413 or _OVERSIZE.search(text):
@@ -96,7 +98,6 @@ def _convert_status_error(model: str, cause: Any) -> LlmError:
     if status in (400, 422):
         return LlmRefusal(message, model=model, status=status)
     kind = LlmThrottled if status == 429 else LlmError
-    retry_after_s = parse_retry_after(cause.response.headers)
     return kind(message, retryable=True, model=model, status=status, retry_after=retry_after_s)
 
 

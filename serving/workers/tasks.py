@@ -4,13 +4,13 @@ import asyncio
 import logging
 import time
 from collections.abc import Sequence
-from contextlib import nullcontext
 from functools import cache, partial
 from typing import Any
 
 from actors.ray_calls import ActorUnavailable
 from actors.twin import Twin
-from ingestion.entities import EntityExtraction, make_extractor
+from ingestion.entities import EntityExtraction, EntityExtractor, make_extractor
+from ingestion.entities.chain import select_backends
 from ingestion.events.mentions import MentionTagger
 from ingestion.extraction.job import EXTRACT
 from ingestion.live_calendars import LiveCalendars
@@ -24,7 +24,7 @@ from memory.journal.registry import Person
 from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
 from memory.llm.rereading import REREAD_TASK, RereadingStore
 from memory.subscriptions.calendar_feeds import CalendarFeedStore
-from parley.errors import LlmOverBudget, LlmUnavailable, TwinError
+from parley.errors import LlmUnavailable, TwinError
 from parley.identity import new_transaction, room_address
 from parley.llm.cause import Cause, bind_cause
 from parley.llm.metered import UsageMeter
@@ -122,9 +122,15 @@ class Dispatcher:
             return DONE
         if person is None:
             await adapters.names.enqueue_all()
-        elif adapters.settings.has_gemini and not await adapters.ledger.has_budget(Cause(person)):
-            raise LlmOverBudget("today's budget is spent")
-        elif model is None or adapters.settings.has_gemini:
+        elif adapters.settings.has_gemini:
+            store, meter = adapters.llm.traffic, UsageMeter(adapters.ledger)
+            backends = await asyncio.to_thread(select_backends, adapters.settings, None, store, meter)  # a slow import
+            extractor = EntityExtractor(backends)
+            try:
+                await MentionTagger(adapters.journal, adapters.names, extractor.extract).tag_next_batch(person)
+            finally:
+                await extractor.close()
+        elif model is None:
             return JobOutcome(has_next_step=await self._pool.run(_tag_mentions, person, can_wait=True))
         else:
             with_llm = make_extractor(adapters.settings, EXTRACT.bind(model)).extract
@@ -168,8 +174,7 @@ async def _tag_mentions(adapters: Adapters, person: str) -> bool:
 
 
 async def _extract_entities(adapters: Adapters, texts: Sequence[str]) -> list[EntityExtraction]:
-    async with UsageMeter(adapters.ledger).count() if adapters.settings.has_gemini else nullcontext():
-        return await _get_entity_extractor(adapters.settings).extract(texts)
+    return await _get_entity_extractor(adapters.settings).extract(texts)
 
 
 async def _reconcile(adapters: Adapters) -> JobOutcome:

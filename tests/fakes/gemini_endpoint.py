@@ -48,6 +48,7 @@ class ErrorReply:
     status: int
     name: str = "UNAVAILABLE"
     after_s: float = 0.0
+    retry_delay: str | None = None
 
 
 Reply = EntityReply | RawReply | ErrorReply
@@ -102,7 +103,10 @@ class _Handler(QuietHandler):
         reply = self.endpoint.fail(problem) if problem else self.endpoint.reply_to(request)
         if isinstance(reply, ErrorReply):
             time.sleep(reply.after_s)
-            error = {"code": reply.status, "message": "as scripted", "status": reply.name}
+            error: dict[str, Any] = {"code": reply.status, "message": "as scripted", "status": reply.name}
+            if reply.retry_delay:
+                info = {"@type": "type.googleapis.com/google.rpc.RetryInfo", "retryDelay": reply.retry_delay}
+                error["details"] = [info]
             return self._json(reply.status, {"error": error})
         return self._json(200, _answer(reply))
 

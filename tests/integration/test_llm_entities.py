@@ -36,10 +36,10 @@ async def test_names_wait_for_an_llm_that_is_down() -> None:
         await model.close()
 
 
-def test_gemini_replaces_the_llm() -> None:
+async def test_gemini_replaces_the_llm() -> None:
     settings = Settings.model_validate(
         {"OPENAI_BASE_URL": "http://a.invalid", "gemini": {"base_url": "http://b.invalid"}}
     )
     gemini, spacy = select_backends(settings, OpenAIModel.from_settings(settings))
-    gemini.close()
+    await gemini.close()
     assert (gemini.name, spacy.name) == ("gemini", "spacy")

@@ -28,7 +28,7 @@ class FakeBackend:
         self._failures = failures
         self._error = error or NerError("scripted failure")
 
-    def close(self) -> None:
+    async def close(self) -> None:
         self.closed = True
 
     async def find(self, texts: Sequence[str]) -> list[list[Mention]]:
@@ -99,9 +99,9 @@ async def test_repeated_failures_open_breaker() -> None:
     assert found.extractor == "first"
 
 
-def test_closing_closes_every_extractor() -> None:
+async def test_closing_closes_every_extractor() -> None:
     both = [FakeBackend("first"), FakeBackend("second")]
-    EntityExtractor(both).close()
+    await EntityExtractor(both).close()
     assert [each.closed for each in both] == [True, True]
 
 

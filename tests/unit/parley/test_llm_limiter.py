@@ -11,6 +11,7 @@ import httpx2
 import openai
 import pytest
 
+from memory.encoders.remote_embedding import OpenAIEmbedder
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.llm.cached import CachedModel
 from parley.llm.cause import Cause, Priority, bind_cause
@@ -375,3 +376,15 @@ async def test_a_waiting_request_is_not_sent_after_an_erasure(provider: Simulate
         await erased
     await asyncio.gather(first, other)
     assert list_prompts(provider) == ["first", "other"]
+
+
+@in_virtual_time
+async def test_embedders_of_all_processes_honour_one_retry_after(provider: SimulatedProvider) -> None:
+    store, limits = MemoryTrafficStore(), [build_error(429, headers={"retry-after": "8"})]
+    vectors = {"data": [{"index": 0, "embedding": [1, 0]}]}
+    provider.fail = lambda _: limits.pop() if limits else httpx2.Response(200, json=vectors)
+    one, other = (OpenAIEmbedder("http://llm", None, "small", 2, store) for _ in range(2))
+    first = asyncio.create_task(one.embed(["Hi"]))
+    await asyncio.sleep(1)
+    assert await other.embed(["Hello"]) == await first == [[1, 0]]
+    assert min(provider.times[1:]) > 8
