@@ -10,6 +10,8 @@ from parley.llm.openai_endpoint import PROBE
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 
+_WRONG_FORMAT = "its output was not in the requested format"
+
 
 class _CutOff(LlmError):
     """A test's answer reached a token limit."""
@@ -52,7 +54,7 @@ async def check_abilities(
             yield False, title, f"not tested: {error}"
             continue
         except LlmError:
-            failures = ["its output was not in the requested format"]
+            failures = [_WRONG_FORMAT]
         await save(job.name, not failures)
         yield True, title, f"weak: this job stays offline. Failed: {'; '.join(failures)}" if failures else "passed"
 
@@ -71,6 +73,8 @@ async def _run_check(check: AbilityTest, model: ChatModel, retries: int = 1) -> 
     except _CutOff as error:
         return [str(error)]
     except LlmUnavailable as error:
+        if "schema" in error.context:
+            return [_WRONG_FORMAT]
         if error.retryable and ("status" in error.context or error.context.get("busy")):
             raise
         with suppress(LlmTooLarge):  # an overlong answer is still an answer

@@ -28,6 +28,7 @@ LEASE_S = 15.0
 """How long the calls of a dead process keep their places."""
 _HEARTBEAT_S = LEASE_S / 3
 _COOLDOWN_S = 5.0  # between trial calls
+_NOISE_PAUSE_S = 60.0  # longer, because noise is paid for
 _PATIENCE_WHEN_DOWN_S = 10.0
 _RESOLUTION_S = 0.001
 
@@ -62,6 +63,7 @@ class Permit:
         units: What it takes from each bucket.
         deadline: When it stops waiting in the queue.
         reported: For the holder to set: the limit and the remainder of each unit, as the provider reported them.
+        is_noise: For the holder to set, if it asked for JSON: whether it got something else.
         answered_before: `EndpointTraffic.answered` at its start.
         spent: Each bucket's `spent` at its start.
         peers: The most requests that ran beside it.
@@ -73,6 +75,7 @@ class Permit:
     deadline: float
     granted: asyncio.Future[None] = field(default_factory=asyncio.Future[None])
     reported: dict[str, tuple[int, int]] = field(default_factory=dict)
+    is_noise: bool | None = None
     started_at: float = 0
     answered_before: int = 0
     spent: dict[str, int] = field(default_factory=dict)
@@ -87,13 +90,14 @@ class EndpointLimiter:
     Args:
         name: The same in all processes that share the endpoint's limits.
         store: None limits only this process.
-        pause_scale: A factor on the pause between trial calls.
+        pause_scale: A factor on the pauses between trial calls.
     """
 
     def __init__(self, name: str, settings: ModelSettings, store: TrafficStore | None, pause_scale: float) -> None:
         self._name, self._settings, self._store = name, settings, store
         self._configured = {"tokens": settings.tokens_per_minute, "requests": settings.requests_per_minute}
         self._cooldown_s = _COOLDOWN_S * pause_scale
+        self._noise_pause_s = _NOISE_PAUSE_S * pause_scale
         self._id = uuid4().hex
         self._traffic = EndpointTraffic()  # as last seen
         self._clock_offset: float | None = None
@@ -277,6 +281,8 @@ class EndpointLimiter:
         match error := permit.error:
             case None | LlmTooLarge():
                 traffic.record_answer()
+                if permit.is_noise is not None:
+                    traffic.record_json(self.now, self._noise_pause_s, is_noise=permit.is_noise)
             case LlmRefusal():
                 traffic.record_refusal(permit.started_at, self.now)
             case LlmError():

@@ -24,6 +24,7 @@ from parley.llm.output_limits import OutputLimits
 from parley.llm.provider_errors import LlmRefusal, LlmThrottled, parse_limits, read_error_text, translate_errors
 from parley.llm.reasoning import has_unopened_reasoning, strip_reasoning
 from parley.llm.state import LlmState
+from parley.llm.structured import is_noise
 from parley.llm.tool_calling import ToolReply, decode_call
 from parley.llm.traffic import QueuePlace
 from parley.ports import ChatMessage, ToolCall
@@ -132,7 +133,9 @@ class OpenAIEndpoint:
                     self._dialect = self._dialect.without({"tools"})  # it ignores them
                     continue
                 # Ollama returns the constrained output of some models in the reasoning field.
-                return self._require_answer(output.answer or (output.reasoning if schema else ""), output)
+                answer = self._require_answer(output.answer or (output.reasoning if schema else ""), output)
+                permit.is_noise = is_noise(answer, schema) if schema else None
+                return answer
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         """Yield the answer's pieces without reasoning. A failure after the first piece is not retried."""
@@ -159,14 +162,13 @@ class OpenAIEndpoint:
                 return
 
     async def read_state(self, meter: UsageMeter | None = None) -> LlmState:
-        """Return the endpoint's state. If it is down and nobody has tried it lately, probe it in the background."""
+        """Return the endpoint's state. If it fails and nobody has tried it lately, probe it in the background."""
         traffic = await self._limiter.read_traffic()
-        state = traffic.summarise(self._limiter.now)
         is_due = self._limiter.now >= traffic.failed_at + _PROBE_INTERVAL_S * self._pause_scale
         is_idle = not traffic.processes and (self._probing is None or self._probing.done())
-        if state.status == "down" and is_due and is_idle:
+        if (traffic.is_down or traffic.is_refusing) and is_due and is_idle:
             self._probing = asyncio.create_task(self._probe(meter), context=Context())
-        return state
+        return traffic.summarise(self._limiter.now)
 
     async def close(self) -> None:
         """Leave the queue, and close the HTTP connections."""

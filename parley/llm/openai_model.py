@@ -20,7 +20,7 @@ class OpenAIModel:
 
     def __init__(self, main: OpenAIEndpoint, fallback: OpenAIEndpoint | None = None) -> None:
         self._main, self._fallback = main, fallback
-        self._structured = StructuredOutput(self._complete)
+        self._structured = {each: StructuredOutput(each.complete) for each in (main, fallback) if each}
 
     @classmethod
     def from_settings(cls, settings: Settings, store: TrafficStore | None = None) -> Self:
@@ -39,17 +39,19 @@ class OpenAIModel:
         Raises:
             LlmError: All endpoints failed, or the output is still invalid after one repair request.
         """
-        if schema is None:
-            return await self._complete(messages, None)
-        return await self._structured.complete(messages, schema)
-
-    async def _complete(self, messages: Sequence[ChatMessage], schema: type[Value] | None) -> str:
         try:
-            return await self._main.complete(messages, schema)
+            return await self._complete(self._main, messages, schema)
         except LlmUnavailable:
             if self._fallback is None:
                 raise
-            return await self._fallback.complete(messages, schema)
+            return await self._complete(self._fallback, messages, schema)
+
+    async def _complete(
+        self, endpoint: OpenAIEndpoint, messages: Sequence[ChatMessage], schema: type[Value] | None
+    ) -> str:
+        if schema is None:
+            return await endpoint.complete(messages, None)
+        return await self._structured[endpoint].complete(messages, schema)
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
         """Yield the response in pieces.

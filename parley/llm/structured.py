@@ -43,8 +43,8 @@ class StructuredOutput:
 
         Raises:
             LlmError: A request failed, or the output is still invalid after one repair request.
-            LlmUnavailable: Neither answer even begins an object. Such noise comes from a broken server, which may
-                recover, whereas a weak model would repeat its mistake.
+            LlmUnavailable: The repaired answer is noise, although the server was to enforce the schema. A broken
+                server may recover, whereas a weak model would repeat its mistake.
         """
         is_enforced = self._enforced_left > 0
         self._enforced_left = max(0, self._enforced_left - 1)
@@ -59,7 +59,7 @@ class StructuredOutput:
             return validate_output(repaired, schema)
         except ValueError as problem:
             message = f"the model's output is not a valid {schema.__name__} after one repair: {problem}"
-            kind = LlmError if "{" in answer + repaired else LlmUnavailable
+            kind = LlmUnavailable if is_noise(repaired, schema) else LlmError
             raise kind(message, retryable=True, schema=schema.__name__) from problem
 
 
@@ -137,13 +137,22 @@ def validate_output(answer: str, schema: type[Value], *, context: str | None = N
     if start < 0 or end < start:
         raise ValueError("there is no JSON object in the answer")
     objects = [text for text, keys in _iter_objects(answer) if not keys.isdisjoint(schema.model_fields)]
-    if not objects and context == UNENFORCED:  # A server may take "any object" to mean an empty one.
+    may_be_empty = context != UNENFORCED  # A server may take "any object" to mean an empty one.
+    if not objects and (_OBJECT_START.search(answer) or not may_be_empty):
         raise ValueError(f"the object needs the fields {', '.join(schema.model_fields)}")
     found = objects[-1] if objects else answer[start : end + 1]
     try:
         return schema.model_validate_json(found, context=context).model_dump_json()
     except ValidationError as cause:
         raise ValueError(describe_problems(cause)) from None
+
+
+def is_noise(answer: str, schema: type[Value]) -> bool:
+    """Return whether an answer lacks a well-formed JSON object with any of the schema's fields."""
+    try:
+        return all(keys.isdisjoint(schema.model_fields) for _, keys in _iter_objects(answer))
+    except ValueError:
+        return True
 
 
 def _iter_objects(answer: str) -> Iterator[tuple[str, set[str]]]:

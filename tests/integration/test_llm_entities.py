@@ -14,7 +14,10 @@ NAMES = [{"text": "Berlin", "type": "GPE"}, {"text": "Atlantis", "type": "GPE"}]
 
 @pytest.mark.parametrize(
     ("reply", "backend"),
-    [(ChatReply({"texts": [{"number": 0, "names": NAMES}]}), "llm"), (ChatReply("{broken}", unchecked=True), "spacy")],
+    [
+        (ChatReply({"texts": [{"number": 0, "names": NAMES}]}), "llm"),
+        (ChatReply({"texts": 7}, unchecked=True), "spacy"),
+    ],
 )
 async def test_llm_names_are_grounded_and_spacy_is_the_fallback(reply: Reply, backend: str) -> None:
     with ModelEndpoint(lambda _: reply) as endpoint:

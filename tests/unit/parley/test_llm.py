@@ -80,10 +80,18 @@ async def test_invalid_output_is_repaired_once() -> None:
     assert repair[-1].content.startswith("That does not fit: dishes: Input should be a valid array")
 
 
-@pytest.mark.parametrize(("first", "kind"), [("!!!!", LlmUnavailable), ('{"dishes": 7}', LlmError)])
-async def test_second_invalid_output_raises_and_noise_is_an_outage(first: str, kind: type[LlmError]) -> None:
-    endpoint = ScriptedEndpoint("big", first, "still no")
-    with pytest.raises(LlmError, match="not a valid Menu after one repair: there is no JSON object") as caught:
+@pytest.mark.parametrize(
+    ("answer", "kind"),
+    [
+        ("!!!!", LlmUnavailable),
+        ('{"dishes": [', LlmUnavailable),
+        ('{"x": 1}', LlmUnavailable),
+        ('{"dishes": 7}', LlmError),
+    ],
+)
+async def test_second_invalid_output_raises_and_noise_is_an_outage(answer: str, kind: type[LlmError]) -> None:
+    endpoint = ScriptedEndpoint("big", answer, answer)
+    with pytest.raises(LlmError, match="not a valid Menu after one repair") as caught:
         await model(endpoint).complete(HELLO, schema=Menu)
     assert caught.type is kind
 

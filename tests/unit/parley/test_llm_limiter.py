@@ -388,3 +388,18 @@ async def test_embedders_of_all_processes_honour_one_retry_after(provider: Simul
     await asyncio.sleep(1)
     assert await other.embed(["Hello"]) == await first == [[1, 0]]
     assert min(provider.times[1:]) > 8
+
+
+@in_virtual_time
+async def test_noise_is_an_outage_whose_paid_retries_back_off(provider: SimulatedProvider) -> None:
+    provider.fail = lambda _: httpx2.Response(200, json={"choices": [{"message": {"content": '{"word": !!'}}]})
+    one, other = connect()
+    while read_clock() < 3000:
+        if (await other.read_state()).status != "down":
+            with pytest.raises(LlmUnavailable):
+                await ask(one)
+        await asyncio.sleep(10)
+    assert (await other.read_state()).status == "down" and 10 < len(provider.requests) < 20
+    provider.fail = lambda _: None
+    await ask(one, priority=Priority.INTERACTIVE)
+    assert (await other.read_state()).status == "ok"
