@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncGenerator, Mapping, Sequence
-from contextlib import AsyncExitStack, asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from dataclasses import dataclass, replace
 from typing import Protocol
 from weakref import WeakValueDictionary
@@ -16,13 +16,13 @@ from parley.context import UNCHECKED_DECISIONS, ContextSource, DecisionSource, P
 from parley.context_checks import list_violations
 from parley.events.room import ConcessionsCounted, ContextRead, Submitted
 from parley.fallback import is_degraded
-from parley.llm.deadline import get_llm_time
 from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import ContextChanged, CountRetried
 from parley.text.words import fold_text
 from parley.verdicts import Verdict
 
+_MAX_CLOSING_READINGS = 3
 _closing_locks = WeakValueDictionary[str, asyncio.Lock]()
 
 
@@ -81,23 +81,32 @@ class RoundContext:
         """Take in what other rooms have decided during the round, before the block commits its verdict.
 
         A project's rooms in this process take turns, so that the second of two contradicting ones sees the first.
+        The LLM reads new decisions between turns. If others keep arriving meanwhile, the last are compared offline.
 
         Raises:
             RoundSuperseded: A plan has to be reviewed against a new decision, or the LLM could not read one.
         """
-        lock = _closing_locks.setdefault(self.journal.history.get_config().proposal.project, asyncio.Lock())
-        async with AsyncExitStack() as stack:
-            with suppress(TimeoutError):  # The room ahead may wait longer for the LLM than this one can.
-                async with asyncio.timeout(get_llm_time()):
-                    await stack.enter_async_context(lock)
-            if self.project is not None:
-                await self._catch_up(self.project, verdict)
+        if self.project is None:
             yield
+            return
+        history, reader = self.journal.history, self.project.reader
+        lock = _closing_locks.setdefault(history.get_config().proposal.project, asyncio.Lock())
+        readings_left = _MAX_CLOSING_READINGS if reader.model and not history.get_config().proposal.plan else 0
+        while True:
+            config = history.get_config(history.current)
+            async with lock:
+                sources = await self.project.load_decisions(config)
+                if not readings_left or all(each.source in config.proposal.project_context.checked for each in sources):
+                    await self._catch_up(ContextReader(), sources, verdict)
+                    yield
+                    return
+            await self._catch_up(reader, sources, verdict)
+            readings_left -= 1
 
-    async def _catch_up(self, project: ProjectRecords, verdict: Verdict) -> None:
+    async def _catch_up(self, reader: ContextReader, sources: Sequence[ContextSource], verdict: Verdict) -> None:
         history = self.journal.history
         config = history.get_config(history.current)
-        context, sources = config.proposal.project_context, await project.load_decisions(config)
+        context = config.proposal.project_context
         new = [each for each in sources if each.source not in context.checked]
         if config.proposal.plan:
             if new and verdict.is_firm:
@@ -105,7 +114,7 @@ class RoundContext:
                 raise RoundSuperseded
             return
         merged = history.merge_candidates(history.current)
-        found = await project.reader.read(merged.with_issues([*merged.issues, *config.proposal.numbers]), new)
+        found = await reader.read(merged.with_issues([*merged.issues, *config.proposal.numbers]), new)
         context, is_unread = _update_precedents(context, found.precedents, sources), is_degraded([found.fallback])
         await self._write(context.replace(fallback=found.fallback) if is_unread else context)
         if is_unread and not is_degraded(verdict.fallbacks):

@@ -215,3 +215,19 @@ async def test_a_split_replaces_only_one_of_the_same_work(task: str, standing: i
         state = await team.decide("Who does what in the garden?", scores, issues=[{"name": name, "hours": 2}])
     assert len(await team.list_binding()) == standing
     assert bool(state.understanding.decisions) == (task == "dig")
+
+
+async def test_closing_rooms_wait_for_the_llm_together_and_still_see_each_other(team: Team) -> None:
+    await team.decide(CITY, LISBON)
+    team.load_room_sources = AsyncMock(return_value=[])  # as if that was decided during their rounds
+    both, model = asyncio.Barrier(2), AsyncMock()
+
+    async def answer(*_: object, schema: object) -> str:
+        if model.complete.call_count <= 2:
+            await both.wait()
+        return '{"context": [{"source": 1, "type": "revisited", "quote": "Decided", "issues": [1]}]}'
+
+    model.complete.side_effect = answer
+    team.reader = ContextReader(model)
+    await asyncio.wait_for(asyncio.gather(team.decide(CITY, PORTO), team.decide(CITY, LISBON)), 60)
+    assert (len(await team.list_binding()), model.complete.call_count) == (1, 3)
