@@ -3,11 +3,13 @@
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
 from typing import Any
 
 from actors.batched_calls import BatchClient
 from actors.ray_calls import ActorFailed, ActorUnavailable, ActorUnresponsive
 from actors.remote import Forwarded, Invocation, Method
+from actors.runtime import Actor
 from actors.tracing import get_traceparent
 from actors.twin import Twin
 from actors.twin_actor import TwinActor
@@ -60,6 +62,7 @@ class Directory:
         self._list_hosts, self._place = list_hosts, place
         self._places: dict[str, str] = {}
         self._batches: dict[tuple[str, str], BatchClient] = {}  # by host and method
+        self._notices: set[asyncio.Task[None]] = set()
 
     def twin(self, person: str) -> "TwinHandle":
         """Return a handle to a person's twin, without waking it."""
@@ -87,11 +90,17 @@ class Directory:
         name = self._places.get(person)
         if name is None or name not in hosts:
             name = self._places[person] = await self._place(person, list(hosts))
-        if invocation.method not in _BATCHED_NAMES:
-            return await hosts[name].call(TwinActor.ask, person, invocation, get_traceparent())
-        if (name, invocation.method) not in self._batches:
-            self._batches[name, invocation.method] = BatchClient(hosts[name])
-        return await self._batches[name, invocation.method].call(person, invocation, get_traceparent())
+        try:
+            if invocation.method not in _BATCHED_NAMES:
+                return await hosts[name].call(TwinActor.ask, person, invocation, get_traceparent())
+            if (name, invocation.method) not in self._batches:
+                self._batches[name, invocation.method] = BatchClient(hosts[name])
+            return await self._batches[name, invocation.method].call(person, invocation, get_traceparent())
+        except asyncio.CancelledError:
+            if invocation.llm_time_s:  # Other work, such as recording a chat message, is wanted even so.
+                self._notices.add(notice := asyncio.create_task(_abandon(hosts[name], invocation)))
+                notice.add_done_callback(self._notices.discard)
+            raise
 
     async def call[**P, R](self, person: str, method: Method[Twin, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
         """Call a method of a person's twin, waking the twin if necessary. Its own errors pass through.
@@ -120,6 +129,11 @@ class Directory:
         raise error_type(
             f"{person}'s twin cannot be reached: {last_error}", retryable=True, person=person
         ) from last_error
+
+
+async def _abandon(host: Actor[TwinActor], invocation: Invocation) -> None:
+    with suppress(ActorUnavailable):
+        await host.call(TwinActor.abandon, invocation.id)
 
 
 def _choose_error_type(method: object) -> type[TwinError]:

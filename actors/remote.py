@@ -7,6 +7,7 @@ arguments and the result. Only the method's name is sent.
 from collections.abc import Callable, Coroutine, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Concatenate, Protocol
+from uuid import UUID, uuid4
 
 from parley.llm.cause import Cause, bind_cause, current_cause
 from parley.llm.deadline import get_llm_time, limit_llm_time
@@ -32,6 +33,7 @@ class Invocation:
     kwargs: Mapping[str, object]
     cause: Cause = field(default_factory=current_cause)
     llm_time_s: float | None = field(default_factory=get_llm_time)
+    id: UUID = field(default_factory=uuid4, compare=False)
 
     @staticmethod
     def of[T, **P, R](method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> "Invocation":

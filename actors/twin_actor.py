@@ -11,6 +11,8 @@ from dataclasses import dataclass
 from datetime import date
 from functools import partial
 from typing import Any, Protocol
+from uuid import UUID
+from weakref import WeakValueDictionary
 from zoneinfo import ZoneInfo
 
 from actors.batched_calls import BatchItem, BatchServer
@@ -21,11 +23,14 @@ from actors.tracing import span, start_tracing
 from actors.twin import Twin
 from parley.errors import Fenced, TwinError
 from parley.liveness import AsyncLazy
+from parley.llm.deadline import end_llm_time_on
 from parley.log import bind_scope
 from parley.settings import Settings
 from parley.text.caches import clear_caches
 from parley.text.foods import find_foods
 from parley.text.times import parse_times
+
+_KEEP_ABANDONED_S = 60.0  # The notice can arrive before its call.
 
 
 class TwinFactory(Protocol):
@@ -82,6 +87,7 @@ class TwinActor:
         self._slots: OrderedDict[str, _Slot] = OrderedDict()  # least recently used first
         self._releasing: set[asyncio.Task[None]] = set()
         self._batches = BatchServer(self.ask)
+        self._caller_left = WeakValueDictionary[UUID, asyncio.Event]()  # by call
 
     async def prepare(self) -> None:
         """Open connections and load lookup tables before the first twin needs them."""
@@ -99,18 +105,27 @@ class TwinActor:
         Raises:
             Fenced: The twin has moved to another host, so the caller must look it up again.
         """
+        caller_left = self._caller_left.setdefault(invocation.id, asyncio.Event())
         with bind_scope(twin=person), log_unexpected_errors("twin"):
             if await (await self._factory()).refresh():
                 self._retire_twins()
         slot = self._enter(person)
         try:
             with bind_scope(twin=person), log_unexpected_errors("twin"), span(f"twin.{invocation.method}", traceparent):
-                return await invocation.run(await slot.twin())
+                twin = await slot.twin()
+                with end_llm_time_on(caller_left):
+                    return await invocation.run(twin)
         except Fenced:
             self._evict(person, slot)
             raise
         finally:
             self._leave(person, slot)
+
+    async def abandon(self, call: UUID) -> None:
+        """Have a call finish without the LLM, because nobody waits for it. Cancelling it could interrupt a write."""
+        caller_left = self._caller_left.setdefault(call, asyncio.Event())
+        caller_left.set()
+        asyncio.get_running_loop().call_later(_KEEP_ABANDONED_S, caller_left.set)  # The timer keeps it alive.
 
     async def run_batch(self, items: Sequence[BatchItem]) -> list[object]:
         """Run several calls of `ask` for a `BatchClient`."""

@@ -3,17 +3,23 @@
 Tasks inherit the deadline, and calls to twins carry the time that is left to other processes.
 """
 
+import asyncio
 import time
-from collections.abc import Generator
+from collections.abc import Awaitable, Generator
 from contextlib import contextmanager
 from contextvars import ContextVar
 
+from parley.errors import LlmUnavailable
+
 _DEADLINE = ContextVar[float | None]("llm_deadline", default=None)
+_CALLER_LEFT = ContextVar[asyncio.Event | None]("caller_left", default=None)
 
 
 def get_llm_time() -> float | None:
     """Return the seconds until the deadline: 0 once it has passed, and None if there is none."""
-    deadline = _DEADLINE.get()
+    deadline, caller_left = _DEADLINE.get(), _CALLER_LEFT.get()
+    if caller_left and caller_left.is_set():
+        return 0.0
     return None if deadline is None else max(0.0, deadline - time.monotonic())
 
 
@@ -25,3 +31,31 @@ def limit_llm_time(seconds: float | None) -> Generator[None]:
         yield
     finally:
         _DEADLINE.reset(token)
+
+
+@contextmanager
+def end_llm_time_on(caller_left: asyncio.Event) -> Generator[None]:
+    """Let the deadline of all language jobs in the block pass as soon as the event is set."""
+    token = _CALLER_LEFT.set(caller_left)
+    try:
+        yield
+    finally:
+        _CALLER_LEFT.reset(token)
+
+
+async def wait_for_llm[R](work: Awaitable[R]) -> R:
+    """Await `work`. At the deadline, cancel it and raise `LlmUnavailable`."""
+    caller_left, timer = _CALLER_LEFT.get() or asyncio.Event(), asyncio.timeout(None)
+
+    async def expire_early() -> None:
+        await caller_left.wait()
+        timer.reschedule(0)
+
+    watcher = asyncio.create_task(expire_early())
+    try:
+        async with timer:
+            return await asyncio.wait_for(work, get_llm_time())
+    except TimeoutError as cause:
+        raise LlmUnavailable("The model did not answer in time.") from cause
+    finally:
+        watcher.cancel()

@@ -1,6 +1,5 @@
 """A language job: work that an LLM does if it can, and that offline code does otherwise."""
 
-import asyncio
 import logging
 from collections.abc import Awaitable, Callable
 from dataclasses import KW_ONLY, dataclass
@@ -9,7 +8,7 @@ from typing import Concatenate
 from parley.cost import Cost, collect_costs, report_cost
 from parley.errors import LlmError, LlmUnavailable
 from parley.fallback import Fallback
-from parley.llm.deadline import get_llm_time
+from parley.llm.deadline import wait_for_llm
 from parley.llm.gate import GatedModel
 from parley.ports import ChatModel
 
@@ -66,7 +65,7 @@ class Job[**P, R]:
         costs: list[Cost] = []
         try:
             with collect_costs(costs):
-                value = await _limit_time(self.llm(self.bind(model), *args, **kwargs))
+                value = await wait_for_llm(self.llm(self.bind(model), *args, **kwargs))
             fallback = None
         except LlmError as error:
             log.warning("the LLM failed; working offline", extra={"job": self.name, "code": error.code, "error": error})
@@ -76,10 +75,3 @@ class Job[**P, R]:
             cost = sum(costs, Cost())
             report_cost(cost)  # to a caller that adds up several jobs
         return JobResult(value, fallback, cost)
-
-
-async def _limit_time[R](work: Awaitable[R]) -> R:
-    try:
-        return await asyncio.wait_for(work, get_llm_time())
-    except TimeoutError as cause:
-        raise LlmUnavailable("The model did not answer in time.") from cause

@@ -2,6 +2,7 @@
 
 import asyncio
 from dataclasses import dataclass, field
+from queue import SimpleQueue
 from typing import Any
 from unittest.mock import AsyncMock
 
@@ -12,6 +13,8 @@ from actors.remote import Invocation
 from actors.runtime import LocalActor
 from actors.twin_actor import TwinActor
 from parley.errors import Fenced, RequestError
+from parley.llm.deadline import limit_llm_time
+from parley.llm.job import Job
 from parley.settings import Settings
 
 
@@ -24,6 +27,14 @@ class FakeTwin:
         if after:
             await after.wait()
         return self.host
+
+    async def vote(self, steps: SimpleQueue[str]) -> None:
+        async def queue_for_ever(_: object) -> None:
+            steps.put("queued")
+            await asyncio.Future()
+
+        await Job("match", llm=queue_for_ever, offline=AsyncMock()).run(AsyncMock())
+        steps.put("finished")
 
     async def fenced(self) -> None:
         raise Fenced("a newer one is awake")
@@ -120,3 +131,21 @@ async def test_a_new_llm_reloads_each_twin_once_it_is_idle() -> None:
     done.set()
     await working
     assert await factory.released.get() == "ana"
+
+
+async def test_a_cancelled_room_takes_its_twins_out_of_the_llm_queue() -> None:
+    directory = Directory(AsyncMock(return_value={"a": LocalActor(Factory().host())}), AsyncMock(return_value="a"))
+    steps = SimpleQueue[str]()
+    with limit_llm_time(3600):
+        voting = asyncio.create_task(directory.call("ana", FakeTwin.vote, steps))
+    assert await asyncio.to_thread(steps.get, timeout=60) == "queued"
+    voting.cancel()
+    assert await asyncio.to_thread(steps.get, timeout=60) == "finished"
+
+
+async def test_a_call_that_was_abandoned_on_its_way_never_asks_the_llm() -> None:
+    host, steps = Factory().host(), SimpleQueue[str]()
+    invocation = Invocation.of(FakeTwin.vote, steps)
+    await host.abandon(invocation.id)
+    await asyncio.wait_for(host.ask("ana", invocation), 60)
+    assert steps.get_nowait() == "finished"
