@@ -1,7 +1,8 @@
 """Have an LLM write concrete changes to a plan, and find what it omits. It reads only a `Dossier`."""
 
 import json
-from collections.abc import Iterator
+import math
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain, zip_longest
 from textwrap import shorten
 
@@ -11,6 +12,7 @@ from negotiation.advice.dossier import Dossier
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader, Visibility
 from parley.disclosure import Permissions
+from parley.errors import LlmTooLarge
 from parley.events.room import PlanAdvised
 from parley.identity import derive_id
 from parley.llm.job import Job
@@ -23,6 +25,7 @@ from parley.verdicts import Verdict
 _MAX_SUGGESTION_CHARS = 600
 _MAX_QUOTED_CHARS = 40_000
 _MAX_OMISSIONS = 8
+_MAX_PARTS = 16
 
 EDITOR_PROMPT = f"""\
 You tell a planner how to revise a group's plan so that the next version is accepted. The `items` have been reviewed. \
@@ -71,17 +74,23 @@ class EditorPrompt:
     def __init__(self, dossier: Dossier) -> None:
         self._dossier = dossier
         self._sources = dict(enumerate(self._list_sources(), 1))
-        data = {
-            "project": dossier.proposal.description,
-            "plan": dossier.proposal.issues[0].name,
-            "period": dossier.plan.period and dossier.plan.period.model_dump(mode="json"),
-            "sources": {number: shown for number, (_, shown) in self._sources.items()},
-            "items": dict(enumerate(self._list_items(), 1)),
-            "further_text": dossier.plan.unread,
-        }
-        self.content = json.dumps({name: value for name, value in data.items() if value}, ensure_ascii=False)
+        self._items = dict(enumerate(self._list_items(), 1))
+        self.content = self._render(self._sources, self._items)
         self.digest = derive_id("advice", self.content, *(id for id, _ in self._sources.values())).hex
         self.is_needed = bool(self._sources)
+
+    def split(self, parts: int) -> Iterator[str]:
+        """Yield up to `parts` shorter messages, which share out the items with problems and only name the others.
+
+        Each has all that the project has settled, and the first 1/`parts` of the members' quotes.
+        """
+        settled = len(self._dossier.context)
+        sources = list(self._sources)[: settled + math.ceil((len(self._sources) - settled) / parts)]
+        outline = {number: {"text": item.label} for number, item in enumerate(self._dossier.plan.items, 1)}
+        to_change = [number for number, item in self._items.items() if "problems" in item]
+        for part in range(min(parts, len(to_change)) or 1):
+            items = {number: self._items[number] for number in to_change[part::parts]}
+            yield self._render(sources, outline | items)
 
     def read(self, edits: PlanEdits) -> PlanAdvice:
         """Keep the changes to items that have a problem, and the omissions with a source. Citations must exist."""
@@ -94,6 +103,18 @@ class EditorPrompt:
         cited = [each for each in edits.omissions if each.sources and self._is_valid(each)]
         suggestions += [self._convert(each, None) for each in cited[:_MAX_OMISSIONS]]
         return PlanAdvice(digest=self.digest, suggestions=tuple(suggestions))
+
+    def _render(self, sources: Iterable[int], items: Mapping[int, object]) -> str:
+        proposal, plan = self._dossier.proposal, self._dossier.plan
+        data = {
+            "project": proposal.description,
+            "plan": proposal.issues[0].name,
+            "period": plan.period and plan.period.model_dump(mode="json"),
+            "sources": {number: self._sources[number][1] for number in sources},
+            "items": items,
+            "further_text": plan.unread,
+        }
+        return json.dumps({name: value for name, value in data.items() if value}, ensure_ascii=False)
 
     def _is_valid(self, draft: DraftOmission) -> bool:
         return bool(draft.text.strip()) and self._sources.keys() >= set(draft.sources)
@@ -156,8 +177,23 @@ async def advise_planner(model: ChatModel, history: RoomHistory, verdict: Verdic
 
 
 async def _edit_with_llm(model: ChatModel, prompt: EditorPrompt) -> PlanAdvice | None:
-    messages = [ChatMessage(role="system", content=EDITOR_PROMPT), ChatMessage(role="user", content=prompt.content)]
-    return prompt.read(PlanEdits.model_validate_json(await model.complete(messages, schema=PlanEdits)))
+    contents, parts = [prompt.content], 1
+    while True:
+        try:
+            edits = [await _request_edits(model, content) for content in contents]
+        except LlmTooLarge:
+            if parts == _MAX_PARTS:
+                raise
+            parts *= 2
+            contents = list(prompt.split(parts))
+        else:
+            changes = tuple(change for each in edits for change in each.changes)
+            return prompt.read(PlanEdits(changes=changes, omissions=edits[0].omissions))
+
+
+async def _request_edits(model: ChatModel, content: str) -> PlanEdits:
+    messages = [ChatMessage(role="system", content=EDITOR_PROMPT), ChatMessage(role="user", content=content)]
+    return PlanEdits.model_validate_json(await model.complete(messages, schema=PlanEdits))
 
 
 async def _leave_to_templates(prompt: EditorPrompt) -> None:

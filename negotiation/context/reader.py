@@ -4,6 +4,7 @@ import json
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import partial
 from zoneinfo import ZoneInfo
 
 from negotiation.context.precedents import find_precedents, judge_answers
@@ -26,6 +27,7 @@ from parley.context import (
     ProjectBudget,
     ProjectContext,
 )
+from parley.errors import LlmTooLarge
 from parley.fallback import Fallback
 from parley.identity import derive_id
 from parley.llm.job import Job
@@ -39,7 +41,7 @@ MAX_PROMPT_CHARACTERS = 24_000
 
 @dataclass(frozen=True)
 class ContextReader:
-    """Makes at most one LLM call per method. A failure is reported, not raised."""
+    """Makes one LLM call per method, or several if that is too large. A failure is reported, not raised."""
 
     model: ChatModel | None = None
 
@@ -75,10 +77,45 @@ class ContextReader:
 async def _draft_rules(
     model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource]
 ) -> Sequence[DraftRule] | None:
+    return await _request_in_parts(model, proposal, sources, list(_hash_labels(proposal)))
+
+
+async def _request_in_parts(
+    model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource], labels: Sequence[str]
+) -> Sequence[DraftRule]:
+    """Halve the sources or the options of a request that is too large, whichever take more space."""
+    ask = partial(_request_in_parts, model, proposal)
+    try:
+        return await _request_rules(model, proposal, sources, labels)
+    except LlmTooLarge:
+        if len(sources) == 1 and len(labels) <= 1:
+            raise
+    is_mostly_options = len(_write_input(proposal, (), labels)) > len(_write_input(proposal, sources, ()))
+    if len(sources) == 1 or (is_mostly_options and len(labels) > 1):
+        half = len(labels) // 2
+        return _join_judgements([*await ask(sources, labels[:half]), *await ask(sources, labels[half:])])
+    half = len(sources) // 2
+    earlier, later = await ask(sources[:half], labels), await ask(sources[half:], labels)
+    return [*earlier, *(each.replace(source=each.source + half) for each in later)]
+
+
+def _join_judgements(drafts: Sequence[DraftRule]) -> list[DraftRule]:
+    """Merge the drafts of a rule that were written about different options."""
+    joined: dict[DraftRule, DraftRule] = {}
+    for draft in drafts:
+        rule = draft.replace(violated=(), met=())
+        known = joined.get(rule, rule)
+        joined[rule] = rule.replace(violated=known.violated + draft.violated, met=known.met + draft.met)
+    return list(joined.values())
+
+
+async def _request_rules(
+    model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource], labels: Sequence[str]
+) -> Sequence[DraftRule]:
     prompt = f"A group will vote on the issues of a question. {CONTEXT_PROMPT}"
     messages = [
         ChatMessage(role="system", content=PLAN_CONTEXT_PROMPT if proposal.plan else prompt),
-        ChatMessage(role="user", content=_write_input(proposal, sources)),
+        ChatMessage(role="user", content=_write_input(proposal, sources, labels)),
     ]
     return ContextDraft.model_validate_json(await model.complete(messages, schema=ContextDraft)).context
 
@@ -200,7 +237,7 @@ def _report(context: ProjectContext, fallback: Fallback | None) -> ProjectContex
     return context.replace(fallback=fallback.replace(reason=f"project context: {fallback.reason}"))
 
 
-def _write_input(proposal: Proposal, sources: Sequence[ContextSource]) -> str:
+def _write_input(proposal: Proposal, sources: Sequence[ContextSource], labels: Sequence[str]) -> str:
     issues = [
         {
             **issue.model_dump(include={"name", "unit"}),
@@ -209,6 +246,7 @@ def _write_input(proposal: Proposal, sources: Sequence[ContextSource]) -> str:
                     mode="json", exclude={"id"}, exclude_defaults=True
                 )
                 for each in list_options(proposal, issue)
+                if each.label in labels
             ],
         }
         for issue in proposal.issues

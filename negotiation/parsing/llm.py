@@ -323,10 +323,10 @@ class LlmQuestionParser(QuestionParser):
         try:
             return await self._ask(request)
         except LlmTooLarge:
+            if request.context:  # The caller has it read separately.
+                return await self.parse(request.replace(context=()))
             if (halves := _halve(request.issues)) is None:
-                if not request.context:
-                    raise
-                return await self._ask(request.replace(context=()))  # The notes then count as they do offline.
+                raise
         first, second = [await self.parse(request.about(request.question, *half)) for half in halves]
         return _join(first, second, is_one_issue=len(request.issues) == 1)
 

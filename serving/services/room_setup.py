@@ -12,7 +12,7 @@ from negotiation.config import (
     make_parse_request,
 )
 from negotiation.context.plans import inherit_context
-from negotiation.context.reader import build_context, fit_prompt, list_decision_ids
+from negotiation.context.reader import ContextReader, build_context, fit_prompt, list_decision_ids
 from negotiation.journal import find_opening
 from negotiation.parsing.interface import ParsedQuestion
 from negotiation.parsing.offline.parser import split_proposal
@@ -43,7 +43,10 @@ async def configure_room(room: str, request: RoomRequest, replica: Replica) -> R
     if parsed.intent != "decision":
         return await _configure_proposal(request, environment, parsed, replica)
     config = build_room_config(request, environment, parsed)
-    read = build_context(config.proposal, sources, parsed.context)
+    if parsed.context is None and parsed.fallback is None:  # It did not fit beside the question, or there is no LLM.
+        read = await ContextReader(replica.adapters.model).read(config.proposal, sources)
+    else:
+        read = build_context(config.proposal, sources, parsed.context)
     if fit_prompt(sources) and parsed.fallback and parsed.fallback.retryable:
         read = read.replace(fallback=parsed.fallback)
     return config.replace(proposal=config.proposal.with_context(read))

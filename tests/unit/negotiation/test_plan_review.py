@@ -11,7 +11,7 @@ from actors.matching.job import build_matcher
 from negotiation.context.reader import ContextReader
 from parley.context import DecisionSource
 from parley.decisions import LogEntry, LoggedDecision
-from parley.errors import LlmError, RequestError
+from parley.errors import LlmError, LlmTooLarge, RequestError
 from parley.identity import room_address
 from parley.ports import ChatMessage
 from parley.profile.conditions import TextConstraint
@@ -302,3 +302,22 @@ async def test_a_revision_sends_no_unchanged_typed_item_to_the_parser(team: dict
     team["model"].prompts.clear()
     second = await submit(team["group"], "", items=items[1:], model=team["model"], revises=first.room_id)
     assert (second.items, team["model"].prompts) == (first.items[1:], [])
+
+
+async def test_oversized_checks_and_advice_are_split(team: dict[str, Any]) -> None:
+    def check_a_few(data: Json) -> Json:
+        if len(data["issues"][0]["options"]) > 5:
+            raise LlmTooLarge("too long")
+        return ScriptedReviewer().check(data)
+
+    def edit_one(data: Json) -> Json:
+        items = {number: item for number, item in data["items"].items() if "problems" in item}
+        if len(items) > 1:
+            raise LlmTooLarge("too long")
+        return ScriptedReviewer().edit(data | {"items": items})
+
+    team["model"].check, team["model"].edit = check_a_few, edit_one
+    review = await submit(text=LONG_PLAN, **team)
+    assert list_causes(review) == {"part3x": "opposed", "part9x": "decision"}
+    assert [each.change for each in review.findings if each.change] == ["Make it plain."] * 2
+    assert not (await team["group"].read(review.room_id, "ben")).fallbacks

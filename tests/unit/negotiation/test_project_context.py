@@ -9,7 +9,7 @@ from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.job import build_parser
 from negotiation.tally.turn_taking import count_concessions
 from parley.context import ContextSource
-from parley.errors import LlmError
+from parley.errors import LlmError, LlmTooLarge
 from parley.profile.facts import Knowledge
 from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
@@ -209,3 +209,9 @@ async def test_concessions_neither_outvote_nor_single_out_a_secret_ballot() -> N
     assert get_result(verdict) == "Tea"
     assert count_concessions(PEOPLE, [(verdict, ())]) == {"ana": 0, "ben": 1}
     assert count_concessions(PEOPLE, [(verdict, ["ben"])]) == {"ana": 0, "ben": 0}
+
+
+async def test_oversized_context_is_read_in_halves() -> None:
+    answers = [LlmTooLarge("too long"), {"context": []}, rule("exclusion", SOLD_OUT, names=["Disneyland"])]
+    verdict = await run(Project("The shed is green. " * 90, SOLD_OUT, answers=answers))
+    assert (get_result(verdict), verdict.fallbacks) == ("Cornwall", ())
