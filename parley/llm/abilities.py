@@ -7,6 +7,7 @@ from typing import Any
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
 from parley.llm.job import AbilityTest, Job
 from parley.llm.openai_endpoint import PROBE
+from parley.llm.provider_errors import CONTEXT_ADVICE
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 
@@ -27,7 +28,7 @@ class _WithoutSplitting:
         try:
             return await self._model.complete(messages, schema=schema)
         except LlmTooLarge as cause:
-            raise _CutOff("it did not stop writing, or its context window is too small") from cause
+            raise _CutOff(f"it did not stop writing, or it needs {CONTEXT_ADVICE}") from cause
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
         return self._model.stream(messages)

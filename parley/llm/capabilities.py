@@ -1,11 +1,12 @@
 """Probe an LLM endpoint for JSON schemas, streaming and context length."""
 
 from collections.abc import AsyncIterator, Sequence
-from contextlib import aclosing
+from contextlib import aclosing, suppress
 from functools import partial
 
-from parley.errors import LlmError
+from parley.errors import LlmError, LlmTooLarge
 from parley.llm.openai_endpoint import OpenAIEndpoint
+from parley.llm.provider_errors import CONTEXT_ADVICE
 from parley.llm.structured import validate_output
 from parley.ports import ChatMessage
 from parley.records import Value
@@ -59,10 +60,8 @@ async def _probe_streaming(endpoint: OpenAIEndpoint) -> str:
 
 async def _probe_context(endpoint: OpenAIEndpoint, tokens: int) -> str:
     filler = "The tent is green. " * (tokens // 5)
-    answer = await endpoint.complete(
-        _build_prompt(f"The word is {_PROBE_WORD}. {filler}Which word did I name first?"), None
-    )
-    if _PROBE_WORD in answer.lower():
-        return f"ok, {tokens:,} tokens"
-    advice = "enlarge its context or lower PARLEY_MODEL__EVIDENCE_TOKENS; a very small model loses it in any context"
-    return f"weak: the start of {tokens:,} tokens was lost; {advice}"
+    prompt = _build_prompt(f"The word is {_PROBE_WORD}. {filler}Which word did I name first?")
+    with suppress(LlmTooLarge):
+        if _PROBE_WORD in (await endpoint.complete(prompt, None)).lower():
+            return f"ok, {tokens:,} tokens"
+    return f"weak: it refused {tokens:,} tokens or lost their start. Imports and chats need {CONTEXT_ADVICE}"

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Self
 
 from parley.errors import LlmError, LlmTooLarge
+from parley.llm.provider_errors import CONTEXT_ADVICE
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 
@@ -56,7 +57,9 @@ def _hide_provider_text() -> Generator[None]:
         yield
     except LlmError as error:
         status = error.context.get("status")
-        if status and isinstance(error, LlmTooLarge):
+        if status in (400, 422, 500) and isinstance(error, LlmTooLarge):  # 413 and 429 are about a provider's quota
+            message = f"the request is too large for this model, which needs {CONTEXT_ADVICE}"
+        elif status and isinstance(error, LlmTooLarge):
             message = "the request is too large for this model (see `parley doctor`)"
         elif status:
             message = f"the LLM endpoint answered with HTTP {status} (see `parley doctor`)"

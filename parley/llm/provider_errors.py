@@ -10,6 +10,8 @@ from typing import Any
 
 from parley.errors import LlmError, LlmTooLarge
 
+CONTEXT_ADVICE = "a context window of 16,000 tokens or more (for Ollama, restart it with OLLAMA_CONTEXT_LENGTH=16384)"
+
 _LASTING_STATUSES = frozenset({401, 402, 403, 404, 405, 410})
 _ECHOED_FIELDS = ("input", "body", "failed_generation")  # of an error; they repeat the request or the output
 # Providers have no common code for this.

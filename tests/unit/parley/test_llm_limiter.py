@@ -14,9 +14,11 @@ import pytest
 from memory.encoders.remote_embedding import OpenAIEmbedder
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.llm.cached import CachedModel
+from parley.llm.capabilities import probe_capabilities
 from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.gate import GatedModel
 from parley.llm.limiter import LEASE_S
+from parley.llm.openai_endpoint import OpenAIEndpoint
 from parley.llm.openai_model import OpenAIModel
 from parley.log import bind_scope
 from parley.ports import ChatMessage, ChatModel
@@ -403,3 +405,12 @@ async def test_noise_is_an_outage_whose_paid_retries_back_off(provider: Simulate
     provider.fail = lambda _: None
     await ask(one, priority=Priority.INTERACTIVE)
     assert (await other.read_state()).status == "ok"
+
+
+@pytest.mark.parametrize("refuses", [True, False], ids=["refused", "silently cut"])
+@in_virtual_time
+async def test_the_doctor_says_how_to_enlarge_a_small_context(provider: SimulatedProvider, refuses: bool) -> None:
+    provider.fail = lambda _: build_error(400, "The maximum context length is 4096 tokens.") if refuses else None
+    endpoint = OpenAIEndpoint(Settings(openai_base_url="http://llm", model=ModelSettings(retries=0)), "small")
+    *_, (is_usable, _, result) = [each async for each in probe_capabilities(endpoint, 8000)]
+    assert is_usable and result.startswith("weak") and "OLLAMA_CONTEXT_LENGTH" in result
