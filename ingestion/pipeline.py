@@ -218,8 +218,6 @@ async def extract_files(
         extraction = await extractor.extract(texts, author, await stores.load_entries(author))
     for file in files:
         rejected, fallback = extraction.rejected if file.job is first else {}, extraction.fallback
-        if fallback and file.document.calendar is not None:  # Its notes are not journaled, so they cannot be reread.
-            fallback = fallback.replace(retryable=False)
         if rejected or fallback:
             await stores.documents.report_extraction(file.job, rejected, fallback)
     results = [{source: list[ExtractedStatement]() for source in file.sources} for file in files]

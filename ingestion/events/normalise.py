@@ -14,7 +14,7 @@ from ingestion.events.authorship import find_document_provenance
 from ingestion.events.chunking import DEFAULT_BOUNDARIES, ChunkBoundaries, Wordpieces, split_chunks
 from ingestion.events.drafts import UploadContext, build_draft
 from ingestion.events.items import build_appointment_drafts, list_replaceable_items
-from ingestion.events.statements import build_document_source
+from ingestion.events.statements import build_document_source, locate_notes
 from ingestion.extraction.privacy import find_private_spans, is_amendment, is_private, opens_with_secrecy_request
 from ingestion.extraction.spans import merge_spans
 from ingestion.parsers.base import ParsedDocument
@@ -84,7 +84,7 @@ def build_document_drafts(
     if document.items:
         return drafts
     private, origin = _PrivateSpans(document), find_document_provenance(document, upload, source)
-    calendar = document.calendar
+    calendar, notes = document.calendar, locate_notes(document, upload)
     for chunk in split_chunks(document.text, wordpieces, document.pages, boundaries):
         event = ChunkImported(
             project=upload.project,
@@ -99,6 +99,7 @@ def build_document_drafts(
             private_ranges=private.clip(chunk.start, chunk.end),
             dated_by=source.dated_by,
             is_calendar=calendar is not None,
+            notes=tuple(note for note in notes if chunk.start <= note.start < chunk.end),
         )
         drafts.append(build_draft(upload.person, f"chunk:{upload.sha256}:{chunk.number}", source.written_at, event))
     if calendar is not None:

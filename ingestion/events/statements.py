@@ -1,11 +1,13 @@
 """The texts of a document to extract from, and the events for what was extracted."""
 
 from collections.abc import Sequence
+from datetime import datetime
 
 from ingestion.events.authorship import is_own_text
 from ingestion.events.chunking import find_page
 from ingestion.events.drafts import UploadContext, build_preference_draft
 from ingestion.parsers.base import CalendarNote, ParsedDocument
+from parley.events.imports import NoteRange
 from parley.events.twin import PreferenceStated
 from parley.extraction import ExtractedStatement, SourceText
 from parley.journal import Draft
@@ -38,14 +40,20 @@ def collect_sources(document: ParsedDocument, upload: UploadContext) -> list[Sou
         return []
     if document.calendar is None:
         return [build_document_source(document, upload)]
+    return [build_note_source(note.text, _date_note(note, upload)) for note in _list_distinct_notes(document)]
+
+
+def build_note_source(text: str, written_at: datetime) -> SourceText:
+    """Return a calendar note as a text to extract from."""
+    return SourceText(text=text, written_at=written_at, dated_by="header", context=_NOTE_CONTEXT)
+
+
+def locate_notes(document: ParsedDocument, upload: UploadContext) -> list[NoteRange]:
+    """Return where the calendar notes among `collect_sources` are, so that they can be read again."""
+    notes = _list_distinct_notes(document) if is_own_text(document, upload) else []
     return [
-        SourceText(
-            text=note.text,
-            written_at=min(to_aware_datetime(note.day, upload.timezone), upload.uploaded_at),
-            dated_by="header",
-            context=_NOTE_CONTEXT,
-        )
-        for note in _list_distinct_notes(document)
+        NoteRange(start=note.start, end=note.start + len(note.text.encode()), written_at=_date_note(note, upload))
+        for note in notes
     ]
 
 
@@ -64,6 +72,10 @@ def build_statement_drafts(
         span = Span(document=upload.sha256, start=each.start, end=each.end, page=find_page(each.start, document.pages))
         drafts.append(build_preference_draft(upload, each.statement, span, f"{upload.sha256}:{each.start}"))
     return drafts
+
+
+def _date_note(note: CalendarNote, upload: UploadContext) -> datetime:
+    return min(to_aware_datetime(note.day, upload.timezone), upload.uploaded_at)
 
 
 def _list_distinct_notes(document: ParsedDocument) -> list[CalendarNote]:

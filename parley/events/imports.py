@@ -87,6 +87,14 @@ class _TextImported(FileEvent, ProjectScoped):
     dated_by: DatedBy = "message"
 
 
+class NoteRange(Value):
+    """Where a calendar's text has the person's own note on an event, in bytes, and the date that it counts from."""
+
+    start: int
+    end: int
+    written_at: AwareDatetime
+
+
 class ChunkImported(_TextImported):
     """A part of a continuous text was stored.
 
@@ -95,6 +103,7 @@ class ChunkImported(_TextImported):
         page: Its first page in a PDF, from 1.
         private_ranges: The parts that are never shared.
         is_calendar: The text was generated from a calendar.
+        notes: The calendar notes that begin in it.
     """
 
     kind: Literal["chunk_imported"] = "chunk_imported"
@@ -103,6 +112,7 @@ class ChunkImported(_TextImported):
     page: int | None = None
     private_ranges: tuple[ByteRange, ...] = ()
     is_calendar: bool = False
+    notes: tuple[NoteRange, ...] = ()
 
 
 class ReplyLinks(Value):

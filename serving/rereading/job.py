@@ -125,6 +125,9 @@ class _Step:
     def _build_drafts(self, statement: Statement, text: StoredText) -> Iterator[Draft]:
         assert statement.span is not None
         place = f"{self._file.sha256}:reread:{statement.span.start}"
+        if text.is_calendar_note:
+            yield build_preference_draft(self._upload.replace(project=None), statement, statement.span, place)
+            return
         draft = build_preference_draft(self._upload, statement, statement.span, place, text.revision)
         yield draft
         if statement.private and self._file.project:  # The project has a copy of the sentence.

@@ -11,6 +11,7 @@ from actors.chat.project_context import search_shared_documents
 from actors.twin import Twin
 from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
+from memory.journal.uploads import NewFile
 from memory.llm.rereading import RereadingStore
 from parley.disclosure import DisclosureChange
 from parley.errors import LlmError, LlmUnavailable, SyncError
@@ -198,3 +199,24 @@ async def test_a_sentence_found_to_be_private_is_withheld_from_the_project(owner
     await owner.reread(ScriptedExtraction([FINDS_OPERA | {"private": True}]))
     events = await owner.harness.adapters.journal.read(project_address(project))
     assert [each.quote for each in search_shared_documents(events, "Oper", 5)] == [JAZZ]
+
+
+async def test_calendar_notes_are_reread_after_an_outage_and_stay_private(owner: Owner) -> None:
+    harness, adapters = owner.harness, owner.harness.adapters
+    start = f"DTSTART:{adapters.clock.now():%Y%m%d}T230000Z\nDURATION:PT30M"
+    events = "".join(
+        f"BEGIN:VEVENT\nUID:{number}\n{start}\nSUMMARY:Café\nDESCRIPTION:{note}\nEND:VEVENT\n"
+        for number, note in enumerate([OPERA, SUSHI, JAZZ, "I love golf.\nATTENDEE:mailto:guest@example.org"])
+    )
+    data = f"BEGIN:VCALENDAR\nVERSION:2.0\n{events}END:VCALENDAR\n".encode()
+    model = ScriptedExtraction(LlmUnavailable("it is down"), [FINDS_OPERA, claim("like", SUSHI, "raw fish")])
+    place = await receive(harness, owner.uid, NewFile(name="a.ics", media_type="text/calendar", data=data))
+    await owner.store.record_import_mode(place, had_llm=True)
+    await IngestionPipeline(build_ingestion_stores(adapters, model)).import_file(place)
+    await harness.project_everything()
+    await owner.twin.correct((await owner.find(JAZZ)).id, "not_me", new_transaction())
+
+    while await owner.store.find_next(owner.uid):
+        await reread_next(adapters, owner.uid, model)
+    assert (await owner.find(OPERA)).private and (await owner.find(SUSHI)).value.key == "preference:raw fish"
+    assert not any(word in model.prompts[1] for word in ("jazz", "golf", "Café"))
