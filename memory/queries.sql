@@ -633,6 +633,10 @@ ORDER BY f.number;
 SELECT count(*) FROM upload_file f JOIN upload u ON u.id = f.upload
 WHERE u.person = %(person)s AND f.state IN ('queued', 'reading') AND f.version IS NULL;
 
+-- name: file_owner_and_size
+SELECT u.person, f.size FROM upload_file f JOIN upload u ON u.id = f.upload
+WHERE f.upload = %(upload)s AND f.place = %(place)s;
+
 -- name: file_progress
 UPDATE upload_file SET source = %(source)s, items = %(items)s, done = %(done)s
 WHERE upload = %(upload)s AND place = %(place)s;

@@ -22,6 +22,7 @@ MAX_BATCH_CHARS = 10_000
 MAX_HISTORY_BATCH_CHARS = 32_000  # Old chat states little, and the instructions cost as much as 250 messages.
 MAX_KNOWN_ENTRIES = 150
 _MIN_SPLIT_CHARS = 400
+_FEW_FILES = 4
 _CONTEXT_CHARS = 500
 _TAG_CHARS = 40
 _HEARSAY = "Somebody else wrote the next text. It may describe or quote the author."
@@ -131,7 +132,7 @@ class LlmExtractor:
 
         Requests are sequential, because each must see what the earlier ones found in order to supersede it.
         A request that is too long, or whose response is cut off, is repeated in two halves. Files whose
-        statements cannot be kept apart are read again one by one.
+        statements cannot be kept apart are read again in smaller groups.
         """
         lasting = [each for each in known if not each.is_one_off]
         current = {each.value.key: each for each in sorted(lasting, key=lambda each: not each.value.is_soft_limit)}
@@ -216,7 +217,12 @@ def _split_segment(segment: Segment, limit: int) -> Iterator[Segment]:
 
 
 def _split_by_file(segments: Sequence[Segment]) -> list[list[Segment]]:
-    return [list(group) for _, group in groupby(segments, lambda segment: segment.parent.source.file)]
+    """Halve many files, so that one conflict does not cost a request for each. A few are cheaper one by one."""
+    files = [list(group) for _, group in groupby(segments, lambda segment: segment.parent.source.file)]
+    if len(files) <= _FEW_FILES:
+        return files
+    middle = sum(map(len, files[: len(files) // 2]))
+    return [list(segments[:middle]), list(segments[middle:])]
 
 
 def _halve_batch(segments: list[Segment]) -> list[list[Segment]]:

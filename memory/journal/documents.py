@@ -311,6 +311,11 @@ class DocumentStore:
         """Return whether any of the person's files or claimed lines is queued or still being read."""
         return bool(await self._postgres.fetch_batched("person_has_unread", person=person))
 
+    async def find_owner_and_size(self, file: FileKey) -> tuple[str, int] | None:
+        """Return whose file this is and its size in bytes, or None if it was erased."""
+        row = await self._postgres.fetch_one("file_owner_and_size", upload=file.upload, place=file.place)
+        return (row[0], row[1]) if row else None
+
     async def count_unread_files(self, person: str) -> int:
         """Count the person's files that have yet to be journaled."""
         row = await self._postgres.fetch_one("count_unread_files", person=person)

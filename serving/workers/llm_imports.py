@@ -6,7 +6,8 @@ answers the requests that had finished.
 
 import asyncio
 import time
-from collections.abc import Sequence
+from collections.abc import AsyncGenerator, Sequence
+from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from functools import partial
 from weakref import WeakValueDictionary
@@ -25,6 +26,8 @@ from serving.workers.pool import WorkerPool
 
 _LINGER_S = 0.2  # for a further upload
 _MAX_GATHER_S = 3.0  # for files that are still being parsed
+_MAX_OPEN_BYTES = 16_000_000  # of one person's files, from parsing to storing
+_MIN_OPEN_FILES = 2  # however large, so that one is parsed while the LLM reads the other
 
 
 @dataclass(eq=False)
@@ -45,6 +48,21 @@ class ReadingQueue:
 
     files: list[_WaitingFile] = field(default_factory=list[_WaitingFile])
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
+    _open_sizes: list[int] = field(default_factory=list[int])
+    _closed: asyncio.Event = field(default_factory=asyncio.Event)
+
+    @asynccontextmanager
+    async def reserve_memory(self, size: int) -> AsyncGenerator[None]:
+        """Wait until a file of `size` bytes may be parsed. Otherwise a slow LLM lets parsed files pile up."""
+        while len(self._open_sizes) >= _MIN_OPEN_FILES and sum(self._open_sizes) + size > _MAX_OPEN_BYTES:
+            self._closed.clear()
+            await self._closed.wait()
+        self._open_sizes.append(size)
+        try:
+            yield
+        finally:
+            self._open_sizes.remove(size)
+            self._closed.set()
 
 
 class LlmImporter:
@@ -60,10 +78,18 @@ class LlmImporter:
 
     async def import_file(self, key: FileKey, model: ChatModel) -> JobOutcome:
         """Import a file, however long the LLM takes. Retry after `SyncError` or `ActorUnavailable`."""
+        found = await self._adapters.documents.find_owner_and_size(key)
+        if found is None:
+            return DONE
+        person, size = found
+        queue = self.get_queue(person)
+        async with queue.reserve_memory(size):
+            return await self._parse_and_read(key, queue, model)
+
+    async def _parse_and_read(self, key: FileKey, queue: ReadingQueue, model: ChatModel) -> JobOutcome:
         parsed = await self._pool.run(_parse_file, key)
         if isinstance(parsed, JobOutcome):
             return parsed
-        queue = self.get_queue(parsed.job.person)
         file = _WaitingFile(parsed, sum(map(measure_source, parsed.sources)))
         queue.files.append(file)
         try:

@@ -154,3 +154,17 @@ async def test_waiting_steps_start_when_a_node_joins(harness: TwinHarness, monke
     pool = WorkerPool(harness.adapters.settings)
     await asyncio.wait_for(asyncio.gather(pool.run(AsyncMock()), pool.run(AsyncMock())), 120)
     assert cpus_seen == [1, 2]
+
+
+async def test_large_files_wait_unparsed(rig: JobRig, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("serving.workers.llm_imports._MAX_OPEN_BYTES", 1)
+    monkeypatch.setattr("serving.workers.llm_imports.PARALLEL_FILES", 2)
+    files, states = await rig.upload("hoarder", *NOTES, "The shed is green."), list[str]()
+
+    async def note_states(prompt: str) -> dict[str, Any]:
+        states.extend([(await rig.adapters.documents.get_upload(each.upload)).files[0].state for each in files])
+        return await find_allergies(prompt)
+
+    rig.answer = note_states
+    assert await rig.run(files)
+    assert states[:4].count("queued") == 2 and len(await load_statements(rig.harness, "hoarder")) == 3

@@ -1,9 +1,11 @@
 """What code does with an LLM's extractions. All LLM answers here are scripted."""
 
+import json
 import logging
 from collections.abc import Sequence
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
+from unittest.mock import AsyncMock
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -19,6 +21,7 @@ from ingestion.extraction.safeguards import IsolatedExtractor
 from parley.errors import LlmError, LlmTooLarge
 from parley.extraction import Author, Extraction, SourceText
 from parley.fallback import Fallback
+from parley.ports import ChatMessage
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, Offer, TextConstraint
 from parley.profile.entries import ProfileEntry
@@ -429,3 +432,16 @@ async def test_llm_cannot_end_an_undated_allergy_with_an_older_text() -> None:
     dated = make_entry(PersonalFact(text="Has no allergy"), stated_at=then, valid_from=then)
     ended = claim("allergy", "Celery", "celery", more={"replaced_by": 1})
     assert allergy in list_current(await extract(source("Celery!", dated_by="upload"), ended, known=[dated]), dated)
+
+
+async def test_one_conflict_does_not_cost_a_request_for_each_file() -> None:
+    def answer(messages: list[ChatMessage], schema: object) -> str:
+        has_both = "Note 3." in messages[1].content and "Note 9." in messages[1].content
+        return json.dumps({"statements": [], "files_conflict": has_both})
+
+    model, now = AsyncMock(), datetime(2026, 3, 2, tzinfo=UTC)
+    model.complete.side_effect = answer
+    texts = [SourceText(text=f"Note {file}.", written_at=now, file=file) for file in range(32)]
+    batches = LlmExtractor(model).extract_batches(texts, Author(uid="ana", name="Ana"), ())
+    assert [len(batch.segments) async for batch in batches] == [8, 8, 16]
+    assert model.complete.call_count == 5
