@@ -105,10 +105,11 @@ class ReplayingModel:
         with collect_costs(costs := list[Cost]()):
             try:
                 text = await self._model.complete(messages, schema=schema)
-            except LlmUnavailable as error:
-                self.outage = error
-                raise
             except LlmError as error:
+                # Broken JSON is a result here: a model that repeats it would stop the study for good.
+                if isinstance(error, LlmUnavailable) and "schema" not in error.context:
+                    self.outage = error
+                    raise
                 return SavedResponse(
                     error=str(error), truncated=isinstance(error, LlmTooLarge), cost=sum(costs, Cost())
                 )

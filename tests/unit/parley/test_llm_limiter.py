@@ -404,6 +404,7 @@ async def test_noise_is_an_outage_whose_paid_retries_back_off(provider: Simulate
     assert (await other.read_state()).status == "down" and 10 < len(provider.requests) < 20
     provider.fail = lambda _: None
     await ask(one, priority=Priority.INTERACTIVE)
+    await asyncio.sleep(1)
     assert (await other.read_state()).status == "ok"
 
 
