@@ -34,7 +34,7 @@ real-people:
   command: real-people --with-model --data {data}/drawn/real_people --task casino --limit {size}
   size: 60
   sample: 6
-  usage: [19, 48000, 1400]
+  usage: [16, 40000, 700]
   needs: [casino, drawn/real_people/casino.jsonl]
   note: The README's figure is the mean of six tasks, whose cases we do not distribute. This is one of them, CaSiNo.
   rows:
@@ -44,7 +44,7 @@ opinions:
   command: opinions --with-model --data {data}/drawn --split test --only words --limit {size}
   size: 90
   sample: 4
-  usage: [16, 28000, 2600]
+  usage: [16, 21000, 1100]
   needs: [polis_votes, drawn/opinions/polis.jsonl]
   note: These are other people than the README's, and only from Polis. Compare with the LLM reading directly.
   rows:
