@@ -10,7 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
-from typing import Any, Protocol
+from typing import TYPE_CHECKING, Any, Protocol
 from uuid import UUID
 from weakref import WeakValueDictionary
 from zoneinfo import ZoneInfo
@@ -20,7 +20,6 @@ from actors.local_stores import BuildStores, LocalStores, StoreName
 from actors.ray_calls import log_unexpected_errors
 from actors.remote import Invocation
 from actors.tracing import span, start_tracing
-from actors.twin import Twin
 from parley.errors import Fenced, TwinError
 from parley.liveness import AsyncLazy
 from parley.llm.deadline import end_llm_time_on
@@ -29,6 +28,9 @@ from parley.settings import Settings
 from parley.text.caches import clear_caches
 from parley.text.foods import find_foods
 from parley.text.times import parse_times
+
+if TYPE_CHECKING:  # The Ray driver starts this actor without loading a twin's code.
+    from actors.twin import Twin
 
 _KEEP_ABANDONED_S = 60.0  # The notice can arrive before its call.
 
@@ -40,7 +42,7 @@ class TwinFactory(Protocol):
         """Return whether the LLM has changed since the last call, so that loaded twins are outdated."""
         ...
 
-    async def wake(self, person: str) -> Twin:
+    async def wake(self, person: str) -> "Twin":
         """Restore a person's twin from the journal and take its lease.
 
         Raises:
@@ -49,7 +51,7 @@ class TwinFactory(Protocol):
         """
         ...
 
-    async def release(self, twin: Twin) -> None:
+    async def release(self, twin: "Twin") -> None:
         """Give up a twin's lease, so that any host may wake it. Raises `SyncError` if that fails."""
         ...
 
@@ -62,7 +64,7 @@ OpenFactory = Callable[[Settings, LocalStores], Awaitable[TwinFactory]]
 class _Slot:
     """A twin that is loaded or loading, its number of calls in progress, and its eviction timer."""
 
-    twin: AsyncLazy[Twin]
+    twin: AsyncLazy["Twin"]
     active_calls: int = 0
     is_outdated: bool = False
     idle_timer: asyncio.TimerHandle | None = None
@@ -158,7 +160,7 @@ class TwinActor:
             slot.idle_timer.cancel()
         return slot
 
-    async def _wake(self, person: str) -> Twin:
+    async def _wake(self, person: str) -> "Twin":
         return await (await self._factory()).wake(person)
 
     def _leave(self, person: str, slot: _Slot) -> None:
@@ -182,7 +184,7 @@ class TwinActor:
             self._releasing.add(task := asyncio.create_task(self._release(slot.twin.value)))
             task.add_done_callback(self._releasing.discard)
 
-    async def _release(self, twin: Twin) -> None:
+    async def _release(self, twin: "Twin") -> None:
         with suppress(TwinError):  # the twin then stays assigned to this host
             await (await self._factory()).release(twin)
 

@@ -37,6 +37,11 @@ class TwinHosts:
         self._is_cluster = settings.on_cluster
         self._find_cached = CachedCall(partial(asyncio.to_thread, self.find), _NODE_LIST_TTL_S)
 
+    def start(self) -> None:
+        """Start the hosts that are not running. Blocks, but does not wait until they are ready."""
+        for host in self.find().values():
+            host.send(TwinActor.prepare)
+
     async def list_current(self) -> HostsByName:
         """Return the hosts as `find` does, without blocking. The result is at most a second old."""
         return await self._find_cached() if self._is_cluster else self.find()

@@ -7,14 +7,12 @@ import asyncio
 from dataclasses import dataclass
 from functools import cached_property, partial
 from importlib import import_module
-from pkgutil import resolve_name
 from typing import TYPE_CHECKING
 
 from actors.directory import Directory
 from actors.local_stores import LocalStores
 from actors.stores import Stores
 from actors.tracing import start_tracing
-from actors.twin_actor import OpenFactory, TwinFactory
 from actors.twin_hosts import TwinHosts
 from graph import embedded_falkordb
 from memory.encoders.caching import CachingEmbedder
@@ -43,14 +41,12 @@ from parley.text.caches import start_cache_sweeper
 from serving.decision_log import GraphDecisionLog
 from serving.llm_connection import ActiveLlm
 from serving.runtime.embedded_servers import graph_folder, postgres_source, redis_source
+from serving.runtime.twin_hosts import build_twin_hosts
 
 if TYPE_CHECKING:  # These imports take about 5 s, and only twin hosts need them.
     from graph.graphiti_graph import GraphitiGraph
     from memory.retrieval.mem0_cloud import Mem0Cloud
     from memory.retrieval.mem0_recall import Mem0Recall
-
-_TWIN_HOST_ENTRY_POINT = "serving.twin_host:open_twin_factory"
-"""Any process may start a twin host, but only the host imports this, as Ray Serve does with an `import_path`."""
 
 
 @dataclass(frozen=True)
@@ -205,16 +201,6 @@ async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, Gra
     revive = None if stores.graph_url else start_graph
     graph = open_graph(place, embedder, settings.clock, login=login, restart=revive)
     return recall, graph, embedder
-
-
-def build_twin_hosts(settings: Settings) -> TwinHosts:
-    """Build the handles to the twin hosts, without starting any."""
-    return TwinHosts(settings, _open_twin_factory, build_stores)
-
-
-async def _open_twin_factory(settings: Settings, stores: LocalStores) -> TwinFactory:
-    open_factory: OpenFactory = resolve_name(_TWIN_HOST_ENTRY_POINT)
-    return await open_factory(settings, stores)
 
 
 def build_directory(adapters: Adapters) -> Directory:

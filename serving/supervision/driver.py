@@ -1,13 +1,11 @@
 """The Ray driver, which connects to Ray and deploys the API on Ray Serve."""
 
-import asyncio
 import logging
-import multiprocessing
 import os
 import threading
 import time
 from collections.abc import Callable
-from contextlib import chdir, suppress
+from contextlib import chdir
 from multiprocessing.connection import Connection
 from typing import Any, NoReturn
 
@@ -40,13 +38,7 @@ def run_local_driver(settings: Settings, build: BuildApplication, port: int, sup
     threading.Thread(target=_exit_with_supervisor, args=[supervisor], daemon=True).start()
     try:
         head = RayHead(settings)
-        starter = _spawn_host_starter(settings)
-        import ray.serve  # noqa: F401  takes seconds, so it overlaps with Ray's start
-
-        address = head.wait_for_address()
-        with suppress(BrokenPipeError):
-            starter.send(address)
-        connect(address)
+        _connect_and_start_twin_hosts(settings, head)
         try:
             deploy(settings, build, port)
         except ServerFailed as error:
@@ -61,33 +53,14 @@ def run_local_driver(settings: Settings, build: BuildApplication, port: int, sup
         _exit_with_ray()
 
 
-def _spawn_host_starter(settings: Settings) -> Connection:
-    """Spawn a process that starts the twin hosts, and return the pipe on which it expects Ray's address.
+def _connect_and_start_twin_hosts(settings: Settings, head: RayHead) -> None:
+    """They take as long to load as all of Serve, so they do not wait for the first replica to start them."""
+    import ray.serve  # noqa: F401  these imports take seconds, so they overlap with Ray's start
 
-    They take as long to load as all of Serve, so they should not wait for the first replica, which would also start
-    them. The process then exits, whereas the driver would keep the application's modules in memory for good.
-    """
-    context = multiprocessing.get_context("spawn")
-    receiver, sender = context.Pipe(duplex=False)
-    with receiver:
-        process = context.Process(target=_start_twin_hosts, args=(settings, receiver))
-        process.start()
-    threading.Thread(target=process.join, daemon=True).start()
-    return sender
+    from serving.runtime.twin_hosts import build_twin_hosts
 
-
-def _start_twin_hosts(settings: Settings, driver: Connection) -> None:
-    import ray  # noqa: F401  while Ray starts
-
-    from actors.twin_actor import TwinActor
-    from serving.composition import build_twin_hosts
-
-    async def prepare() -> None:
-        hosts = build_twin_hosts(settings).find().values()
-        await asyncio.gather(*(host.call(TwinActor.prepare) for host in hosts), return_exceptions=True)
-
-    connect(driver.recv())
-    asyncio.run(prepare())
+    connect(head.wait_for_address())
+    build_twin_hosts(settings).start()
 
 
 def _exit_with_supervisor(supervisor: Connection) -> NoReturn:

@@ -16,7 +16,6 @@ from actors.ray_calls import ActorUnavailable, log_unexpected_errors
 from actors.runtime import Actor, get_actor
 from actors.tracing import span
 from actors.twin import Twin
-from actors.twin_actor import TwinActor
 from memory.accounts.seats import SeatStore
 from memory.notifications.conflicts import ConflictStore
 from negotiation.config import restore_parse_request
@@ -43,13 +42,14 @@ from parley.questions.request import PlanRequest
 from parley.rooms.config import RoomConfig
 from parley.settings import Settings
 from serving.auth.payers import build_room_cause
-from serving.composition import Adapters, build_directory, build_twin_hosts, open_adapters
+from serving.composition import Adapters, build_directory, open_adapters
 from serving.erasure.eraser import Eraser
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.project_context import ProjectContextService
 from serving.projection.conflicts import ConflictNotifier
 from serving.projection.projector import Projector, ProjectorDependencies
 from serving.projection.recounts import RecountScheduler, read_stream
+from serving.runtime.twin_hosts import build_twin_hosts
 from serving.views.room_view import RoomView
 
 log = logging.getLogger(__name__)
@@ -280,8 +280,7 @@ class Hosts:
 
     def start(self) -> None:
         """Start any actor hosts that are not running. Blocks, but does not wait until they are ready."""
-        for host in build_twin_hosts(self.settings).find().values():
-            host.send(TwinActor.prepare)
+        build_twin_hosts(self.settings).start()
         self._get_projector_host().send(ProjectorHost.run)
         for number in range(self._count_room_hosts()):
             self._get_room_host(number).send(RoomHost.count_rooms)
