@@ -3,12 +3,15 @@
 Commands import their implementation when they run, so `--help` does not load Ray, the stores or even Pydantic.
 """
 
+import atexit
+import gc
 import re
 import sys
 from collections.abc import Sequence
 
 import typer
 
+from actors.interpreter import reduce_garbage_collection
 from serving.cli import (
     advice,
     decisions,
@@ -37,6 +40,8 @@ app.add_typer(neo4j.app, name="neo4j", rich_help_panel=server.PANEL)
 
 def main(arguments: Sequence[str] | None = None) -> None:
     """Run the `parley` command and exit."""
+    reduce_garbage_collection()
+    atexit.register(gc.freeze)  # otherwise the exit waits while all imported modules are collected
     run_program(app, "parley", arguments)
 
 
