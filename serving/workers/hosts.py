@@ -113,7 +113,9 @@ class ProjectorHost(RoomHost):
         adapters, projector = eraser.adapters, eraser.projector
         erasing = asyncio.create_task(eraser.run())
         listening = asyncio.create_task(self._listen(adapters))
-        scheduling = asyncio.create_task(Scheduler(adapters, Dispatcher(adapters)).run())
+        dispatcher = Dispatcher(adapters)
+        warming = asyncio.create_task(dispatcher.warm_up())
+        scheduling = asyncio.create_task(Scheduler(adapters, dispatcher).run())
         try:
             while True:
                 try:
@@ -125,6 +127,7 @@ class ProjectorHost(RoomHost):
                     await asyncio.sleep(_POLL_S)
         finally:
             erasing.cancel()
+            warming.cancel()
             scheduling.cancel()
             listening.cancel()
             await adapters.close()

@@ -4,7 +4,9 @@ import asyncio
 import logging
 import time
 from collections.abc import Sequence
+from contextlib import suppress
 from functools import cache, partial
+from importlib import import_module
 from typing import Any
 
 from actors.ray_calls import ActorUnavailable
@@ -69,6 +71,12 @@ class Dispatcher:
         except Exception as error:
             log.error("a job failed", extra={"task": task, "error": type(error).__name__}, exc_info=error)
             return JobOutcome(again=True, reason=f"The job failed: {type(error).__name__}.")
+
+    async def warm_up(self) -> None:
+        """Start one Ray worker, which takes longer than a small import. If that fails, the first job starts one."""
+        if self._adapters.settings.on_ray:
+            with suppress(ActorUnavailable, TwinError):
+                await self._pool.run(_load_parsers)
 
     async def _run_steps(self, task: str, args: dict[str, Any]) -> JobOutcome:
         """Go on with the next step at once. The queue would find it only at its next poll, a second later."""
@@ -158,6 +166,11 @@ async def _preview(
         return await asyncio.to_thread(preview_file, name, data, person, build_ingestion_stores(adapters), answers)
     except RejectedInputError as error:
         return error
+
+
+async def _load_parsers(adapters: Adapters) -> None:
+    import_module("ingestion.parsers.registry")
+    build_ingestion_stores(adapters)
 
 
 async def _import_offline(adapters: Adapters, file: FileKey) -> JobOutcome:
