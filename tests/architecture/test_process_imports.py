@@ -14,7 +14,8 @@ PARSERS = "ingestion.parsers.registry"
 
 PROCESSES = {
     "command": ("serving.cli, serving.runtime.lifecycle, parley.client", {*APPLICATION, "fastapi", "psycopg"}),
-    "supervisor and driver": ("serve_app, serving.supervision.supervisor", {*APPLICATION, "fastapi"}),
+    "supervisor": ("serve_app, serving.supervision.supervisor", {*APPLICATION, "fastapi"}),
+    "driver": ("serving.supervision.driver, serving.runtime.twin_hosts", {*APPLICATION, "psycopg"}),
     "proxy": ("serving.api.gate", APPLICATION),
     "replica": ("serving.app", {PARSERS, "procrastinate"}),
     "twin host": ("serving.twin_host", {PARSERS, "fastapi", "serving.services"}),
