@@ -5,6 +5,7 @@ import os
 import threading
 import time
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import chdir
 from multiprocessing.connection import Connection
 from typing import Any, NoReturn
@@ -18,6 +19,7 @@ type BuildApplication = Callable[[Settings], Any]
 
 _APPLICATION = "parley"
 _PROXY_ATTEMPTS = 5
+_CONTROLLER_POLL_S = 0.1
 
 log = logging.getLogger(__name__)
 
@@ -107,13 +109,27 @@ def deploy(settings: Settings, build: BuildApplication, port: int) -> None:
 
 
 def _deploy_once(settings: Settings, build: BuildApplication, port: int) -> None:
+    """`serve.start` waits for the proxy. The replicas need only the controller, so they load meanwhile."""
     from ray import serve
 
-    serve.start(
-        proxy_location="HeadOnly",
-        http_options={"host": settings.serve.host, "port": port},
-        logging_config={"enable_access_log": False, "log_level": "WARNING"},
-    )
+    with ThreadPoolExecutor(1) as thread:
+        starting = thread.submit(
+            serve.start,
+            proxy_location="HeadOnly",
+            http_options={"host": settings.serve.host, "port": port},
+            logging_config={"enable_access_log": False, "log_level": "WARNING"},
+        )
+        while not serve.status().proxies:  # Without a controller, `serve.run` would start one with default options.
+            if wait([starting], _CONTROLLER_POLL_S).done:
+                starting.result()
+                break
+        _run_application(settings, build)
+        starting.result()
+
+
+def _run_application(settings: Settings, build: BuildApplication) -> None:
+    from ray import serve
+
     try:
         serve.run(build(settings), name=_APPLICATION)
     except RuntimeError as error:  # it only names the deployment; the cause ends the traceback in its status

@@ -3,6 +3,7 @@
 import os
 import subprocess
 import sys
+import threading
 from collections.abc import Callable
 from pathlib import Path
 from types import SimpleNamespace
@@ -84,8 +85,22 @@ def script_serve(monkeypatch: pytest.MonkeyPatch, failures: list[Exception]) -> 
             raise failures.pop(0)
 
     monkeypatch.setattr(serve, "start", start)
+    monkeypatch.setattr(serve, "status", lambda: SimpleNamespace(proxies={}))
     monkeypatch.setattr(serve, "run", lambda application, **_: deployed.append(application))
     return deployed
+
+
+def test_the_replicas_load_while_the_proxy_starts(monkeypatch: pytest.MonkeyPatch) -> None:
+    status, deployed = SimpleNamespace(proxies={}), threading.Event()
+
+    def start(**_: object) -> None:
+        status.proxies["head"] = "STARTING"
+        assert deployed.wait(60)
+
+    monkeypatch.setattr(serve, "start", start)
+    monkeypatch.setattr(serve, "status", lambda: status)
+    monkeypatch.setattr(serve, "run", lambda _, name: deployed.set())
+    driver.deploy(Settings(), lambda _: "application", 8000)
 
 
 def test_a_proxy_that_dies_or_is_late_is_tried_again(monkeypatch: pytest.MonkeyPatch) -> None:
