@@ -294,6 +294,8 @@ class EndpointLimiter:
                     traffic.record_throttle(permit.started_at, retry_after_s, self.now)
                 else:
                     traffic.record_failure(permit.started_at, self.now, is_lasting=not error.retryable)
+                    status = error.context.get("status")
+                    traffic.last_failure = f"HTTP {status}" if status else str(error).rstrip(".")
             case _:  # A cancelled request says nothing about the endpoint.
                 return
         self._adapt_concurrency(traffic, permit)
@@ -325,7 +327,7 @@ class EndpointLimiter:
         return max(self.now, self._traffic.paused_until) > deadline
 
     def _reject(self, permits: list[Permit], traffic: EndpointTraffic) -> None:
-        reason = "keeps failing (see `parley doctor`)" if traffic.is_down else "is busy; try again in a few minutes"
+        reason = f"keeps failing ({traffic.last_failure})" if traffic.is_down else "is busy; try again in a few minutes"
         for permit in permits:
             self._waiting.remove(permit)
             permit.granted.set_exception(LlmUnavailable(f"the LLM {reason}", retryable=True, busy=not traffic.is_down))

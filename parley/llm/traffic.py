@@ -94,7 +94,8 @@ class EndpointTraffic(BaseModel):
         throttles: Rises with each 429 and falls with each success.
         gap_s: The least time between the starts of two calls.
         failures: The number of failures in a row. Calls that ran together count once.
-        refusals: The same for refused requests. They hold no call up, because anybody's text can cause them.
+        last_failure: What went wrong, without the provider's words: they can repeat somebody's prompt.
+        refusals: The number of refused requests in a row. They hold no call up: anybody's text can cause them.
         noise: The number of answers in a row that were not the requested JSON. They hold no call up either.
     """
 
@@ -109,6 +110,7 @@ class EndpointTraffic(BaseModel):
     throttled_at: float = 0
     gap_s: float = 0
     failures: int = 0
+    last_failure: str = ""
     refusals: int = 0
     failed_at: float = 0
     noise: int = 0

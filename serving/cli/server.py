@@ -2,6 +2,7 @@
 
 import asyncio
 import importlib.metadata
+import logging
 import re
 import sys
 import webbrowser
@@ -64,6 +65,7 @@ def doctor(as_json: Json = False) -> None:
     """Check the installation, the stores and the LLM."""
     from serving.doctor import run_checks
 
+    logging.getLogger("parley.llm").addHandler(logging.NullHandler())  # The findings report its failures.
     findings = asyncio.run(run_checks(read_settings(), quiet=as_json))
     ok = all(finding.status != "failed" for finding in findings)
     report(as_json, {"ok": ok, "checks": findings})

@@ -415,3 +415,11 @@ async def test_the_doctor_says_how_to_enlarge_a_small_context(provider: Simulate
     endpoint = OpenAIEndpoint(Settings(openai_base_url="http://llm", model=ModelSettings(retries=0)), "small")
     *_, (is_usable, _, result) = [each async for each in probe_capabilities(endpoint, 8000)]
     assert is_usable and result.startswith("weak") and "OLLAMA_CONTEXT_LENGTH" in result
+
+
+@in_virtual_time
+async def test_the_doctor_names_the_cause_of_an_outage(provider: SimulatedProvider) -> None:
+    provider.fail = lambda _: build_error(503, "Somebody's prompt")
+    endpoint = OpenAIEndpoint(Settings(openai_base_url="http://llm"), "any")
+    *_, (_, _, result) = [each async for each in probe_capabilities(endpoint, 8000)]
+    assert result == "the LLM keeps failing (HTTP 503)"
