@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Annotated
 
 from typer import Argument, Option, Typer
 
-from serving.cli.console import Json, Url, open_client, report
+from serving.cli.console import Json, Url, open_client, report, show_spinner
 from serving.cli.twins import PANEL, Person, describe_fallbacks
 
 if TYPE_CHECKING:
@@ -25,7 +25,7 @@ def recommend(
     as_json: Json = False,
 ) -> None:
     """Ask a person's twin what it recommends, and why."""
-    with open_client(url) as client:
+    with open_client(url) as client, show_spinner("Your twin is thinking…"):
         advice = client.recommend(
             person=person, context=question, options=option or None, project=project, goal="give_up" if drop else None
         )

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING, Annotated
 
 from rich.console import Console
+from rich.status import Status
 from rich.table import Table
 from rich.text import Text
 from typer import Option
@@ -41,13 +42,23 @@ def report(as_json: bool, result: object, *lines: str | Table) -> None:
             Console().print(line)
 
 
+def show_spinner(text: str) -> Status:
+    """Return a context manager that shows `text` on stderr until its block ends, if that is a terminal."""
+    return Console(stderr=True).status(text)
+
+
+def build_text(text: str) -> Text:
+    """Wrap text for Rich, so that it is never read as markup or escape sequences."""
+    return Text(_remove_control_characters(text))
+
+
 def build_table(columns: Sequence[str], rows: Iterable[Iterable[object]]) -> Table:
     """Build a table whose cells are plain text, never markup. An ID stays on one line, so that it can be copied."""
     table = Table()
     for column in columns:
         table.add_column(column, overflow="fold", no_wrap=column == "ID")
     for row in rows:
-        table.add_row(*(Text(_remove_control_characters(str(cell))) for cell in row))
+        table.add_row(*(build_text(str(cell)) for cell in row))
     return table
 
 

@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING, Annotated
 
 from typer import Argument, Typer, prompt
 
-from serving.cli.console import Json, Url, open_client, report
+from serving.cli.console import Json, Url, open_client, report, show_spinner
 from serving.cli.twins import PANEL, Person
 
 if TYPE_CHECKING:
@@ -22,7 +22,8 @@ def hold_interview(
     With --json, it only prints the next step.
     """
     with open_client(url) as client:
-        interview = client.start_interview(person, project)
+        with show_spinner("Your twin is thinking…"):
+            interview = client.start_interview(person, project)
         if as_json:
             report(as_json, interview)
             return
@@ -31,7 +32,8 @@ def hold_interview(
             step = interview.step
             _print(f"\nStep {interview.done + 1} of {interview.total}: {step.question}")
             answer, words = _read_answer(step)
-            interview = client.answer_interview(person, project, step=step.id, answer=answer, words=words or None)
+            with show_spinner("Your twin is thinking…"):
+                interview = client.answer_interview(person, project, step=step.id, answer=answer, words=words or None)
             _print_notes(interview)
     if interview.status == "finished":
         _print("That was all.")

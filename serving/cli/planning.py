@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Annotated
 
 from typer import Argument, FileText, Option, Typer
 
-from serving.cli.console import Json, Url, open_client, report
+from serving.cli.console import Json, Url, open_client, report, show_spinner
 from serving.cli.twins import PANEL, describe_fallbacks, report_room
 
 if TYPE_CHECKING:
@@ -47,7 +47,7 @@ def show_brief(
     as_json: Json = False,
 ) -> None:
     """Show what is decided and open, where members agree and differ, and their skills and hours."""
-    with open_client(url) as client:
+    with open_client(url) as client, show_spinner("Asking the twins…"):
         brief = client.get_brief(project, topic=topic)
     parts = ["\n".join([each.title, *_list_items(each.items), each.note]).strip() for each in brief.sections]
     report(as_json, brief, "\n\n".join(parts), *describe_fallbacks(brief))
@@ -62,7 +62,7 @@ def ask_twins(
     as_json: Json = False,
 ) -> None:
     """Ask the members' twins a question. They answer from what they may repeat, and decide nothing."""
-    with open_client(url) as client:
+    with open_client(url) as client, show_spinner("Asking the twins…"):
         inquiry = client.ask_twins(project, question=question, people=person or [])
     report(as_json, inquiry, *_list_items(inquiry.items), *describe_fallbacks(inquiry))
 
@@ -77,8 +77,10 @@ def submit_plan(
     as_json: Json = False,
 ) -> None:
     """Have the members' twins review a plan, item by item."""
+    text = file.read()
     with open_client(url) as client:
-        review = client.submit_plan(project=project, title=title, text=file.read(), revises=revises)
+        with show_spinner("Reading the plan…"):
+            review = client.submit_plan(project=project, title=title, text=text, revises=revises)
         report_room(client, review.room_id, False, as_json)
 
 

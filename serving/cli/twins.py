@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Annotated
 from rich.table import Table
 from typer import Argument, Option, Typer
 
-from serving.cli.console import Json, Url, build_table, describe_costs, open_client, report
+from serving.cli.console import Json, Url, build_table, build_text, describe_costs, open_client, report, show_spinner
 from serving.cli.decisions import describe_warnings
 from serving.cli.modes import ask_to_choose
 
@@ -129,8 +129,23 @@ def chat(
         if message is None and sys.stdin.isatty():
             print("Type a message and press Enter. Ctrl-D ends the chat.", file=sys.stderr)
         for text in filter(None, map(str.strip, sys.stdin)) if message is None else [message]:
-            response = client.chat(person, message=text, session_id=session)
+            response = _send_message(client, person, text, session)
             report(as_json, response, response.answer, *describe_fallbacks(response))
+
+
+def _send_message(client: "Client", person: str, text: str, session: str) -> "models.ChatOut":
+    """Return the twin's stored answer. Until then, a terminal shows the words that have arrived."""
+    from parley.client import models
+
+    provisional, stored = "", ""
+    with show_spinner("Your twin is thinking…") as spinner:
+        for event in client.chat_events(person, message=text, session_id=session):
+            if event.kind == "token":
+                provisional += event.json["text"]
+                spinner.update(build_text(provisional))
+            elif event.kind == "done":
+                stored = event.data
+    return models.ChatOut.model_validate_json(stored)
 
 
 @command()
@@ -172,13 +187,14 @@ def decide(
             expected=len(participants) if wait else None,
             secret=secret,
         )
-        try:
-            room = open_room()
-        except Problem as problem:
-            if project or problem.status not in (403, 404):
-                raise
-            client.put_project(project_id, title=", ".join(participants)[:100], members=participants)
-            room = open_room()
+        with show_spinner("Reading the question…"):
+            try:
+                room = open_room()
+            except Problem as problem:
+                if project or problem.status not in (403, 404):
+                    raise
+                client.put_project(project_id, title=", ".join(participants)[:100], members=participants)
+                room = open_room()
         if not as_json:
             ask_to_choose(client, project_id, participants)
         report_room(client, room.room_id, explain, as_json)
@@ -422,7 +438,8 @@ def review_draft(
             return
         if discard:
             client.discard_draft(room, person)
-        draft = client.get_draft(room, person, redraft=again)
+        with show_spinner("Your twin is thinking…"):
+            draft = client.get_draft(room, person, redraft=again)
     report(as_json, draft, draft.text)
     if not as_json:
         print(_DRAFT_STATES[draft.status], draft.notice, file=sys.stderr)
@@ -471,10 +488,14 @@ def _derive_project_id(participants: Sequence[str]) -> str:
 def _wait_for_count(client: "Client", room_id: str) -> "models.RoomState":
     """Wait for as long as the room counts. If that takes a while, its progress goes to stderr."""
     shown = ""
-    while (room := client.get_room(room_id, wait_s=_PROGRESS_INTERVAL_S)).progress:
-        if room.progress != shown:
-            print(room.progress, file=sys.stderr)
-            shown = room.progress
+    try:
+        while (room := client.get_room(room_id, wait_s=_PROGRESS_INTERVAL_S)).progress:
+            if room.progress != shown:
+                print(room.progress, file=sys.stderr)
+                shown = room.progress
+    except KeyboardInterrupt:
+        print(f"\nThe room goes on counting. To see its result: parley rooms show {room_id}", file=sys.stderr)
+        raise
     return room
 
 

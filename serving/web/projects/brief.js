@@ -15,6 +15,7 @@ export function renderBrief(id) {
     },
     field("What are you planning?", input("topic", { maxlength: 2000 }), "Leave it empty for the whole project."),
     submitButton("Get the brief"),
+    h("small.thinking", "Asking the twins…"),
   );
   const inquiryForm = form(
     async (data) => {
@@ -27,6 +28,7 @@ export function renderBrief(id) {
       "Each twin answers from what it may repeat. Members can see what you asked.",
     ),
     submitButton("Get answers"),
+    h("small.thinking", "Asking the twins…"),
   );
   return section(
     "Brief",

@@ -70,7 +70,12 @@ export async function askView({ me, id }) {
       h("p.lead", "List the options, or leave them to the group. You see a preview before anybody is asked."),
       h(
         ".card",
-        form((data) => showPreview(data.get("question")), questionField(text), submitButton("Continue")),
+        form(
+          (data) => showPreview(data.get("question")),
+          questionField(text),
+          submitButton("Continue"),
+          h("small.thinking", "Reading your question…"),
+        ),
       ),
       groups.length > 0 &&
         h(

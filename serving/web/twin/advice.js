@@ -68,6 +68,7 @@ export async function adviceView({ me, id }) {
         ),
         projectField(projects),
         submitButton("Ask for advice"),
+        h("small.thinking", "Your twin is thinking…"),
       ),
     ),
     projects.length > 0 &&

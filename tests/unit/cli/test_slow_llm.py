@@ -1,0 +1,47 @@
+"""What commands print while the LLM is slow, down or over budget."""
+
+from unittest.mock import MagicMock
+
+import pytest
+
+from parley.client import Client, models
+from parley.client.sse import ServerEvent
+from tests.cli import run_cli
+
+
+@pytest.fixture
+def client(monkeypatch: pytest.MonkeyPatch) -> MagicMock:
+    client = MagicMock(spec=Client)
+    client.__enter__.return_value = client
+    for module in ("twins", "imports"):
+        monkeypatch.setattr(f"serving.cli.{module}.open_client", lambda _: client)
+    monkeypatch.setenv("TERM", "xterm")
+    return client
+
+
+def build_answer(**fields: object) -> ServerEvent:
+    required = {"answer": "Sing Bach.", "message_id": "m", "session_id": "s", "evidence": [], "missing_sources": []}
+    return ServerEvent("done", models.ChatOut.model_validate(required | fields).model_dump_json())
+
+
+@pytest.mark.parametrize("is_terminal", [True, False])
+def test_only_a_terminal_shows_the_provisional_answer(
+    client: MagicMock, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, is_terminal: bool
+) -> None:
+    monkeypatch.setenv("TTY_COMPATIBLE", str(int(is_terminal)))
+    client.chat_events.return_value = [ServerEvent("token", '{"text": "Sing [/b]"}'), build_answer()]
+    assert run_cli(["chat", "ana", "What now?"]) == 0
+    out, err = capsys.readouterr()
+    assert out == "Sing Bach.\n"
+    assert "Sing [/b]" in err if is_terminal else not err
+
+
+def test_decide_says_what_it_waits_for_and_how_to_return(
+    client: MagicMock, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("TTY_COMPATIBLE", "1")
+    client.open_room.return_value.room_id = "r1"
+    client.get_room.side_effect = KeyboardInterrupt
+    assert run_cli(["decide", "Bach or Verdi?", "--with", "ana"]) == 130
+    err = capsys.readouterr().err
+    assert "Reading the question" in err and "parley rooms show r1" in err
