@@ -232,9 +232,7 @@ def _hash_labels(proposal: Proposal) -> dict[str, str]:
 
 
 def _report(context: ProjectContext, fallback: Fallback | None) -> ProjectContext:
-    if fallback is None:
-        return context
-    return context.replace(fallback=fallback.replace(reason=f"project context: {fallback.reason}"))
+    return context.replace(fallback=fallback) if fallback else context
 
 
 def _write_input(proposal: Proposal, sources: Sequence[ContextSource], labels: Sequence[str]) -> str:

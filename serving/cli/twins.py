@@ -34,6 +34,13 @@ RoomId = Annotated[str, Argument(help="The room's ID, as printed by `parley deci
 RemarkId = Annotated[str, Argument(help="The remark's ID, from `parley rooms show --as PERSON`.")]
 Explain = Annotated[bool, Option("--explain", help="Print the verdict's full explanation, and each remark's ID.")]
 
+_JOBS = {
+    "extract": "reading your text",
+    "match": "judging options",
+    "parse": "reading the question",
+    "answer": "answering",
+    "debate": "debating",
+}
 _DRAFT_STATES = {
     "unsent": "Only you see this draft. Add --send, --send-text TEXT or --discard.",
     "sent": "You have sent this position.",
@@ -622,5 +629,10 @@ def _describe_groups(opinions: "models.OpinionMap") -> Iterator[str | Table]:
 def describe_fallbacks(
     response: "models.ChatOut | models.RoomState | models.RecommendationsOut | models.Brief | models.InquiryOut",
 ) -> list[str]:
-    """Return a warning for each job that ran offline although an LLM is configured."""
-    return [f"Warning: the {fallback.job} job ran offline: {fallback.reason}" for fallback in response.fallbacks]
+    """Return a warning for each reason why jobs ran offline although an LLM is configured."""
+    from parley.profile.description import join_phrases
+
+    jobs = defaultdict[str, set[str]](set)
+    for fallback in response.fallbacks:
+        jobs[fallback.reason].add(_JOBS.get(fallback.job, fallback.job))
+    return [f"Offline mode was used for {join_phrases(sorted(names))}: {reason}" for reason, names in jobs.items()]

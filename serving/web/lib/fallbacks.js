@@ -1,7 +1,7 @@
 // What was done without the LLM.
 
 import { h } from "./dom.js";
-import { pluralise } from "./format.js";
+import { formatList, pluralise } from "./format.js";
 
 /** @type {Record<string, string>} */
 export const JOBS = {
@@ -19,8 +19,10 @@ export const JOBS = {
  * @param {Pick<Api.ChatOut, "fallbacks" | "rejected">} chat
  */
 export function renderFallbacks({ fallbacks = [], rejected = {} }) {
+  /** @param {string} reason */
+  const listJobs = (reason) => fallbacks.filter((each) => each.reason === reason).map(({ job }) => JOBS[job]);
   const notes = [
-    ...fallbacks.map(({ job, reason }) => `Offline mode was used for ${JOBS[job]}: ${reason}`),
+    ...fallbacks.map(({ reason }) => `Offline mode was used for ${formatList(listJobs(reason).sort())}: ${reason}`),
     ...Object.entries(rejected).map(
       ([reason, times]) => `${pluralise(times, "LLM result")} rejected: ${reason.replaceAll("_", " ")}`,
     ),

@@ -160,7 +160,7 @@ def test_fallbacks_are_shown(server: RunningServer, tab: Tab) -> None:
     tab.press("Skip")
     tab.expect_text("not tested yet")
     tab.send_message("I love rhubarb.")
-    tab.expect_text("Offline mode was used for reading your text")
+    tab.expect_text("Offline mode was used for answering and reading your text")
     tab.check_layout("fallback")
     tab.follow("Advice")
     tab.type("What are you choosing?", "Dessert")

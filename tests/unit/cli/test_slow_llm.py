@@ -45,3 +45,11 @@ def test_decide_says_what_it_waits_for_and_how_to_return(
     assert run_cli(["decide", "Bach or Verdi?", "--with", "ana"]) == 130
     err = capsys.readouterr().err
     assert "Reading the question" in err and "parley rooms show r1" in err
+
+
+def test_one_outage_is_one_warning(client: MagicMock, capsys: pytest.CaptureFixture[str]) -> None:
+    fallbacks = [{"job": job, "reason": "it is down"} for job in ("extract", "answer", "extract")]
+    client.chat_events.return_value = [build_answer(fallbacks=fallbacks)]
+    assert run_cli(["chat", "ana", "What now?"]) == 0
+    _, warning = capsys.readouterr().out.splitlines()
+    assert warning == "Offline mode was used for answering and reading your text: it is down"
