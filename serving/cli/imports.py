@@ -3,13 +3,17 @@
 import json
 import shlex
 import sys
+from collections.abc import Iterator
 from functools import partial
 from pathlib import Path
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 from typer import Argument, BadParameter, Exit, Option, Typer
 
 from serving.cli.console import Json, Url, build_table, open_client, report
+
+if TYPE_CHECKING:
+    from parley.client import Client
 
 app = Typer()
 command = partial(app.command, rich_help_panel="Importing data")
@@ -133,25 +137,35 @@ def _parse_field(field: str) -> tuple[str, object]:
 
 @command()
 def status(person: Person, url: Url = None, as_json: Json = False) -> None:
-    """Show the progress of a person's imports, by source, and whether the LLM holds them up."""
+    """Show the progress of a person's imports, their LLM usage today, and whether the LLM holds them up."""
     from parley.llm.state import describe_trouble
 
     with open_client(url) as client:
         progress, server = client.get_ingestion_status(person), client.get_server()
+        usage = list(_describe_usage(client, person)) if server.model else []
     rows = [
         (source, n.files, n.queued, n.reading, n.ingested, n.failed, f"{n.done:,} of {n.items:,}")
         for source, n in progress.sources.items()
     ]
-    lines = list(describe_trouble(server.llm.status if server.llm else None, server.llm_budget))
+    lines = [*describe_trouble(server.llm.status if server.llm else None, server.llm_budget), *usage]
     for connection in progress.connections:
         last_poll = f"polled at {connection.polled_at}" if connection.polled_at else "not polled yet"
         lines.append(f"{connection.kind} {connection.name}: {connection.reason or last_poll}")
     if progress.names_waiting:
-        lines.append(f"{progress.names_waiting} texts are waiting for entity extraction.")
+        lines.append(f"Texts that wait for entity extraction: {progress.names_waiting:,}.")
     if progress.dead_letters:
         lines.append(f"{progress.dead_letters} failed: parley dead-letters --person {person}")
     columns = ["Source", "Files", "Queued", "Parsing", "Ingested", "Failed", "Items"]
     report(as_json, progress, build_table(columns, rows), *lines)
+
+
+def _describe_usage(client: "Client", person: str) -> Iterator[str]:
+    usage, rereading = client.get_person(person).usage, client.get_rereading(person)
+    yield f"LLM usage today: {usage.today.tokens:,} of {usage.tokens_per_day:,} tokens."
+    if not rereading.tokens_left_today:
+        yield "Imports get no more of this budget until it renews at 00:00 UTC."
+    if rereading.running:
+        yield f"Files that the LLM will read again: {rereading.files:,}."
 
 
 @command()

@@ -42,6 +42,7 @@ function renderState(
   if (running) {
     return [
       h("p", `${pluralise(files, "file")} to go. You can leave this page.`),
+      !tokens_left_today && h("p.fallback", "Reading goes on when your daily LLM budget renews, at 00:00 UTC."),
       h("progress", { value: progress || null, "aria-label": "Reading again" }),
       actions(button("Pause", () => setRunning(false))),
     ];

@@ -6,6 +6,7 @@ import pytest
 
 from parley.client import Client, models
 from parley.client.sse import ServerEvent
+from parley.cost import Cost
 from tests.cli import run_cli
 
 
@@ -53,3 +54,15 @@ def test_one_outage_is_one_warning(client: MagicMock, capsys: pytest.CaptureFixt
     assert run_cli(["chat", "ana", "What now?"]) == 0
     _, warning = capsys.readouterr().out.splitlines()
     assert warning == "Offline mode was used for answering and reading your text: it is down"
+
+
+def test_status_says_that_the_budget_holds_files_up(client: MagicMock, capsys: pytest.CaptureFixture[str]) -> None:
+    client.get_ingestion_status.return_value = MagicMock(names_waiting=0, dead_letters=0)
+    client.get_person.return_value.usage = MagicMock(today=Cost(tokens_read=9000), tokens_per_day=10_000)
+    client.get_rereading.return_value = MagicMock(tokens_left_today=0, running=True, files=2)
+    assert run_cli(["status", "--person", "ana"]) == 0
+    assert capsys.readouterr().out.splitlines()[-3:] == [
+        "LLM usage today: 9,000 of 10,000 tokens.",
+        "Imports get no more of this budget until it renews at 00:00 UTC.",
+        "Files that the LLM will read again: 2.",
+    ]
