@@ -28,8 +28,14 @@ def get_likely_share(settings: Settings, *, has_llm: bool) -> float:
     return settings.ingestion.llm_share if has_llm else _OFFLINE_LIKELY_SHARE
 
 
-def estimate_progress(file: FileStatus, counts: Sequence[TierCounts], llm: ActiveLlm) -> ImportProgress | None:
-    """Return a file's current tier and remaining work, or None unless it is parsed and still being imported."""
+def estimate_progress(
+    file: FileStatus, counts: Sequence[TierCounts], llm: ActiveLlm, upload_chars: int = 0
+) -> ImportProgress | None:
+    """Return a file's current tier and remaining work, or None unless it is parsed and still being imported.
+
+    Args:
+        upload_chars: The unread text of its whole upload. Small files share requests, and so the prompt's tokens.
+    """
     if file.state != "reading" or not file.items:
         return None
     has_llm, unjournaled = llm.name is not None, file.items - file.done
@@ -44,11 +50,7 @@ def estimate_progress(file: FileStatus, counts: Sequence[TierCounts], llm: Activ
     seconds = full_chars * full_rate + bulk_chars * (rates.get("rest") or _BULK_S_PER_CHAR)
     seconds += unjournaled * _JOURNAL_S_PER_ITEM + (unjournaled + file.unprojected) * _EMBEDDING_S_PER_ITEM
     batch_chars = MAX_HISTORY_BATCH_CHARS if counts else MAX_BATCH_CHARS
-    read, written = (
-        estimate_request_tokens([int(full_chars)], int(full_chars * _OWN_TEXT_SHARE), batch_chars)
-        if has_llm
-        else (0, 0)
-    )
+    read, written = _estimate_share(int(full_chars), upload_chars, batch_chars) if has_llm else (0, 0)
     first_stage = "extraction" if file.new_chars and has_llm and not counts else "journal"
     return ImportProgress(
         tier=first_stage if unjournaled else next((tier for tier in _TIERS if waiting[tier]), "embedding"),
@@ -56,3 +58,10 @@ def estimate_progress(file: FileStatus, counts: Sequence[TierCounts], llm: Activ
         tokens_left=read + written,
         cost_left=(read * llm.prices[0] + written * llm.prices[1]) / 1e6 if llm.prices else None,
     )
+
+
+def _estimate_share(chars: int, upload_chars: int, batch_chars: int) -> tuple[int, int]:
+    """Return one file's part of the input and output tokens of its upload."""
+    total = max(chars, upload_chars, 1)
+    read, written = estimate_request_tokens([total], int(total * _OWN_TEXT_SHARE), batch_chars)
+    return read * chars // total, written * chars // total

@@ -165,11 +165,11 @@ def _describe_progress(files: Sequence[models.FileStatus]) -> str:
     if not (running := [file.progress for file in files if file.progress]):
         return "Waiting"
     left = [f"{max(1, round(sum(each.seconds_left for each in running) / 60))} min"]
-    if tokens := sum(each.tokens_left for each in running):
-        left.append(f"{round(tokens, -3):,} tokens")
-    if cost := sum(each.cost_left or 0 for each in running):
+    if tokens := round(sum(each.tokens_left for each in running), -3):
+        left.append(f"{tokens:,} tokens")
+    if cost := round(sum(each.cost_left or 0 for each in running), 2):
         left.append(f"US${cost:.2f}")
-    return f"{_TIERS[running[0].tier]} ({sum(file.done for file in files):,} items; about {', '.join(left)} left)"
+    return f"{_TIERS[running[0].tier]} (items done: {sum(file.done for file in files):,}; about {', '.join(left)} left)"
 
 
 def _split_batches(files: Sequence[_NamedFile]) -> Iterator[list[_NamedFile]]:

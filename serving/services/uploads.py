@@ -119,10 +119,11 @@ async def present_upload(replica: Replica, status: StoredUpload) -> UploadStatus
     """Convert an upload to its API form. Its files are not compared with earlier ones, which takes longer."""
     id, done = status.id, status.is_done
     counts = {} if done else await BacklogStore(replica.adapters.postgres).count(id)
+    unread_chars = sum(file.new_chars for file in status.files if file.state == "reading")
     files = [
         FileStatus(
             **file.model_dump(exclude={"sha256"}),
-            progress=estimate_progress(file, counts.get(file.sha256, ()), replica.adapters.llm),
+            progress=estimate_progress(file, counts.get(file.sha256, ()), replica.adapters.llm, unread_chars),
         )
         for file in status.files
     ]
