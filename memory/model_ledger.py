@@ -9,7 +9,7 @@ from memory.postgres import Postgres
 from parley.cost import Cost, PricedCost
 from parley.errors import LlmOverBudget
 from parley.identity import new_transaction
-from parley.llm.cause import BUDGET_SHARES, PROGRAM_PREFIX, Cause, Priority, current_cause
+from parley.llm.cause import BUDGET_SHARES, PROGRAM_PREFIX, Cause, current_cause
 from parley.log import current_scope
 from parley.ports import Clock
 from parley.settings import ModelSettings
@@ -123,9 +123,8 @@ def _parse_priced(row: Sequence[Any]) -> PricedCost:
 
 def _describe_spent(budget: _SpentBudget, cause: Cause) -> str:
     whose = {"server": "the server's", "room": "this room's", "payer": "the organiser's" if cause.room else "your"}
-    extent = "spent" if budget == "room" or cause.priority is Priority.INTERACTIVE else "nearly spent"
     setting = "SERVER_TOKENS_PER_DAY" if budget == "server" else "TOKENS_PER_DAY"
     return (
-        f"{whose[budget]} daily LLM budget is {extent}. It renews at 00:00 UTC, "
+        f"{whose[budget]} daily LLM budget is too low. It renews at 00:00 UTC, "
         f"or the operator can raise PARLEY_MODEL__{setting}"
     )

@@ -59,7 +59,7 @@ async def test_erasure_does_not_refund_the_server(ledger: ModelLedger, postgres:
     await spend(ledger, CHAT, 30_000)
     await postgres.run(lambda connection: connection.execute("DELETE FROM person WHERE uid = 'payer'"))
     assert await ledger.get_cost_today("payer") == Cost()
-    with pytest.raises(LlmOverBudget, match="SERVER_TOKENS_PER_DAY"):
+    with pytest.raises(LlmOverBudget, match=r"budget is too low.*SERVER_TOKENS_PER_DAY"):
         await spend(ledger, Cause(None, Priority.INTERACTIVE), 1)
 
 
