@@ -316,6 +316,8 @@ def _describe_vote(
     is_past = any(each.reason == "past" for each in verdict.ineligible)
     if len(rivals) == 1 and not is_past and any(is_refusal(inputs, option) for option in inputs.options):
         return "There is no majority for it." if is_refusal(inputs, winner) else "On balance, people are for it."
+    if not rivals and set(winner.parts) <= set(inputs.proposal.added):
+        return "It took the place of the options that were first listed."
     barred = {(each.issue, each.id) for each in verdict.ineligible}
     if all(barred & {("", option.id), *option.parts} for option in possible):
         return "It is the only option left."

@@ -26,7 +26,7 @@ from parley.profile.facts import Knowledge
 from parley.profile.tastes import Opinion
 from parley.rooms.submissions import Reopened
 from parley.verdicts import Verdict
-from tests.fakes.room_people import issue
+from tests.fakes.room_people import issue, view_openly
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.negotiation.test_debate import Negotiation, make_twin
 from tests.unit.negotiation.test_llm_debate import call, find
@@ -157,6 +157,13 @@ async def test_compromise_beats_a_majority_that_likes_it_too(
     assert read_result(await room.run()) == result.replace("yes", yes)
     rated = [option for each in room.list_prompts("options") for option in each["options"].values()]
     assert {"if_it_wins" in each for each in rated if DRAFT in each["text"]} == {False}
+
+
+async def test_the_summary_says_that_a_compromise_replaced_the_listed_options() -> None:
+    room = Dispute(MOTION, {DRAFT: (4.2, 4.2, 4.2, 4.2), **SPLIT}, [[DRAFT]])
+    await room.run()
+    verdict = view_openly(await room.events()).build_state().verdict
+    assert verdict and "It took the place of the options that were first listed." in verdict.summary.why
 
 
 async def test_votes_by_hand_rate_a_motion_and_its_compromise_apart() -> None:
