@@ -15,6 +15,7 @@ from graph import embedded_falkordb
 from parley.events.imports import EntitiesFound
 from parley.settings import Settings
 from serving.backup import create_backup
+from tests.e2e import test_model
 from tests.e2e.server import (
     SINGLE_PROCESS,
     ApiClient,
@@ -29,9 +30,10 @@ from tests.e2e.stores import read_events
 from tests.e2e.test_background_ingestion import get_connection
 from tests.e2e.test_hangs import wait_for_outage
 from tests.e2e.test_kills import QUESTION
+from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.gemini_endpoint import EntityReply, GeminiEndpoint
 from tests.fakes.mem0_platform import KEY, Mem0Platform
-from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply, Request
+from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Reply, Request
 from tests.fakes.relay import Relay
 from tests.fakes.s3_storage import S3Storage
 from tests.fakes.web_site import page, web_site
@@ -41,6 +43,11 @@ type Relays = dict[str, Relay]
 
 WORDS = ("sushi", "gazpacho", "Reykjavik", "Gaivota", "bouldering", "sourdough", "attic")
 PAGES = {"/": page("Welcome to my own corner of the web.", "/more"), "/more": page("At home I bake. I love sourdough.")}
+CLAIMS = (
+    *(claim("like", f"love {thing}", thing) for thing in ("sushi", "bouldering", "sourdough")),
+    claim("dislike", "hate gazpacho", "gazpacho"),
+)
+SCRIPTS = test_model.SCRIPTS | {"ExtractionResponse": lambda request: answer_extraction(request.prompt, CLAIMS)}
 FAST_RETRIES = {
     "PARLEY_MODEL__RETRIES": "0",
     "PARLEY_INGESTION__RETRY_S": "0.2",
@@ -49,9 +56,11 @@ FAST_RETRIES = {
 }
 
 
-def reply_to_chat_only(request: Request) -> Reply:
-    """Reject structured requests, so that extraction falls back to offline mode."""
-    return ErrorReply(400) if request.schema_name else ChatReply("Good question, I am wondering too.")
+def reply(request: Request) -> Reply:
+    """Play a working LLM. One that kept failing would leave the server degraded."""
+    if request.schema_name:
+        return ChatReply(SCRIPTS[request.schema_name](request), unchecked=True)
+    return ChatReply("Good question, I am wondering too.")
 
 
 @pytest.fixture(scope="module")
@@ -67,7 +76,7 @@ def cloud() -> Mem0Platform:
 @pytest.fixture(scope="module")
 def relays(storage: S3Storage, cloud: Mem0Platform, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Relays]:
     servers = {
-        "model": ModelEndpoint(reply_to_chat_only),
+        "model": ModelEndpoint(reply),
         "gemini": GeminiEndpoint(repeat(EntityReply({0: [("Olga", "PERSON")]}))),
         "site": web_site(PAGES),
     }
