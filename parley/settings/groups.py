@@ -48,18 +48,18 @@ class S3Settings(SettingsGroup):
 class ModelSettings(SettingsGroup):
     """The LLM. Without OPENAI_API_KEY or OPENAI_BASE_URL, the operator can connect one on the page."""
 
-    name: str = Field("gpt-4o-mini", description="Model name")
+    name: str = Field("gpt-6-luna", description="Model name")
     smaller: str | None = Field(None, description="Model to fall back to when the first fails")
     timeout_s: float = Field(120.0, gt=0, description="Request timeout in seconds")
     retries: int = Field(3, ge=0, le=10, description="Retries after the first attempt, with backoff; also for Gemini")
     tokens_per_minute: int | None = Field(None, ge=1, description="Rate limit; empty: learned from the provider")
     requests_per_minute: int | None = Field(None, ge=1, description="Rate limit; empty: learned from the provider")
     concurrency: int = Field(256, ge=1, description="Most requests at once; Parley sends fewer to a slow endpoint")
-    price_read: float = Field(0.15, ge=0, description="US dollars per million input tokens")
+    price_read: float = Field(0.1, ge=0, description="US dollars per million input tokens")
     price_cached: float | None = Field(
         None, ge=0, description="US dollars per million input tokens from the provider's cache; empty: no discount"
     )
-    price_written: float = Field(0.6, ge=0, description="US dollars per million output tokens")
+    price_written: float = Field(0.5, ge=0, description="US dollars per million output tokens")
     tokens_per_answer: int = Field(400, ge=16, description="Maximum output tokens; ten times as many for JSON")
     evidence_tokens: int = Field(
         EVIDENCE_TOKENS,
@@ -176,7 +176,7 @@ class GeminiSettings(SettingsGroup):
     """Entity extraction with Gemini, enabled by GEMINI_API_KEY or a base URL."""
 
     base_url: str | None = Field(None, description="Gemini-compatible endpoint; empty: Google's")
-    model: str = Field("gemini-2.5-flash", description="Model name")
+    model: str = Field("gemini-3.5-flash-lite", description="Model name")
 
 
 class TwitterSettings(SettingsGroup):

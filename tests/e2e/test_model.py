@@ -169,7 +169,7 @@ def test_one_trace_leads_from_a_request_through_twin_stores_and_model(client: Ap
         names = {span.span_id: span.name for span in spans}
         return {span.name: names.get(span.parent_span_id) for span in spans}
 
-    wanted = dict.fromkeys(("recall.search", "graph.search", "chat gpt-4o-mini"), "twin.reply")
+    wanted = dict.fromkeys(("recall.search", "graph.search", "chat gpt-6-luna"), "twin.reply")
     wanted["twin.reply"] = "POST /twin/{uid}/chat"
     wait_for(lambda: wanted.items() <= parents().items(), "the whole trace is exported")
     assert not any(word in each.body for each in collector.requests for word in (b"sushi", b"ana-dinner"))
@@ -232,8 +232,8 @@ def test_llm_judges_the_options_and_code_counts_the_votes(client: ApiClient, mod
     assert get_winner(state) == "Sushi"
     assert {each["label"] for each in state["verdict"]["certificate"]["vetoes"]} == {"Peanut curry", "Kare-kare"}
     assert state["cost"]["calls"] > 0
-    assert state["config"]["model"] == "gpt-4o-mini"
-    assert client.http.get("/healthz").json()["model"] == "gpt-4o-mini"
+    assert state["config"]["model"] == "gpt-6-luna"
+    assert client.http.get("/healthz").json()["model"] == "gpt-6-luna"
 
 
 def test_llm_mediator_ends_a_deadlock(client: ApiClient, endpoint: ModelEndpoint) -> None:

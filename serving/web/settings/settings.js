@@ -14,10 +14,10 @@ import { renderRereading } from "./rereading.js";
  * @type {Record<string, Partial<Api.LlmIn>>}
  */
 const PRESETS = {
-  OpenAI: { base_url: "https://api.openai.com/v1", name: "gpt-4o-mini", price_read: 0.15, price_written: 0.6 },
+  OpenAI: { base_url: "https://api.openai.com/v1", name: "gpt-6-luna", price_read: 0.1, price_written: 0.5 },
   Gemini: {
     base_url: "https://generativelanguage.googleapis.com/v1beta/openai",
-    name: "gemini-2.5-flash",
+    name: "gemini-3.5-flash-lite",
     price_read: 0.3,
     price_written: 2.5,
   },

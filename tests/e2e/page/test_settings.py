@@ -19,7 +19,7 @@ def test_the_operator_connects_an_llm(server: RunningServer, client: ApiClient, 
     tab.expect_text("Offline mode: no LLM is connected")
     tab.follow("Settings")
     tab.page.get_by_role("combobox", name="Provider").select_option("Gemini")
-    expect(tab.page.get_by_label("Model name")).to_have_value("gemini-2.5-flash")
+    expect(tab.page.get_by_label("Model name")).to_have_value("gemini-3.5-flash-lite")
     tab.check_layout("settings")
     with ModelEndpoint(reply) as endpoint:
         try:

@@ -1,10 +1,13 @@
 """A variable that looks like a setting is either used or reported."""
 
+import inspect
 from pathlib import Path
 
 import pytest
+from openai.types.shared import chat_model
 
 from parley.settings import load_settings
+from parley.settings.groups import ModelSettings
 
 
 @pytest.mark.parametrize(
@@ -39,3 +42,9 @@ def test_sharing_keeps_other_settings_and_accepts_an_ipv6_address(monkeypatch: p
     monkeypatch.setenv("PARLEY_SERVE__PORT", "81")
     settings = load_settings(share=True, public_url="http://[fd00::1]:81")
     assert (settings.auth.issuer, settings.serve.port, settings.serve.hosts) == ("local", 81, "[fd00::1]:81,")
+
+
+def test_the_sdk_knows_the_default_model_and_announces_no_shutdown() -> None:
+    known, notices = inspect.getsource(chat_model).split("Deprecated values:")
+    default = f'"{ModelSettings().name}"'
+    assert default in known and default not in notices
