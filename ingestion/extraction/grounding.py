@@ -1,7 +1,7 @@
 """Check the LLM's claims against what code can prove, and turn them into statements.
 
 The checks are: the quote is in the author's text, it is not in a quoted block or a markup comment, types and dates are
-valid, and references point to known entries. Nothing here judges what a sentence means.
+valid, and references point to known entries. Each statement then passes the privacy filter, as offline.
 """
 
 import re
@@ -16,6 +16,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import JsonValue, ValidationError
 
+from ingestion.extraction.privacy import PrivacyFilter
 from ingestion.extraction.schema import build_text_constraint, parse_value
 from parley.extraction import ExtractedStatement, SourceText
 from parley.profile.access import AccessNeed
@@ -48,6 +49,7 @@ class IndexedText:
 
     def __init__(self, index: int, source: SourceText) -> None:
         self.index, self.source, self.text = index, source, source.text
+        self.privacy = PrivacyFilter(source.text)
 
     @cached_property
     def offsets(self) -> ByteOffsets:
@@ -132,6 +134,7 @@ class GroundedBatch:
             if claim.more.because and isinstance(value, Leaning):
                 reason, evidence = self._locate_reason(claim.more.because, evidence)
             statement = self._build_statement(claim, value, evidence).replace(reason=reason)
+            statement = evidence.parent.privacy.apply(statement, evidence.start, evidence.end)
             source, start, end = evidence.byte_range
             extracted = ExtractedStatement(statement=statement, source=source, start=start, end=end)
             if extracted not in self.statements:

@@ -16,7 +16,6 @@ from actors.profile.validity import resolve_entries
 from ingestion.extraction.grounding import GroundedBatch, IndexedText, Segment
 from ingestion.extraction.job import build_extractor, check_ability
 from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_KNOWN_ENTRIES, LlmExtractor
-from ingestion.extraction.privacy import PrivacyFilter
 from ingestion.extraction.safeguards import IsolatedExtractor
 from parley.errors import LlmError, LlmTooLarge
 from parley.extraction import Author, Extraction, SourceText
@@ -66,7 +65,7 @@ CORRECT: list[tuple[str, ScriptedClaim, ProfileValue]] = [
     ("Did I mention my walnut problem?", claim("allergy", "walnut problem", "walnut"), Allergy(allergen="walnut")),
     ("我对花生过敏。", claim("allergy", "花生过敏", "peanut"), Allergy(allergen="peanut")),
     (
-        "Never tell a sailor to hurry, but I do love a race.",
+        "Never ask a sailor to hurry, but I do love a race.",
         claim("like", "love a race", "racing", strength=1),
         Preference(subject="racing", score=1),
     ),
@@ -245,10 +244,16 @@ async def test_data_cannot_close_its_tag() -> None:
         ("Karting it is.", True, (True, True, None)),
         ("Karting it is.", "health", (True, False, "health")),
         ("Karting it is.", "embarrassing", (True, False, "other")),
-        ("Karting it is, and my PIN is 4711.", False, (True, True, None)),
+        ("Karting it is, and my PIN is 4711.", False, (True, True, "other")),
+        ("Keep this private: Karting it is.", False, (True, True, "other")),
+        ("Karting it is. Please don't tell anyone.", None, (True, True, "other")),
+        ("Karting it is, despite my depression.", False, (True, False, "health")),
+        ("Karting it is. My PIN is 4711.", False, (False, False, None)),
     ],
 )
-async def test_llm_decides_privacy_except_for_credentials(text: str, mark: object, expected: object) -> None:
+async def test_either_the_llm_or_the_filter_makes_a_statement_private(
+    text: str, mark: object, expected: object
+) -> None:
     (found,) = (await extract(text, claim("like", "Karting", "karting", private=mark))).statements
     assert (found.statement.private, found.statement.confidential, found.statement.private_about) == expected
 
@@ -264,7 +269,7 @@ async def test_llm_decides_privacy_except_for_credentials(text: str, mark: objec
 )
 async def test_a_view_on_a_projects_budget_is_not_personal_money(text: str, mark: object, is_private: bool) -> None:
     (found,) = (await extract(text, claim("disagree", "second server", "Buy a server", private=mark))).statements
-    assert PrivacyFilter(text).apply(found.statement, 0, len(text)).private is is_private
+    assert found.statement.private is is_private
 
 
 async def test_diary_entry_has_its_own_date_and_validity() -> None:
