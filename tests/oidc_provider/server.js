@@ -36,5 +36,10 @@ provider.use(async (context, next) => {
   await next();
   if (typeof context.body === "string") context.body = context.body.replace(/@import url\(.*?\);/, "");
 });
+// Its forms name no icon, so a full Chromium asks for this one, and logs a 404 as an error.
+provider.use(async (context, next) => {
+  if (context.path === "/favicon.ico") context.status = 204;
+  else await next();
+});
 server.on("request", provider.callback());
 console.log("ready");
