@@ -25,12 +25,12 @@ async def test_a_room_and_a_planner_read_only_what_was_not_confided(message: str
     world = TwinWorld({"ana": "Ana", "ben": "Ben"})
     careless = ScriptedExtraction([claim("dislike", "I hate tacos", "tacos")])
     world.dependencies = replace(world.dependencies, extractor=build_extractor(careless))
-    await world.upload("ben", "diary.md", "I love tacos.", shared=False)
     group = Group(world, {uid: await world.twin(uid) for uid in world.names})
     await group.allow("ana", mode="speak_for_me")
     await world.ask("ana", message, "m1", asker="ana")
+    group.twins["ana"] = await world.twin("ana")  # asking has activated it anew
     await group.find_entry("ana", "tacos")
 
     room = await group.decide("Tacos", "Pizza")
-    assert ("zanzibar" in await group.read_everything(room, "ben")) is is_shown
-    assert ("Zanzibar" in str(await group.twins["ana"].brief(PROJECT, "tacos"))) is is_shown
+    assert ("does not like tacos" in await group.read_everything(room, "ben")) is is_shown
+    assert ("tacos" in str(await group.twins["ana"].brief(PROJECT, "lunch"))) is is_shown
