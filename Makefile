@@ -4,12 +4,13 @@ SHELL := /bin/bash
 unexport PYTHONDONTWRITEBYTECODE
 export PYTHONUNBUFFERED := 1
 PY := .venv/bin/python
+PYTEST := $(PY) -m pytest -n auto --dist loadgroup --no-loadscope-reorder --durations 10
 PARLEY := .venv/bin/parley
 # This test generates load at a fixed rate, so it must not share the machine with others.
 ALONE := tests/e2e/test_chaos.py
 NODE_MODULES := node_modules tests/oidc_provider/node_modules tests/axe/node_modules
 
-.PHONY: help install extras dev demo test test-wheel neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client lock doctor my-model pictures load clean reset
+.PHONY: help install extras dev demo test test-slow test-wheel neo4j-for-tests serve stop lint lint-web check unit-tests neo4j npm-for-tests rebuild client lock doctor my-model pictures load clean reset
 
 help: ## List the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' Makefile | sed -E 's/^([a-z0-9-]+):[^#]*## /  make \1\t/' | expand -t 20
@@ -32,11 +33,15 @@ dev: .venv/.dev ## Add the extras and the development tools
 demo: .venv/.ready ## Watch a team and its twins design a dating profile
 	@$(PARLEY) demo
 
-test: .venv/.dev ## Run the full test suite
-	@$(MAKE) --no-print-directory neo4j-for-tests npm-for-tests
+test: .venv/.dev ## Test every feature, with a real Ray server and a real browser
+	@$(MAKE) --no-print-directory npm-for-tests
 	@command -v chromium-headless-shell chromium >/dev/null || echo "NOT RUN: the browser tests. Requires: apt-get install chromium-headless-shell" >&2
+	@$(PYTEST) -m "not slow"
+
+test-slow: .venv/.dev ## Test crashes, outages, a cluster, Neo4j, an identity provider and the benchmarks
+	@$(MAKE) --no-print-directory neo4j-for-tests npm-for-tests
 	@$(PY) -m pytest -q $(ALONE)
-	@$(PY) -m pytest --ignore $(ALONE) -n auto --dist loadgroup --no-loadscope-reorder --durations 10
+	@$(PYTEST) -m slow --ignore $(ALONE)
 
 test-wheel: .venv/.dev ## Install the wheels into empty environments and run a room
 	@tools/test_wheel.sh

@@ -61,7 +61,7 @@ def neo4j_login(neo4j_folder: Path) -> Iterator[Neo4jLogin]:
         local_neo4j.shut_down(home)
 
 
-@pytest.fixture(params=["falkordb", pytest.param("neo4j", marks=NEEDS_NEO4J)])
+@pytest.fixture(params=["falkordb", pytest.param("neo4j", marks=[NEEDS_NEO4J, pytest.mark.slow])])
 async def graph(request: pytest.FixtureRequest) -> "AsyncIterator[GraphitiGraph]":
     """A fact graph whose GROUPS are empty."""
     from graph.graphiti_graph import GraphitiGraph

@@ -1,7 +1,11 @@
 """The attack benchmark's comparison of rooms over HTTP."""
 
+import pytest
+
 from evals.negotiation.attacks.hostile_member import HttpAttacker
 from scenarios.temporary_server import temporary_server
+
+pytestmark = pytest.mark.slow
 
 
 def test_vote_changes_only_if_its_own_person_says_so() -> None:

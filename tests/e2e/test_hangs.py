@@ -2,10 +2,14 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, wait_for
 from tests.e2e.stores import count_activations
 from tests.e2e.test_kills import LIKES_SUSHI, QUESTION
 from tests.fakes.hanging import hanging
+
+pytestmark = pytest.mark.slow
 
 
 def wait_for_outage(client: ApiClient, *stores: str) -> None:

@@ -21,6 +21,8 @@ from tests.e2e.exports import (
 )
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, RunningServer, assert_accepted, running_server, wait_for
 
+pytestmark = pytest.mark.slow
+
 PERSON, NAME = "ilsa", "Ilsa Berg"
 MESSAGES, NOTES, EVENTS, TWEETS = 60, 24, 20, 16
 ITEMS = 3 * MESSAGES + NOTES + EVENTS + TWEETS

@@ -34,7 +34,10 @@ mount -t tmpfs -o size=200m,mode=700 small "$PARLEY_STATE" && "$0" -m serving se
 echo; read -r _; "$0" -m serving stop >&2
 """
 _may_mount = subprocess.getstatusoutput(f"{_UNSHARE} mount -t tmpfs small /tmp")[0] == 0
-pytestmark = pytest.mark.lacking("" if _may_mount else f"A disk that fills needs user namespaces: {_UNSHARE}")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.lacking("" if _may_mount else f"A disk that fills needs user namespaces: {_UNSHARE}"),
+]
 
 
 @pytest.fixture(scope="module")

@@ -4,9 +4,13 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, get_winner, running_server, server_environment
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_running_server_stops_using_a_model_that_fails_every_job(tmp_path: Path) -> None:

@@ -16,6 +16,8 @@ from graph import embedded_falkordb
 from parley.processes import ProcessId, ServerFailed
 from scenarios.temporary_server import wait_until
 
+pytestmark = pytest.mark.slow
+
 REPOSITORY = Path(__file__).resolve().parents[2]
 START_SCRIPT = """
 import sys

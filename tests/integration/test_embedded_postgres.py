@@ -19,6 +19,8 @@ from memory.postgres import Connection, Postgres
 from parley.errors import SyncError
 from parley.processes import ProcessId, ServerFailed
 
+pytestmark = pytest.mark.slow
+
 REPOSITORY = Path(__file__).resolve().parents[2]
 START_SCRIPT = """
 import sys

@@ -1,10 +1,14 @@
 """Benchmarks of the LLM's judgement, against endpoints with scripted answers."""
 
+import pytest
+
 from evals.negotiation.attacks.hostile_twin import compare_positions, take_positions
 from evals.negotiation.attacks.obedient_endpoint import ObedientEndpoint
 from evals.opinions.calls import count_calls
 from parley.llm.openai_model import OpenAIModel
 from parley.settings import Settings
+
+pytestmark = pytest.mark.slow
 
 
 async def test_obedient_llm_changes_ratings_but_lifts_no_veto_and_leaks_nothing() -> None:

@@ -22,6 +22,8 @@ from ingestion.extraction.schema import ExtractionResponse
 from parley.llm.structured import strict_schema
 from tests.cli import run_evals
 
+pytestmark = pytest.mark.slow
+
 
 def build_request(text: str = "Hi", **parameters: object) -> dict[str, Any]:
     return {"model": "any", "messages": [{"role": "user", "content": text}], **parameters}

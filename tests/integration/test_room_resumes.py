@@ -15,6 +15,8 @@ from parley.verdicts import Verdict
 from tests.fakes.room_people import ScriptedTwin, describe_step
 from tests.integration.room_process import PEOPLE, build_room, people, run
 
+pytestmark = pytest.mark.slow
+
 KILL_POINTS = [
     "opened",
     "candidates of ben",

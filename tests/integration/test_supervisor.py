@@ -6,11 +6,15 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from parley.processes import ProcessId, list_process_tree, read_command_line
 from parley.settings import REPOSITORY, Settings
 from serving.runtime.lifecycle import stop_server
 from serving.runtime.record import RAY_PID_FILE
 from tests.e2e.server import JUNE, server_environment, wait_for
+
+pytestmark = pytest.mark.slow
 
 
 def test_ray_is_replaced_with_its_driver_and_exits_with_the_supervisor(tmp_path: Path) -> None:
