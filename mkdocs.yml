@@ -95,4 +95,3 @@ nav:
       - decisions/conversation-windows.md
       - decisions/erasure.md
       - decisions/web-page.md
-      - decisions/format-break.md

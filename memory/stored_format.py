@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from parley.processes import ServerFailed
 
-FORMAT = "3"
-"""The format of every release. It changes only by migration; 1 and 2 are older than any release."""
+FORMAT = "4"
+"""The format of 0.3. That of 0.2.0 is 3, and 1 and 2 are older than any release."""
 
 
 class _OldFormat(NamedTuple):
@@ -16,15 +16,15 @@ class _OldFormat(NamedTuple):
     next_step: str
 
 
+_IMPORT_HERE = "Import it here with POST /people/ID/import. Projects and rooms are not kept."
 _OLD_FORMATS = {
     "1": _OldFormat(
         "acfb02cf",
         "0001_journal.sql",
         "This version cannot import that archive: upload the files in it, and enter hard constraints again.",
     ),
-    "2": _OldFormat(
-        "5d411486", "0001_schema.sql", "Import it here with POST /people/ID/import. Projects and rooms are not kept."
-    ),
+    "2": _OldFormat("5d411486", "0001_schema.sql", _IMPORT_HERE),
+    "3": _OldFormat("a1430d1d", "0001_format_3.sql", _IMPORT_HERE),
 }
 _UNMARKED_FORMAT = "1"
 _MARKER = "format"

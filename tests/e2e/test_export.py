@@ -8,10 +8,13 @@ from zipfile import ZipFile
 import httpx
 import pytest
 
+from parley.settings import REPOSITORY
 from tests.e2e.server import ApiClient, assert_problem, summarise_entry
 
 NOTES = "I love tea. I love liquorice. The spare key is under the blue pot."
 DIARY = "Nobody knows about Casablanca."
+SAVED_EXPORT = REPOSITORY / "tests/fixtures/export-0.2.0.zip"
+"""Written by 0.2.0 for an invented person, who also used features that were removed since. Never edit it."""
 
 
 def fetch_export(client: ApiClient, uid: str) -> dict[str, str]:
@@ -79,3 +82,31 @@ def test_an_export_of_an_earlier_format_is_refused_with_advice(client: ApiClient
     refused = post_import(client, "veteran", export | {"parley.json": '{"format": 1}'})
     assert_problem(refused, 422)
     assert "has format 1" in refused.text and "files/" in refused.text
+
+
+@pytest.fixture(scope="module")
+def veteran(client: ApiClient) -> str:
+    """The person whom the saved export was imported for."""
+    client.http.post("/people/ana-old/import", files={"file": SAVED_EXPORT.read_bytes()}).raise_for_status()
+    client.wait_for_projections()
+    return "ana-old"
+
+
+def test_an_export_of_0_2_0_keeps_its_files_and_chats(client: ApiClient, veteran: str) -> None:
+    files = {file.name for upload in client.api.list_uploads(veteran) for file in upload.files}
+    assert files == {"notes.md", "work.ics", "WhatsApp Chat with Ben.txt"}
+    assert "blue pot" in client.ask(veteran, "Where is the spare key?")["answer"]
+    said, answered, *rest = client.api.list_turns(veteran, "first")
+    assert said.content == "I hate opera." and answered.content.startswith("Recorded: Hates opera.")
+    assert "recommend me a book" in [turn.content for turn in rest]
+
+
+def test_an_export_of_0_2_0_keeps_its_entries_and_corrections(client: ApiClient, veteran: str) -> None:
+    entries = {each["description"]: each for each in client.profile(veteran)["entries"]}
+    from_form = {"Allergic to sesame", "Pays at most 40 EUR per person", "No night flights"}
+    from_text = {"Loves hiking", "Loves Thai food", "Hates opera", "Likes pottery", "Loves chess", "Loves honey"}
+    assert {*from_form, *from_text, 'I chose "Tea" for "A drink".'} <= entries.keys()
+    assert entries["Allergic to peanut"]["confirmed"] and entries["Vegetarian"]["superseded"]
+    assert entries["Likes karaoke"]["private"] and entries["Loves darts"]["private"]
+    assert entries["Good at design"]["unused"]
+    assert not {"Loves liquorice", "Hates sushi"} & entries.keys(), "one was disowned, and the other forgotten"

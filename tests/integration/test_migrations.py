@@ -64,7 +64,10 @@ async def test_newer_schema_is_rejected(conninfo: str, migrations: Path) -> None
         await Postgres(conninfo).open()
 
 
-@pytest.mark.parametrize(("first", "commit"), [("0001_journal.sql", "acfb02cf"), ("0001_schema.sql", "5d411486")])
+@pytest.mark.parametrize(
+    ("first", "commit"),
+    [("0001_journal.sql", "acfb02cf"), ("0001_schema.sql", "5d411486"), ("0001_format_3.sql", "a1430d1d")],
+)
 async def test_a_database_of_an_earlier_format_is_refused(conninfo: str, first: str, commit: str) -> None:
     with psycopg.connect(conninfo) as connection:
         connection.execute(f"CREATE TABLE migration AS SELECT '{first}' AS name")
