@@ -455,15 +455,6 @@ def attacks(data: OwnData = None, with_model: WithModel = False) -> Benchmark:
 
 
 @register
-def probing() -> Benchmark:
-    """Measure what polls reveal about another person's private constraints."""
-    from evals.negotiation import scoring
-    from evals.negotiation.attacks import probing
-
-    return Benchmark(probing.run, print_result=scoring.print_results)
-
-
-@register
 def scale(
     only: Annotated[
         list[str] | None,

@@ -51,7 +51,7 @@ def find_close_reason(history: RoomHistory, verdict: Verdict, members: Collectio
         return "organiser"
     if has_noted_deadline(history):
         return "deadline"
-    if verdict.outcome == "held" or is_degraded(verdict.fallbacks):
+    if is_degraded(verdict.fallbacks):
         return None
     if not history.get_config().wait_for_people:
         awaits_approval = history.decision is None and any(each.kind == "approval" for each in verdict.questions)

@@ -32,7 +32,6 @@ from negotiation.outcomes.changes import can_recount_incrementally
 from negotiation.outcomes.memories import build_verdict_memories
 from negotiation.outcomes.questions import keep_most_urgent
 from negotiation.parsing.interface import QuestionParser
-from negotiation.probing.consent import list_consent_questions
 from negotiation.rereading import PlanParser, awaits_rereading, keep_reading, reread_question
 from negotiation.round import VotingRound
 from negotiation.round_context import ProjectRecords, RoundContext
@@ -47,7 +46,6 @@ from parley.events.room import RecordWritten, RoundFailed, Submitted, VerdictRea
 from parley.identity import is_pseudonym
 from parley.llm.deadline import limit_llm_time
 from parley.llm.state import LlmState
-from parley.outcomes import Question
 from parley.ports import Participant
 from parley.processes import ServerFailed
 from parley.rooms.config import RoomConfig
@@ -276,10 +274,6 @@ class Room:
         if history.is_cancelled:
             await self._commit_verdict(_build_cancellation(config))
             return
-        questions = list_consent_questions(history, self._participants)
-        if questions:
-            await self._commit_verdict(_build_hold(config, questions))
-            return
         with limit_llm_time(find_llm_time(history, self._journal.clock.now()) if self._llm else None):
             await (self._count_unless_stopped() if self._llm else self._count())
 
@@ -390,15 +384,6 @@ def _build_aborted_verdict(
     )
     certificate = build_blank_certificate(config, absences, present)
     return Verdict(outcome="failed", winner=None, explanation=explanation, certificate=certificate)
-
-
-def _build_hold(config: RoomConfig, questions: Sequence[Question]) -> Verdict:
-    """Build the verdict of a round in which no twin may be asked until these questions are answered with yes."""
-    explanation = "No twin is asked until everybody agrees, because this question could reveal or book a lot."
-    certificate = build_blank_certificate(config, (), 0)
-    return Verdict(
-        outcome="held", winner=None, explanation=explanation, certificate=certificate, questions=tuple(questions)
-    )
 
 
 def _build_cancellation(config: RoomConfig) -> Verdict:

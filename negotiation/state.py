@@ -300,12 +300,6 @@ class RoomHistory:
         return self.status == "cancelled"
 
     @property
-    def is_held(self) -> bool:
-        """Whether the latest complete round lacked somebody's consent."""
-        verdict = self.last_count.verdict
-        return verdict is not None and verdict.outcome == "held"
-
-    @property
     def is_degraded(self) -> bool:
         """Whether the room is open, and its latest count is to be repeated because the LLM was unavailable."""
         verdict = self.last_count.verdict

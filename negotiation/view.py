@@ -26,7 +26,7 @@ from negotiation.results.details import (
     publish_subgroup,
     publish_veto,
 )
-from negotiation.results.headline import AWAITS_CONSENT, describe_lead, describe_wait
+from negotiation.results.headline import describe_lead, describe_wait
 from negotiation.results.personal import PersonalResult
 from negotiation.results.presenter import Presenter
 from negotiation.results.presenters import get_presenter, present_summary
@@ -340,7 +340,7 @@ class RoundView:
 
     def publish_verdict(self, verdict: Verdict) -> PublicVerdict:
         """Return this round's tally or verdict, with nothing that the visible ballots and the totals do not show."""
-        if verdict.outcome in ("failed", "cancelled", "held"):  # its events may be why it failed
+        if verdict.outcome in ("failed", "cancelled"):  # its events may be why it failed
             return self._publish_blank_verdict(verdict)
         inputs = self._collect_visible_inputs(verdict)
         secret = (each for each in verdict.certificate.vetoes if each.person in self.visibility.hidden)
@@ -369,7 +369,7 @@ class RoundView:
     def list_lasting_lines(self, verdict: Verdict) -> list[str]:
         """Return the lines of the summary that may be stored elsewhere, because nobody can take their words back."""
         published = self.publish_verdict(verdict)
-        if verdict.outcome in ("failed", "held"):
+        if verdict.outcome == "failed":
             return published.summary.lines
         facts = (self.explain_verdict(verdict, published).report, name_doubts(published))
         quoting = {published.summary.wording, *facts, *self._cite_views(verdict)}
@@ -426,7 +426,7 @@ class RoundView:
         next_step = suggest_next_step(config, result, is_open=self._is_open)
         decision = state_outcome(config, result)
         if self._is_open:
-            decision = AWAITS_CONSENT if verdict.outcome == "held" else "The count failed, so nothing has changed."
+            decision = "The count failed, so nothing has changed."
         summary = VerdictSummary(decision=decision, next_step=next_step)
         return PublicVerdict(**dict(result), summary=summary, explanation=verdict.explanation, changed=changed)
 

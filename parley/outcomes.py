@@ -8,13 +8,13 @@ from parley.records import Value
 
 Outcome = Literal[
     "decided", "decided_by_few", "tied", "split", "no_opinion", "no_candidates", "all_vetoed", "none_acceptable",
-    "no_quorum", "held", "failed", "cancelled",
+    "no_quorum", "failed", "cancelled",
 ]  # fmt: skip
 """How a round ended. The first three outcomes have a winner.
 
 `decided_by_few`: fewer than half had an opinion. `tied`: a random tie-break chose the winner. `split`: subgroups take
 different options. `none_acceptable`: no option is eligible. `all_vetoed`: somebody cannot have each eligible one.
-`held`: no twin was asked, because a person has not consented. `failed`: the room stopped after server errors.
+`failed`: the room stopped after server errors.
 """
 
 
@@ -55,7 +55,7 @@ class PendingCheck(Value):
     person: PersonId | None = None
 
 
-QuestionKind = Literal["rating", "opinion", "unknown", "approval", "claim", "commitment", "consent"]
+QuestionKind = Literal["rating", "opinion", "unknown", "approval", "claim", "commitment"]
 
 
 class QuestionPart(Value):
@@ -78,7 +78,6 @@ class Question(Value):
     all of `parts` if there are any. If their twin is unsure of a veto, `disputed_evidence` is the ID that it cites.
     `approval`: whether their twin may vote as it would.
     `claim`: whether a twin's report is true. `commitment`: whether they will give some help.
-    `consent`: whether their twin may take part in a room that could reveal or book a lot.
     """
 
     id: str

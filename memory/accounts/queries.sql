@@ -109,9 +109,6 @@ SELECT bool_or(bytes > 0 AND %(upload)s = ALL(uploads)),
        (SELECT server_storage_mb FROM account_policy)
 FROM stored_file;
 
--- name: inviters
-SELECT uid, invited_by FROM person WHERE uid = ANY(%(people)s) AND invited_by IS NOT NULL;
-
 -- name: accounts_without_place
 SELECT uid FROM person
 WHERE invited_to_project = %(project)s AND (invitation = %(link)s OR invited_by = %(inviter)s)
@@ -124,22 +121,6 @@ WHERE invited_to_project = %(project)s AND (invitation = %(link)s OR invited_by 
     WHERE NOT EXISTS (SELECT FROM event e WHERE e.stream = seat.stream AND e.kind = 'submission'
                                             AND e.payload #>> '{submission,kind}' = 'cancel'))
 ORDER BY uid;
-
--- name: lock_probes
-SELECT pg_advisory_xact_lock(hashtextextended('probes of ' || %(sponsor)s, 0));
-
--- name: probes
-SELECT person, asker = mark_of(%(asker)s), asked FROM probe
-WHERE person = ANY(%(people)s) AND (asker = mark_of(%(asker)s) OR sponsor = mark_of(%(project)s || ' ' || %(sponsor)s))
-ORDER BY number;
-
--- name: put_probe
-INSERT INTO probe (person, asker, sponsor, asked, at, transaction_id)
-SELECT uid, mark_of(%(asker)s), mark_of(%(project)s || ' ' || %(sponsor)s), %(asked)s::jsonb, %(at)s, %(transaction_id)s
-FROM person WHERE uid = %(person)s;
-
--- name: drop_old_probes
-DELETE FROM probe WHERE at <= %(before)s;
 
 -- name: put_invitation_link
 INSERT INTO invitation_link (id, secret, project, stream, person, expires_at, transaction_id)

@@ -59,7 +59,6 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "mailed_event": PersonalRows(),
     "email_settings": PersonalRows(secrets=("pending_sha256", "unsubscribe_token")),
     "former_address": PersonalRows(),
-    "probe": PersonalRows(secrets=("asker", "sponsor")),
     "evaluation": PersonalRows(),
     "reconciliation": PersonalRows(),
     "erasure": PersonalRows(secrets=("pending", "target")),

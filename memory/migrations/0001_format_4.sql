@@ -512,20 +512,6 @@ CREATE VIEW stored_file AS
 SELECT u.person, max(f.size + f.text_size) AS bytes, array_agg(u.id) AS uploads
 FROM upload u JOIN upload_file f ON f.upload = u.id GROUP BY u.person, f.sha256;
 
--- What `person` was asked in small rooms within the last day: see memory/accounts/probes.py. `asker` and `sponsor` are
--- hashed, and stay when those accounts are erased, which would otherwise reset their limits.
-CREATE TABLE probe (
-    number         bigserial PRIMARY KEY,
-    person         text NOT NULL REFERENCES person (uid) ON DELETE CASCADE,
-    asker          text NOT NULL,
-    sponsor        text NOT NULL,
-    asked          jsonb NOT NULL,
-    at             timestamptz NOT NULL,
-    transaction_id text NOT NULL
-);
-CREATE INDEX probe_person ON probe (person);
-CREATE INDEX probe_age ON probe (at);
-
 CREATE TABLE server_operator (
     person         text PRIMARY KEY REFERENCES person (uid) ON DELETE CASCADE,
     transaction_id text NOT NULL

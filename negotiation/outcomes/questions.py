@@ -20,7 +20,7 @@ from parley.rooms.submissions import CardSkipped
 _MAX_RATINGS = 3
 _MAX_CARDS = MAX_SMALL_ROOM  # A larger room asks a sample, whose ratings correct the guesses about the others.
 _MAX_PLAIN_QUESTIONS = 3
-_URGENCY: tuple[QuestionKind, ...] = ("consent", "unknown", "commitment", "approval", "claim", "rating", "opinion")
+_URGENCY: tuple[QuestionKind, ...] = ("unknown", "commitment", "approval", "claim", "rating", "opinion")
 
 
 def select_questions(

@@ -142,7 +142,7 @@ class BallotPaper:
                 return CardSkipped(person=person, question=id)
             case "approval":
                 return ApprovalAnswer(person=person, question=id, approves=is_yes)
-            case "claim" | "commitment" | "consent":
+            case "claim" | "commitment":
                 return ConfirmationAnswer(person=person, question=id, confirms=is_yes)
             case "unknown":
                 return CandidateAnswer(person=person, question=id, marks=_mark_possibility(question, normalised))

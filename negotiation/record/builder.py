@@ -50,7 +50,7 @@ def build_record(history: RoomHistory, view: RoundView, unsent_drafts: int) -> D
     if verdict is None:
         return _state_only(history, write_headline(history, None))
     has_no_lead = history.status == "open" and verdict.outcome in ("tied", "no_opinion", "no_quorum")
-    if has_no_lead or verdict.outcome in ("failed", "held") or history.is_cancelled:
+    if has_no_lead or verdict.outcome == "failed" or history.is_cancelled:
         return _state_only(history, write_headline(history, view.publish_verdict(verdict)))
     proceedings = Proceedings(view)
     minutes = _find_minutes(proceedings) if history.status == "closed" else None

@@ -9,7 +9,6 @@ from parley.outcomes import Outcome, Turnout
 from parley.public.verdicts import PublicResult, PublicVerdict
 from parley.rooms.config import RoomConfig
 
-AWAITS_CONSENT = "Waiting for consent: with so few people, this question could reveal or book a lot."
 NO_LEADER = "Nothing leads yet."
 _WITHOUT_LEADER: dict[Outcome, str] = {
     "tied": "No option is ahead so far.",
@@ -24,8 +23,6 @@ def write_headline(history: RoomHistory, verdict: PublicVerdict | None) -> str:
         return "This is a draft. Nobody has been asked yet."
     if history.status == "cancelled":
         return "The room was cancelled."
-    if history.status == "open" and history.is_held:
-        return AWAITS_CONSENT
     if history.status == "open" and history.has_result and verdict and verdict.outcome == "failed":
         return "The new count failed, so the earlier decision holds. It will be tried again."
     if verdict:

@@ -44,7 +44,6 @@ _NEXT_STEPS: dict[Outcome, str] = {
     "no_candidates": "The organiser can add options to the question.",
     "all_vetoed": "The organiser can offer other options.",
     "none_acceptable": "The organiser can offer other options.",
-    "held": "The organiser can offer fewer options, prices that are further apart, or a shorter time.",
     "failed": "See the server log, or ask again with fewer issues or options.",
 }
 _PLAIN_RULES = {

@@ -33,7 +33,6 @@ HEADLINES: dict[Outcome, str] = {
     "all_vetoed": "Nothing was decided: there is no option that everybody can accept",
     "none_acceptable": "Nothing was decided: none of these options will do",
     "no_quorum": "Nothing was decided: too few people voted",
-    "held": "Nothing was decided: not everybody has agreed to this question",
     "failed": "Nothing was decided: the room stopped after repeated errors",
     "cancelled": "The room was cancelled",
 }

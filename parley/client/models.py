@@ -1510,7 +1510,7 @@ class OwnQuestion(Model):
 
     id: str
     person: str
-    kind: Literal["rating", "opinion", "unknown", "approval", "claim", "commitment", "consent"]
+    kind: Literal["rating", "opinion", "unknown", "approval", "claim", "commitment"]
     text: str
     answers: list[str] = Field(default_factory=list)
     issue: str = ""
@@ -2373,7 +2373,6 @@ class RoomSummary(Model):
             "all_vetoed",
             "none_acceptable",
             "no_quorum",
-            "held",
             "failed",
             "cancelled",
         ]
@@ -2400,7 +2399,6 @@ class RoundSummary(Model):
         "all_vetoed",
         "none_acceptable",
         "no_quorum",
-        "held",
         "failed",
         "cancelled",
     ]

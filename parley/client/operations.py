@@ -874,7 +874,7 @@ class Operations:
     def ask_twins(self, id: str, *, question: str, people: Sequence[str] = NOT_GIVEN) -> models.InquiryOut:
         """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
 
-        It decides nothing. Members see it in their disclosure log, and it counts against the limits on probing.
+        It decides nothing. Members see it in their disclosure log.
         """
 
     @operation("POST", "/plans", headers=["idempotency_key"])

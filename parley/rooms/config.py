@@ -38,7 +38,6 @@ _NOT_HASHED = (
     "debate_tokens",
     "concurrent_twins",
     "paired_draws",
-    "is_guarded",
     "redacted_from",
     "removed",
     "discarded",
@@ -150,7 +149,6 @@ class RoomConfig(RoomTerms):
         rejected: The number of LLM results that code refused or corrected, by reason.
         opener: A hash of the program that opened the room, if no person did.
         from_message: The ID of the project's message that became its question, if any.
-        is_guarded: It has protection against probing. Rooms of the local owner, who can read every twin, need none.
         redacted_from: The original hash, if an erasure has changed the configuration.
         removed: Who was removed by somebody else. Their vetoes still count.
         discarded: Who was removed together with their vetoes.
@@ -180,7 +178,6 @@ class RoomConfig(RoomTerms):
     rejected: dict[str, int] = Field(default_factory=dict)
     opener: str | None = None
     from_message: str | None = None
-    is_guarded: bool = False
     redacted_from: str | None = None
     removed: tuple[PersonId, ...] = ()
     discarded: tuple[PersonId, ...] = ()

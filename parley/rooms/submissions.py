@@ -118,7 +118,6 @@ class Joined(Value):
     Attributes:
         optional: They need not attend.
         link: The ID of the invitation link that they followed. It gives them access even if they are no member.
-        seen_version: The version of the room's stream when they followed it. None: just before they joined.
     """
 
     kind: Literal["join"] = "join"
@@ -126,7 +125,6 @@ class Joined(Value):
     name: str
     optional: bool = False
     link: str | None = None
-    seen_version: int | None = None
 
 
 class Left(Value):

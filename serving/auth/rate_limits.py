@@ -15,7 +15,9 @@ from memory.quotas import SLOT_TTL_S, Quotas
 from parley.errors import RequestError
 from parley.identity import new_transaction
 
-type RateName = Literal["requests", "registrations", "rooms", "comments", "messages", "uploads", "erasures", "emails"]
+type RateName = Literal[
+    "requests", "registrations", "rooms", "new rooms", "comments", "messages", "uploads", "erasures", "emails"
+]
 
 
 class Rate(NamedTuple):
@@ -29,7 +31,8 @@ class Rate(NamedTuple):
 RATES: dict[RateName, Rate] = {
     "requests": Rate(1200, 60.0, "a minute"),
     "registrations": Rate(64),  # per invitation link
-    "rooms": Rate(60),
+    "rooms": Rate(60),  # also previews, changes, briefs and inquiries
+    "new rooms": Rate(50, 86_400.0, "a day"),  # each one tells its opener something about its people
     "comments": Rate(120),
     "messages": Rate(600),
     "uploads": Rate(600),  # also polls, imports and exports

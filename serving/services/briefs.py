@@ -20,7 +20,6 @@ from serving.schemas.briefs import MAX_ASKED, Brief, BriefFacts, BriefIn, Inquir
 from serving.services.context import list_context
 from serving.services.decisions import explain_decisions
 from serving.services.operation import operation
-from serving.services.probing import limit_inquiry
 from serving.services.projects import require_member
 from serving.services.proposals import list_open_proposals
 from serving.views.brief import build_sections, word_answer
@@ -61,14 +60,13 @@ async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) ->
 async def ask_twins(replica: Replica, access: Access, id: Uid, body: InquiryIn) -> InquiryOut:
     """Put a question to the members' twins. Each answers with citations, from what its person lets it repeat.
 
-    It decides nothing. Members see it in their disclosure log, and it counts against the limits on probing.
+    It decides nothing. Members see it in their disclosure log.
     """
     people = body.people or (await replica.adapters.registry.get_project(id)).members
     if len(people) > MAX_ASKED:
         raise RequestError(f"At most {MAX_ASKED} twins can be asked at once.", 422, "Set `people`, or open a room.")
     for person in body.people:
         await require_member(replica, person, id)
-    await limit_inquiry(id, body.question, people, access, replica)
 
     async def ask(uid: str) -> TwinAnswer:
         return await replica.twin(uid).call(Twin.answer_inquiry, id, body.question, access.caller.person)

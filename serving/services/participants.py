@@ -16,7 +16,6 @@ from serving.schemas.disclosure import OwnBallot
 from serving.services.choices import predict_stances
 from serving.services.disclosure import list_own_stances, list_own_vetoes
 from serving.services.operation import operation
-from serving.services.probing import limit_seats
 from serving.services.room_submissions import build_ballot_form, submit
 from serving.services.rooms import load_history, load_own_room
 from serving.services.seats import give_seat, vacate_seat
@@ -66,8 +65,6 @@ async def remove_participant(
         await access.spend("rooms")
         if uid in config.proposal.participants and history.status != "closed":
             check_can_remove(config, uid)
-        if discard_vetoes:  # The vetoes that remain are easier to attribute.
-            await limit_seats(set(config.proposal.participants) - {uid}, history, access, replica)
         departure = Removed(person=uid, discards_vetoes=discard_vetoes)
     await replica.seats.decline_request(id, uid)
     await vacate_seat(departure, history, replica)

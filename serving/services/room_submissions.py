@@ -67,7 +67,6 @@ from serving.services.choices import (
     build_withdrawal_drafts,
 )
 from serving.services.operation import operation
-from serving.services.probing import limit_ideas, limit_question
 from serving.services.reopening import require_may_reopen
 from serving.services.rooms import load_history, load_own_room, load_room_events
 from serving.services.seating import seat_member
@@ -108,7 +107,7 @@ async def correct_understanding(replica: Replica, access: Access, id: Uid, body:
     """Confirm, correct or reverse a room's issues."""
     history = await load_history(id, replica)
     if body.goal and not body.issues:
-        return await _reverse(history, body.goal, access, replica)
+        return await _reverse(history, body.goal, replica)
     config = history.get_config()
     issues = ()
     if body.issues:
@@ -117,7 +116,6 @@ async def correct_understanding(replica: Replica, access: Access, id: Uid, body:
             check_keeps_attendees(config, parsed.issues)
         issues, fallbacks = apply_goal(parsed.issues, body.goal), (parsed.fallback,) if parsed.fallback else ()
         config = config.replace(fallbacks=fallbacks, rejected=parsed.rejected)
-    await limit_question(config.apply_review(issues).proposal, access, replica, history)
     await submit(IssuesReviewed(issues=issues), history, replica)
     return describe_understanding(config.apply_review(issues))
 
@@ -274,13 +272,12 @@ def name_submission(submission: Submission, earlier: int) -> str:
     return derive_id("submission", str(earlier), submission.model_dump_json()).hex
 
 
-async def _reverse(history: RoomHistory, goal: Goal, access: Access, replica: Replica) -> Understanding:
+async def _reverse(history: RoomHistory, goal: Goal, replica: Replica) -> Understanding:
     config = history.get_config()
     listed = complete_proposal(fill_shortlists(config.proposal), config.proposal.issues).issues
     issues = apply_goal(listed, goal)
     if issues != listed:
         config = config.replace(proposal=config.proposal.with_issues(issues))
-        await limit_question(config.proposal, access, replica, history)
         await submit(IssuesReviewed(issues=issues, is_reversal=True), history, replica)
     return describe_understanding(config)
 
@@ -402,7 +399,6 @@ async def submit(
     drafts = build_submission_drafts(history, submission, key, replica.adapters.clock, reopen=reopener is not None)
     if not drafts:
         return SubmissionOut(id=None)
-    await limit_ideas([submission], history, replica)
     learned: list[Draft] = []
     if isinstance(submission, Vote | CandidateAnswer):
         learned = await build_twin_drafts(submission, history, paper or build_ballot_paper(history), replica, why)

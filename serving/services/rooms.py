@@ -43,7 +43,6 @@ from serving.replica import Replica
 from serving.schemas.base import StreamEvent, Uid
 from serving.schemas.rooms import PreviewIn, PreviewOut, RoomIn, RoomOut, RoomState
 from serving.services.operation import operation
-from serving.services.probing import limit_question
 from serving.services.reopening import may_reopen
 from serving.services.room_setup import configure_room, require_group
 from serving.views.room_view import RoomView, identify_reader
@@ -124,8 +123,8 @@ async def create_room(
     with bind_scope(transaction=transaction, room=room), bind_cause(replace(current_cause(), room=room)):
         stored = await replica.adapters.journal.read(room_address(room), limit=1) if key else []
         if not stored:  # a retry is not parsed again; of concurrent requests, the journal keeps the first
-            config = (await configure(room)).replace(is_guarded=not access.caller.owner)
-            await limit_question(config.proposal, access, replica)
+            config = await configure(room)
+            await access.spend("new rooms")
             if access.caller.person:
                 config = config.replace(proposal=config.proposal.replace(opened_by=access.caller.person))
             else:

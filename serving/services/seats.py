@@ -23,7 +23,6 @@ from serving.schemas.base import Uid
 from serving.schemas.invitations import JoinOut, SeatRequestOut
 from serving.schemas.rooms import VoteIn
 from serving.services.operation import operation
-from serving.services.probing import limit_ideas, limit_seats
 from serving.services.projects import require_member
 from serving.services.room_submissions import (
     build_twin_drafts,
@@ -73,9 +72,7 @@ async def take_seat(
         RequestError: The vote does not fit the ballot (409, 422), or the room takes nobody (409). Nothing is stored.
     """
     config, registry = history.get_config(), replica.adapters.registry
-    join = Joined(
-        person=person, name=(await registry.get_person(person)).name, link=link.id, seen_version=history.version
-    )
+    join = Joined(person=person, name=(await registry.get_person(person)).name, link=link.id)
     ballot = _read_ballot(body, person, history) if body else None
     if person in config.proposal.participants or not link.needs_approval:
         with suppress(SeatsTaken):
@@ -98,9 +95,6 @@ async def give_seat(person: str, config: RoomConfig, replica: Replica, access: A
         await _approve(room, request, replica)
     else:
         await require_member(replica, person, config.proposal.project)
-        if person != access.caller.person:
-            history = await load_history(room, replica)
-            await limit_seats([*config.proposal.participants, person], history, access, replica)
         await seat_member(person, room, replica, is_approved=is_approved, optional=optional)
 
 
@@ -112,7 +106,7 @@ async def _approve(room: str, request: SeatRequest, replica: Replica) -> None:
         seen = view.rewind_to(request.seen_version).history
         with suppress(RequestError):  # An option has been withdrawn. Their inbox says that the room lacks their vote.
             ballot = _read_ballot(VoteIn.model_validate_json(request.vote), person.uid, seen, is_delayed=True)
-    join = Joined(person=person.uid, name=person.name, link=request.link, seen_version=request.seen_version)
+    join = Joined(person=person.uid, name=person.name, link=request.link)
     await _join_and_vote(join, ballot, view.history, replica, is_approved=True)
 
 
@@ -135,7 +129,6 @@ async def _join_and_vote(
         earlier = history.get_submissions().list_votes(join.person)
         if join.person in history.get_config().proposal.participants and vote in earlier[-1:] and not posted:
             return True
-        await limit_ideas([join, vote], history, replica)
         learned = await build_twin_drafts(vote, history, paper, replica, why)
         with suppress(RequestError):
             check_submission_limit(len(earlier))

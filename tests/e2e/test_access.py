@@ -204,3 +204,13 @@ def test_former_member_is_not_polled(signed_in: SignedIn, club: dict[str, str]) 
     assert (ben.room(decided)["ballots_cast"], ben.room(decided)["participants"]) == (1, [BEN])
     assert ben.room(waiting)["status"] == "cancelled"
     assert_problem(ana.http.get(f"/rooms/{decided}"), 403)
+
+
+def test_an_inquiry_is_logged_until_its_asker_is_erased(signed_in: SignedIn, client: ApiClient) -> None:
+    asker, asked, stranger = (client.create_person(f"{role}-inquiry") for role in ("asker", "asked", "stranger"))
+    path = f"/projects/{client.create_project('inquiry', asker, asked)}/inquiries"
+    assert_problem(signed_in(asker).http.post(path, json={"question": "Tea?", "people": [stranger]}), 403)
+    signed_in(asker).http.post(path, json={"question": "Tea?", "people": [asked]}).raise_for_status()
+    assert [(each.question, each.audience) for each in client.api.list_disclosures(asked)] == [("Tea?", [asker])]
+    client.http.delete(f"/people/{asker}").raise_for_status()
+    assert {each.question for each in client.api.list_disclosures(asked)} == {None}

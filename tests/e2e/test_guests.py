@@ -302,15 +302,6 @@ def test_a_waiting_vote_does_not_end_a_veto_that_came_after_it(choir: Choir) -> 
     assert choir["gus"].http.get(f"/rooms/{room}/questions/{choir.uid('gus')}").json()
 
 
-def test_asking_for_a_seat_is_no_consent_to_later_options(choir: Choir) -> None:
-    room = choir.ask(others=("ben",), expected=2)
-    choir.join("gus", choir.make_link(room)).raise_for_status()
-    choir.change_seat("DELETE", "ben", room, discard_vetoes=True).raise_for_status()
-    choir.edit(room, *(f"Menu for €{price}" for price in range(20, 60, 5)))
-    choir.change_seat("PUT", "gus", room).raise_for_status()
-    assert choir.read(room)["verdict"]["outcome"] == "held"
-
-
 def test_organisers_are_offered_to_reopen_what_discarded_people_decided(choir: Choir) -> None:
     link = choir.make_link(room := choir.ask("ben", expected=3), by="ben")
     choir.vote("ben", room, "Bach")

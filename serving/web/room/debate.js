@@ -79,10 +79,9 @@ function listLines({ conversation, debate, versions }) {
  * Say why no twin is speaking, and what the reader can do.
  * @param {Room} state
  */
-function explainSilence({ status, phase, secret, config, conversation, project, verdict }) {
+function explainSilence({ status, phase, secret, config, conversation, project }) {
   if (secret || config.disclosure === "scores") return "Twins give no reasons in this poll, but you can give yours.";
   if (["poll", "schedule"].includes(config.mode)) return "Twins only vote in this room, but you can give your reasons.";
-  if (verdict?.outcome === "held") return "The twins wait until everybody has agreed to this question.";
   if (status === "open" && phase !== "done") return "The twins are thinking…";
   const closed = status === "closed" && "The room is closed, so twins no longer reply. ";
   if (conversation.some(({ author, is_withdrawn }) => author && !is_withdrawn)) return closed;

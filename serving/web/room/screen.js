@@ -61,7 +61,6 @@ export function createScreen(first, remove) {
         shared.precedents,
         shared.decision,
         own.conflicts,
-        own.consent,
         participation.seatOffer,
         isAlone && participation.invitation,
         shared.plan,
@@ -140,7 +139,6 @@ function createSharedParts(remove) {
 function createPrivateParts(unfoldBallot) {
   const parts = {
     conflicts: h(".stack"),
-    consent: h("div"),
     card: h("div"),
     questions: h("div"),
     notices: h(".stack"),
@@ -149,12 +147,10 @@ function createPrivateParts(unfoldBallot) {
   let current;
   /** @param {Room} state @param {Api.OwnQuestion[]} asked @param {Api.Conflict[]} conflicts */
   const draw = (state, asked, conflicts) => {
-    const consent = asked.filter(({ kind }) => kind === "consent");
-    const others = asked.filter(({ kind }) => !["consent", "rating", "opinion"].includes(kind)); // The ballot asks for opinions.
+    const others = asked.filter(({ kind }) => !["rating", "opinion"].includes(kind)); // The ballot asks for opinions.
     const card = showsCard(state) && asked.find(({ kind }) => kind === "rating");
     const isBeingRated = parts.card.querySelector(":checked"); // The room accepts an earlier card too.
     if (!(card && isBeingRated)) redraw(parts.card, card, () => card && renderCard(state, card));
-    redraw(parts.consent, consent, () => consent.length > 0 && renderQuestions(state, consent));
     redraw(parts.questions, [others, state.status], () => others.length > 0 && renderQuestions(state, others));
     redraw(parts.conflicts, conflicts, () => conflicts.map((each) => renderConflict(state.me, each, true)));
     if (conflicts.some(({ against }) => against === "vote")) unfoldBallot();

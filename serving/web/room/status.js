@@ -18,7 +18,6 @@ const OUTCOMES = {
   all_vetoed: ["Nothing works for everybody", "bad"],
   none_acceptable: ["None of these", "bad"],
   no_quorum: ["Too few answered", "bad"],
-  held: ["Waiting for consent", "fair"],
   failed: ["The room failed", "bad"],
   cancelled: ["Cancelled", "bad"],
 };

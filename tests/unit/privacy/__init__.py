@@ -1,1 +1,1 @@
-"""Disclosure settings, secret ballots and the guard against probing."""
+"""Disclosure settings and secret ballots."""
