@@ -17,7 +17,7 @@ from negotiation.parsing.interface import ParsedQuestion, ParseRequest, Question
 from negotiation.parsing.offline.parser import parse_question
 from negotiation.parsing.tasks import link_tasks
 from negotiation.voting.registry import get_rule
-from parley.attributes import RoomRules
+from parley.attributes import RoomRules, Topic
 from parley.context import ProjectContext
 from parley.errors import RequestError
 from parley.fallback import is_degraded
@@ -33,6 +33,7 @@ from parley.rooms.config import CONCURRENT_TWINS, DEBATE_TOKENS, MAX_PARTICIPANT
 from parley.rooms.lifecycle import check_deadline
 from parley.schedule import Period
 from parley.text.words import find_duplicate
+from parley.topics import find_topics
 from parley.verdicts import Rule
 
 _ISSUE_KIND_BY_MODE = {"schedule": "day", "assign": "assignment"}
@@ -53,6 +54,7 @@ class RoomRequest(RoomTerms):
     participants: tuple[str, ...]
     issues: tuple[IssueRequest, ...] = ()
     goal: Goal | None = None
+    topics: tuple[Topic, ...] | None = None  # default: found in the question and its options
     supersedes: tuple[str, ...] = ()
     rule: Rule | None = None  # default: least cost for a schedule, else STAR
     hours: Mapping[str, float] = Field(default_factory=dict)
@@ -153,7 +155,7 @@ def _make_proposal(
 ) -> Proposal:
     question = " ".join(parse_request.question.split())
     has_tasks = any(issue.subject_kind == "task" for issue in parsed.issues)
-    return Proposal(
+    proposal = Proposal(
         id=derive_id("proposal", environment.room).hex,
         room=environment.room,
         project=request.project,
@@ -172,6 +174,9 @@ def _make_proposal(
         bargaining=request.mode == "bargain",
         rules=_merge_rules(parsed.rules, request.rules),
     )
+    if request.topics is None:
+        return proposal.replace(topics=find_topics(proposal))
+    return proposal.replace(topics=sorted(set(request.topics)), has_fixed_topics=True)
 
 
 def _merge_rules(parsed: RoomRules, given: RoomRules | None) -> RoomRules:

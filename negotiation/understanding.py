@@ -9,7 +9,7 @@ from pydantic import Field
 from negotiation.context.supersession import list_warnings
 from negotiation.goals import describe_assumption
 from negotiation.parsing.offline.times import only_mentions_past
-from parley.attributes import RoomRules
+from parley.attributes import RoomRules, Topic
 from parley.context import ContextCheck, describe_checks
 from parley.context_checks import check_choices, fill_shortlists, list_violations
 from parley.decisions import DecisionWarning
@@ -22,6 +22,7 @@ from parley.records import Value
 from parley.rooms.config import ReadBy, RoomConfig
 from parley.text.locale import WEEKDAYS
 from parley.text.words import split_words
+from parley.topics import find_topics
 
 
 class Understanding(Value):
@@ -33,6 +34,9 @@ class Understanding(Value):
     assumption: str = Field(default="", description="What winning means, if in doubt. Set `goal` to reverse it.")
     notes: tuple[str, ...] = Field(default=(), description="The lines of `text` with rules, warnings and context.")
     rules: RoomRules = RoomRules()
+    topics: tuple[Topic, ...] = Field(
+        default=(), description="Whether it counts as about `food`, and about a `place` or an activity."
+    )
     unused: tuple[str, ...] = Field(
         default=(),
         description="Parts of the question that the room does not apply; the verdict is provisional until the planner "
@@ -75,6 +79,7 @@ def describe_understanding(config: RoomConfig) -> Understanding:
         assumption=assumption,
         notes=(*terms, *warnings, *checks),
         rules=proposal.rules,
+        topics=find_topics(proposal),
         context=context,
         decisions=tuple(decisions),
         **report,

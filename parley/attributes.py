@@ -27,6 +27,11 @@ Currency = Annotated[str, StringConstraints(pattern="^[A-Z]{3}$"), Field(json_sc
 Category = Literal["food", "drink", "activity", "place", "travel", "lodging", "task", "time", "item", "other"]
 """What kind of thing an option or a preference is."""
 
+Topic = Literal["food", "place"]
+"""What a room counts as being about. `place` is a place or an activity."""
+
+TOPICS: tuple[Topic, ...] = ("food", "place")
+
 PriceUnit = Literal["person", "group", "night", "day", "hour", "week", "month", "year"]
 """What an amount pays for. `person` and `group` are for the whole occasion; the periods are per person."""
 

@@ -6,7 +6,7 @@ from typing import Literal
 from pydantic import AwareDatetime, Field
 
 from parley.arguments import Comment, Withdrawal
-from parley.attributes import RoomRules
+from parley.attributes import RoomRules, Topic
 from parley.context import ProjectContext
 from parley.identity import PersonId, ProjectId, ProposalId, RoomId
 from parley.options import Candidate, Option
@@ -37,6 +37,8 @@ class Proposal(Value):
         context: The project's notes, oldest first, and then its title. All members may see them.
         description: What the project is about.
         project_context: The rules that the project's context sets for this question.
+        topics: What it counted as being about when it opened. `parley.topics.find_topics` includes later options.
+        has_fixed_topics: The opener gave the topics, so later options add none.
         names: Display names by person ID.
         hours: The most hours of tasks that each person may be assigned.
         bargaining: The debate consists of alternating offers.
@@ -63,6 +65,8 @@ class Proposal(Value):
     context: tuple[str, ...] = ()
     description: str = Field(default="", exclude_if=lambda text: not text)
     project_context: ProjectContext = ProjectContext()
+    topics: tuple[Topic, ...] = ()
+    has_fixed_topics: bool = False
     names: dict[PersonId, str] = Field(default_factory=dict)
     hours: dict[PersonId, float] = Field(default_factory=dict)
     bargaining: bool = False

@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from actors.matching.offline.labels import read_label
 from parley.ballots import SealedStance
 from parley.moves import names_candidate
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Diet
 from parley.profile.tastes import Preference
 from parley.proposals import Proposal
+from parley.text.labels import read_label
 from parley.text.tables import load_tables, normalise
 
 

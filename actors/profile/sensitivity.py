@@ -6,7 +6,6 @@ Each function takes the `screening`, which is what an LLM found in the entry, or
 from collections.abc import Set
 from typing import Literal
 
-from actors.matching.offline.labels import read_label
 from memory.retrieval.keyword_index import extract_terms
 from parley.disclosure import Screening
 from parley.profile.access import AccessNeed
@@ -18,6 +17,7 @@ from parley.profile.money import PriceLimit
 from parley.profile.tastes import Leaning, Opinion, Preference
 from parley.profile.time import Availability
 from parley.text.given_names import load_given_names
+from parley.text.labels import read_label
 from parley.text.locale import load_locales
 from parley.text.words import split_words
 

@@ -4,8 +4,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta
 from textwrap import shorten
 
-from actors.matching.offline.checks import MEALS, TRIPS, categorise_terms
-from actors.matching.offline.labels import read_label
 from actors.moves.sources import Material
 from parley.attributes import ConstraintCheck
 from parley.ballots import Objection, ObjectionKind
@@ -26,6 +24,7 @@ from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity
 from parley.questions.plan import PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Plan
 from parley.schedule import Interval, load_zone
+from parley.text.labels import MEALS, TRIPS, categorise_terms, read_label
 from parley.text.words import collect_stems
 
 _MAX_SHIFT_DAYS = 60

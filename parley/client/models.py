@@ -2666,6 +2666,8 @@ class Understanding(Model):
     notes: list[str] = Field(default_factory=list)
     """The lines of `text` with rules, warnings and context."""
     rules: parley.attributes.RoomRules | None = None
+    topics: list[Literal["food", "place"]] = Field(default_factory=list)
+    """Whether it counts as about `food`, and about a `place` or an activity."""
     unused: list[str] = Field(default_factory=list)
     """Parts of the question that the room does not apply; the verdict is provisional until the planner confirms or
     corrects the understanding.

@@ -295,7 +295,16 @@ class RoomConfig(RoomTerms):
             mode="json",
             exclude={
                 **dict.fromkeys(_NOT_HASHED, True),
-                "proposal": {"id", "room", "asked_at", "names", "opened_by", "project_context"},
+                "proposal": {
+                    "id",
+                    "room",
+                    "asked_at",
+                    "names",
+                    "opened_by",
+                    "project_context",
+                    "topics",
+                    "has_fixed_topics",
+                },
             },
         )
         terms["proposal"]["context"] = sorted(terms["proposal"]["context"])

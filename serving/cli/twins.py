@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Literal
 
 from rich.table import Table
 from typer import Argument, Option, Typer
@@ -167,6 +167,9 @@ def decide(
     wait: Annotated[bool, Option("--wait", help="Keep the room open until everybody has answered.")] = False,
     supersedes: Annotated[list[str] | None, Option(help="The ID of a decision to replace. Repeatable.")] = None,
     drop: Annotated[bool, Option("--drop", help="The question asks what to drop or cancel.")] = False,
+    about: Annotated[
+        list[str] | None, Option(help="food, place (or an activity) or neither. Repeatable. Default: what it names.")
+    ] = None,
     secret: Annotated[bool, Option("--secret", help="Show nobody's vote, and no count until it closes.")] = False,
     explain: Explain = False,
     url: Url = None,
@@ -180,6 +183,7 @@ def decide(
     project_id = project or _derive_project_id(participants or ())
     candidates = [models.OptionRequest(label=label) for label in option or ()]
     issues = [models.IssueRequest(name="choice", options=candidates)] if candidates else None
+    topics = _parse_topics(about) if about else None
     with open_client(url) as client:
         participants = participants or list(client.get_project(project_id).members)
         open_room = partial(
@@ -189,6 +193,7 @@ def decide(
             participants=participants,
             issues=issues,
             goal="give_up" if drop else None,
+            topics=topics,
             rule=rule,
             supersedes=supersedes or [],
             expected=len(participants) if wait else None,
@@ -485,6 +490,12 @@ def import_polis(
     with open_client(url) as client:
         print(f"Counting {len(export.votes):,} people's votes on {len(export.statements)} statements.", file=sys.stderr)
         report_room(client, replay_export(client, export, open_ballots=open_ballots), False, as_json)
+
+
+def _parse_topics(words: list[str]) -> list[Literal["food", "place"]]:
+    if not set(words) <= {"food", "place", "neither"}:
+        raise ValueError("--about takes food, place or neither.")
+    return [topic for topic in ("food", "place") if topic in words]
 
 
 def _derive_project_id(participants: Sequence[str]) -> str:

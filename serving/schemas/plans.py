@@ -4,7 +4,7 @@ from typing import Literal, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
-from parley.attributes import Price
+from parley.attributes import Price, Topic
 from parley.identity import MAX_MEMBERS, PersonId, ProjectId, RoomId, Title
 from parley.questions.plan import MAX_PLAN_ITEMS
 from parley.questions.request import ItemRequest
@@ -35,6 +35,7 @@ class PlanIn(Schema):
     participants: list[PersonId] = Field(
         [], max_length=MAX_MEMBERS, description="Defaults to those of the revised plan, or else to all members."
     )
+    topics: list[Topic] | None = Field(None, max_length=2, description="As for a room.")
     vetoes: Literal["any", "share"] | None = Field(None, description="As for a room.")
     veto_share: float | None = Field(None, ge=0, le=0.5, description="As for a room.")
     revises: RoomId | None = Field(None, description="The `room_id` of the previous version.")

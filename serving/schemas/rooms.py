@@ -10,7 +10,7 @@ from negotiation.groups.opinion_map import OpinionMap
 from negotiation.parsing.given import MAX_ISSUES
 from negotiation.people.ballot_form import BallotAnswer
 from negotiation.understanding import Understanding
-from parley.attributes import RoomRules
+from parley.attributes import RoomRules, Topic
 from parley.cost import PricedCost
 from parley.fallback import Fallback
 from parley.figures import FigureAnswer
@@ -55,6 +55,12 @@ class _RoomQuestion(RoomTerms):
     participants: list[PersonId] = Field(min_length=1, max_length=MAX_PARTICIPANTS)
     issues: list[IssueRequest] | None = Field(None, max_length=MAX_ISSUES + MAX_TASKS)
     goal: Goal | None = Field(None, description=_GOAL)
+    topics: list[Topic] | None = Field(
+        None,
+        max_length=2,
+        description="Whether it is about `food`, and about a `place` or an activity. Without an LLM, this decides "
+        "which limits people are asked about. By default, the question and its options tell.",
+    )
     supersedes: list[Uid] = Field(
         [], max_length=8, description="The IDs of standing decisions that a firm result replaces, whichever it is."
     )

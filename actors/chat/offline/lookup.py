@@ -9,8 +9,6 @@ from dataclasses import dataclass
 
 from actors.chat.interface import AnswerRequest, Reply
 from actors.chat.offline.availability import answer_availability
-from actors.matching.offline.checks import OUTINGS, categorise_terms
-from actors.matching.offline.labels import find_topics, read_label
 from actors.profile.citations import cite_entries, describe_entry, is_source
 from actors.profile.validity import is_outdated
 from parley.profile.conditions import TextConstraint
@@ -20,6 +18,7 @@ from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
 from parley.text.credentials import has_credentials
+from parley.text.labels import OUTINGS, categorise_terms, find_categories, read_label
 from parley.text.quotation import quote_text
 from parley.text.tables import load_tables
 from parley.text.words import collect_stems, fold_text
@@ -240,7 +239,7 @@ def _may_belong_to(taste: Preference, topic: str) -> bool:
     terms = read_label(taste.subject).terms
     if " ".join(collect_stems(topic)) in _CATEGORIES:
         return taste.category in (None, "other") and not terms
-    return bool(find_topics(topic) & OUTINGS) and not OUTINGS.isdisjoint({taste.category, *categorise_terms(terms)})
+    return bool(find_categories(topic) & OUTINGS) and not OUTINGS.isdisjoint({taste.category, *categorise_terms(terms)})
 
 
 def _expand_terms(text: str) -> frozenset[str]:

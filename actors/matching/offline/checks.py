@@ -6,7 +6,6 @@ No result depends on a network's score or on another option.
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from actors.matching.offline.labels import MAX_UNRECOGNISED_WORDS, LabelPart, ParsedLabel, find_topics, read_label
 from parley.attributes import ConstraintCheck, ConstraintStatus
 from parley.matching import MatchOption, MatchRequest, Screening, has_time, is_only_a_time
 from parley.profile.access import AccessNeed
@@ -18,13 +17,20 @@ from parley.profile.money import PriceLimit
 from parley.profile.work import Capacity
 from parley.text.durations import parse_minutes, remove_durations
 from parley.text.foods import translate_food
+from parley.text.labels import (
+    MEALS,
+    OUTINGS,
+    TRIPS,
+    LabelPart,
+    ParsedLabel,
+    categorise_terms,
+    find_categories,
+    read_heading,
+    read_label,
+)
 from parley.text.numerals import digitise_numbers
 from parley.text.tables import INGREDIENT_SECTIONS, Terms, load_tables, normalise
 from parley.text.words import collect_stems, split_words
-
-MEALS = frozenset({"food", "drink"})
-TRIPS = frozenset({"travel", "lodging"})
-OUTINGS = TRIPS | {"activity", "place"}
 
 _SEVERITY: tuple[ConstraintStatus, ...] = ("met", "unknown", "violated")
 _CROSS_REACTIVE_GROUPS = frozenset({"tree nut", "shellfish", "fish"})
@@ -58,35 +64,12 @@ def would_be_met_if_abstract(request: MatchRequest, option: MatchOption, entry: 
     return not checker.names_occupation and checker.check(entry).status == "met"
 
 
-def read_heading(question: str) -> str:
-    """Return a question up to where it may start to list options."""
-    return question.partition("?")[0].partition(":")[0]
-
-
 def find_issue_topics(issue: str, question: str) -> Terms:
     """Return what an issue is about."""
-    topics, asked = find_topics(issue), find_topics(read_heading(question))
+    topics, asked = find_categories(issue), find_categories(read_heading(question))
     if normalise(issue) in ("film", "movie", "book"):
         return frozenset({"other"})
     return topics | (asked - {"other"}) if topics == {"place"} else topics or asked
-
-
-def categorise_terms(terms: Iterable[str]) -> Terms:
-    """Return the categories, such as "food" or "place", of the things that the terms name.
-
-    Args:
-        terms: Canonical names from the word tables in `parley.text.tables`, such as "walnut".
-    """
-    tables, categories = load_tables(), set[str]()
-    for term in terms:
-        section = tables.sections[term]
-        if section == "eatery":
-            categories |= {"food", "place"}
-        elif tables.is_food(term):
-            categories.add("drink" if "drink" in tables.expand(term).certain else "food")
-        elif section not in ("marker", "field"):
-            categories.add(section)
-    return frozenset(categories)
 
 
 class _Checker:
@@ -102,18 +85,22 @@ class _Checker:
             self.topics = frozenset({"task" if self._is_task else "time"})
         else:
             self.topics = topics or find_issue_topics(option.issue, request.question)
-        self._named = categorise_terms(self.label.terms) | (find_topics(option.candidate.label) & MEALS)
+        self._named = categorise_terms(self.label.terms) | (find_categories(option.candidate.label) & MEALS)
         self._stated = frozenset(attributes.categories) - {"time", "other"}
-        self._categories = self.topics | self._stated | self._named | (find_topics(option.candidate.label) & OUTINGS)
+        self._categories = (
+            self.topics | self._stated | self._named | (find_categories(option.candidate.label) & OUTINGS)
+        )
         if self._is_task:
             self._categories = self.topics
         elif not self.topics and "task" in self._named:
             self._categories |= {"activity"}
         self._is_delegated = option.candidate.owner not in (None, request.profile.person)
-        kinds = set(attributes.categories) or ({"task"} if option.candidate.owner else find_topics(request.plan_title))
+        kinds = set(attributes.categories) or (
+            {"task"} if option.candidate.owner else find_categories(request.plan_title)
+        )
         self._is_item = bool(request.plan_title)
         self._is_inedible_item = self._is_item and bool(kinds) and kinds <= {"task", "other"}
-        self._is_prose = len(self.label.unrecognised) > MAX_UNRECOGNISED_WORDS
+        self._is_prose = self.label.is_prose
         has_dish = any(self._tables.sections[term] == "dish" for term in self.label.terms)
         # A title such as "Peanuts" means nothing, but what is stated after it does.
         barriers = {term for rule in self._tables.access.values() for term in rule.barriers}
@@ -121,7 +108,9 @@ class _Checker:
             part.phrase.absent & self._tables.sections.keys() or part.contents.certain & barriers
             for part in self.label.parts[1:]
         )
-        is_food_event = bool(self._named & MEALS) and bool(find_topics(option.candidate.label) & (MEALS | {"activity"}))
+        is_food_event = bool(self._named & MEALS) and bool(
+            find_categories(option.candidate.label) & (MEALS | {"activity"})
+        )
         self._is_abstract = self.topics == {"other"} and not (
             has_dish or is_food_event or has_details or self._stated & (MEALS | OUTINGS)
         )

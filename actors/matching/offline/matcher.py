@@ -7,8 +7,7 @@ and never affect a constraint.
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from actors.matching.offline.checks import MEALS, OUTINGS, TRIPS, categorise_terms, find_issue_topics, screen_option
-from actors.matching.offline.labels import find_topics, read_label
+from actors.matching.offline.checks import find_issue_topics, screen_option
 from actors.matching.offline.news import weigh_news
 from actors.matching.offline.relevance import drop_unrelated_doubts
 from actors.matching.offline.soft_limits import weigh_soft_limits
@@ -39,6 +38,7 @@ from parley.profile.food import Diet
 from parley.profile.tastes import Leaning, Opinion, Preference
 from parley.profile.values import ProfileValue
 from parley.profile.work import Skill
+from parley.text.labels import MEALS, OUTINGS, TRIPS, categorise_terms, find_categories, read_label
 from parley.text.quotation import split_quotable
 from parley.text.tables import Terms, load_tables, normalise
 from parley.text.words import collect_stems, list_content_words, measure_overlap
@@ -121,7 +121,7 @@ class OfflineMatcher:
         cosines = await self._similarity.compare([value.subject for value, _ in liked], [issue, request.question])
         topics = find_issue_topics(issue, request.question)
         if topics & TRIPS:  # "where" asks for a destination, not for a kind of trip
-            topics |= find_topics(request.question) & {"place"}
+            topics |= find_categories(request.question) & {"place"}
         if request.for_owner and not topics:
             topics = _find_shared_categories(request.options)
         ranked = sorted(

@@ -6,13 +6,14 @@ classification). That errs even by a wide margin, so it never applies to a limit
 
 from collections.abc import Sequence
 
-from actors.matching.offline.checks import read_heading, would_be_met_if_abstract
+from actors.matching.offline.checks import would_be_met_if_abstract
 from actors.matching.similarity import SimilarityService
 from parley.matching import MatchOption, MatchRequest
 from parley.profile.assessment import Assessment, build_check
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import ProfileEntry
 from parley.schedule import load_zone
+from parley.text.labels import read_heading
 from parley.text.times import parse_times
 
 _ABSTRACT = (

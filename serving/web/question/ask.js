@@ -6,7 +6,7 @@ import { slugify } from "../lib/format.js";
 import { formatNames } from "../lib/people.js";
 import { actions, field, form, input, quietButton, submitButton } from "../lib/widgets.js";
 import { createIssueEditor } from "./issues.js";
-import { readTerms, renderTerms } from "./terms.js";
+import { readTerms, readTopics, renderTerms, renderTopics } from "./terms.js";
 
 /** @typedef {{ me: Session, question: string, project: string } & Pick<Api.ProjectDetails, "names" | "guests">} Asking */
 
@@ -118,7 +118,12 @@ function renderPreview({ me, question, project: existing, names, guests }, previ
   /** @param {Fields} data */
   const ask = async (data) => {
     /** @type {Api.RoomIn} */
-    const request = { project, question, ...readTerms(data, Object.keys(names)) };
+    const request = {
+      project,
+      question,
+      topics: readTopics(data, understanding.topics),
+      ...readTerms(data, Object.keys(names)),
+    };
     // An LLM may not read the question the same way twice.
     if (editor.isChanged() || data.has("abstention") || understanding.read_by === "model")
       request.issues = editor.read().map((issue) => applyTerms(issue, request.participants, data.has("abstention")));
@@ -132,6 +137,7 @@ function renderPreview({ me, question, project: existing, names, guests }, previ
     ask,
     h("h2", "Is this what you meant?"),
     editor.element,
+    renderTopics(understanding.topics),
     renderTerms(names, votingRules, !existing && field("Name of the group", groupName)),
     actions(
       h("button.primary", others.length ? "Ask the group" : "Get the link"),

@@ -103,6 +103,28 @@ export function renderTerms(members, votingRules, extra) {
   ];
 }
 
+/** @param {Api.Understanding["topics"]} found */
+export function renderTopics(found) {
+  /** @param {Api.Understanding["topics"][number]} value @param {string} label */
+  const choice = (value, label) => checkbox(label, { name: "topic", value, checked: found.includes(value) });
+  return h(
+    "fieldset",
+    h("legend", "What is it about?"),
+    choice("food", "Food or drink"),
+    choice("place", "A place or an activity"),
+    h("small", "People may be asked whether food fits their diet or allergy, and whether a place works for them."),
+  );
+}
+
+/**
+ * Unchanged topics are not sent, so that the server also considers options that are edited or added.
+ * @param {Fields} data @param {Api.Understanding["topics"]} found
+ */
+export function readTopics(data, found) {
+  const ticked = /** @type {typeof found} */ (data.getAll("topic"));
+  return ticked.join() === found.join() ? undefined : ticked;
+}
+
 function renderSecrecy() {
   /** @param {string} value @param {string} title @param {string} hint */
   const choice = (value, title, hint) =>

@@ -8,7 +8,6 @@ import pytest
 from pydantic import TypeAdapter
 
 from actors.matching.offline.checks import screen_option
-from actors.matching.offline.labels import read_label
 from parley.attributes import AccessFeature, ConstraintCheck, DietName
 from parley.matching import MatchOption
 from parley.profile.access import AccessNeed
@@ -16,6 +15,7 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.values import ProfileValue
 from parley.text.foods import ENGLISH, load_lexicons
+from parley.text.labels import read_label
 from parley.text.tables import load_tables, normalise
 from tests.profiles import make_profile
 from tests.unit.matching.requests import make_option, make_request

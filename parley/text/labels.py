@@ -2,7 +2,7 @@
 
 import re
 import unicodedata
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
 from itertools import pairwise
@@ -11,6 +11,10 @@ from typing import NamedTuple
 from parley.text.foods import translate_foods
 from parley.text.tables import INGREDIENT_SECTIONS, TermContents, Terms, load_tables, merge_contents, normalise
 from parley.text.words import STOP_WORDS, split_words
+
+MEALS = frozenset({"food", "drink"})
+TRIPS = frozenset({"travel", "lodging"})
+OUTINGS = TRIPS | {"activity", "place"}
 
 MAX_TERM_WORDS = 4
 """Words in the longest name of the tables."""
@@ -75,6 +79,11 @@ class ParsedLabel(NamedTuple):
     terms: Terms
     unrecognised: tuple[str, ...]
 
+    @property
+    def is_prose(self) -> bool:
+        """Whether it has too many unknown words for the tables to follow."""
+        return len(self.unrecognised) > MAX_UNRECOGNISED_WORDS
+
 
 @lru_cache(maxsize=4096)
 def read_label(text: str) -> ParsedLabel:
@@ -96,11 +105,34 @@ def read_label(text: str) -> ParsedLabel:
     return ParsedLabel(parts, merge_contents(part.contents for part in parts), terms, unrecognised)
 
 
-def find_topics(text: str) -> Terms:
+def find_categories(text: str) -> Terms:
     """Return the categories that the general words of an issue or a question point to."""
     keys = normalise(text).split()
     topics = load_tables().topics
     return frozenset(topic for key in (*keys, *map(" ".join, pairwise(keys))) for topic in topics.get(key, ()))
+
+
+def categorise_terms(terms: Iterable[str]) -> Terms:
+    """Return the categories, such as "food" or "place", of the things that the terms name.
+
+    Args:
+        terms: Canonical names from the word tables in `parley.text.tables`, such as "walnut".
+    """
+    tables, categories = load_tables(), set[str]()
+    for term in terms:
+        section = tables.sections[term]
+        if section == "eatery":
+            categories |= {"food", "place"}
+        elif tables.is_food(term):
+            categories.add("drink" if "drink" in tables.expand(term).certain else "food")
+        elif section not in ("marker", "field"):
+            categories.add(section)
+    return frozenset(categories)
+
+
+def read_heading(question: str) -> str:
+    """Return a question up to where it may start to list options."""
+    return question.partition("?")[0].partition(":")[0]
 
 
 def _translate(text: str) -> str:

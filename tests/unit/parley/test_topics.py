@@ -1,0 +1,67 @@
+"""What a room counts as being about."""
+
+import pytest
+
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.understanding import describe_understanding
+from parley.candidates import build_candidate
+from parley.proposals import Proposal
+from parley.rooms.config import RoomConfig
+from parley.topics import find_topics, find_topics_by_issue
+from tests.profiles import NOW
+
+
+def configure(question: str, **fields: object) -> RoomConfig:
+    request = RoomRequest(project="club", question=question, participants=("ana", "ben"), **fields)
+    return build_room_config(request, RoomEnvironment(room="r", names={"ana": "Ana", "ben": "Ben"}, asked_at=NOW))
+
+
+def add_option(proposal: Proposal, label: str) -> Proposal:
+    (issue,) = proposal.issues
+    return proposal.with_issues([issue.with_candidates((*issue.candidates, build_candidate(label)))])
+
+
+@pytest.mark.parametrize(
+    ("question", "topics"),
+    [
+        ("Film for Friday - Paddington 3 / Alien / Knives Out", ""),
+        ("Which film: Chicken Run or Alien?", ""),
+        ("React Native, Flutter or just a PWA?", ""),
+        ("Name for the pub quiz team: Quizzly Bears or Les Quizerables?", ""),
+        ("Sage green or off-white?", ""),
+        ("Can we move standup from 9 to 10:30?", ""),
+        ("Who cooks and who washes up?", ""),
+        ("What shall we eat?", "food"),
+        ("Dinner on Thursday, Friday or Saturday?", "food"),
+        ("Ndole or pizza?", "food"),
+        ("Chicken or tofu?", "food"),
+        ("Shall we cook peanut stew?", "food"),
+        ("Dinner: Roma or Lotus?", "food place"),
+        ("Pizza night: Luigi's or Mario's?", "food place"),
+        ("Which pub: The Red Lion or The Crown?", "food place"),
+        ("Cottage or camping?", "place"),
+        ("Which hotel shall we pick: Ritz or Savoy?", "place"),
+        ("Any ideas for what to do on Cleo's birthday?", "place"),
+        ("Should we go hiking on Saturday?", "place"),
+        ("Mia's (no lift) or Tom's?", "place"),
+    ],
+)
+def test_the_question_and_its_options_tell_the_topics(question: str, topics: str) -> None:
+    config = configure(question)
+    assert config.proposal.topics == describe_understanding(config).topics == tuple(topics.split())
+
+
+def test_a_later_option_can_add_a_topic() -> None:
+    assert find_topics(add_option(configure("Alien or Up?").proposal, "Curry")) == ("food",)
+
+
+@pytest.mark.parametrize("given", [(), ("place",)])
+def test_the_topics_that_the_opener_gives_are_final(given: tuple[str, ...]) -> None:
+    assert find_topics(add_option(configure("Pizza or sushi?", topics=given).proposal, "Curry")) == given
+
+
+def test_a_menu_and_an_activity_keep_their_own_topics() -> None:
+    listed = {"menu": ("Pizza", "Ndole"), "afterwards": ("Bowling", "Zorbing"), "extra": ("Zibbo", "Zabbo")}
+    issues = [{"name": name, "options": [{"label": each} for each in labels]} for name, labels in listed.items()]
+    found = find_topics_by_issue(configure("Saturday", issues=issues).proposal)
+    assert found == {"menu": ("food",), "afterwards": ("place",), "extra": ("food", "place")}
