@@ -88,7 +88,7 @@ class NeedsPeople(Exception):
     """Only the team can take the next step."""
 
     def __init__(self, reason: str, room: Json) -> None:
-        super().__init__(f"{reason} See: parley rooms show {room['room_id']}")
+        super().__init__(f"{reason} Open the room on the page: /#/rooms/{room['room_id']}")
 
 
 class PlanningAgent:

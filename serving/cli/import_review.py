@@ -1,4 +1,4 @@
-"""Print the review of an import, and send the answers to its questions."""
+"""Print the review of an import, and ask its questions."""
 
 from collections.abc import Iterator, Sequence
 
@@ -10,22 +10,21 @@ from serving.cli.console import report
 _MAX_LINES = 10
 _MAX_QUESTIONS = 3
 _MAX_QUOTE_LENGTH = 160
-_HASH_LENGTH = 8
 
 
-def describe_review(review: models.UploadReview, options: str = "") -> Iterator[str]:
-    """Yield the lines of a review. `options` is added to each command that it suggests."""
-    command = f"parley review-import {review.upload_id}{options}"
+def describe_review(review: models.UploadReview) -> Iterator[str]:
+    """Yield the lines of a review."""
     speakers = [group.description for group in review.authorship if not group.needs_answer]
+    replaced = [_describe_replacement(each) for each in review.replacements if each.state == "replaced"]
     sections = {
         "Whose words were read": _limit(speakers),
         "Hard constraints": [_quote(entry) for entry in review.learned if entry.hard],
         "Learned": [*(_quote(entry) for entry in review.learned if not entry.hard), *review.totals],
         "No longer holds": _limit([_quote(entry) for entry in review.ended]),
-        "Replaced": _limit(list(_describe_replacements(review, "replaced", command))),
+        "Replaced": _limit(replaced),
         "Skipped": _limit(review.skipped),
         "Failed": _limit(review.failed),
-        "Questions": _limit(list(_describe_questions(review, command)), _MAX_QUESTIONS),
+        "Questions": _limit(list(_describe_questions(review)), _MAX_QUESTIONS),
     }
     for title, paragraphs in sections.items():
         if paragraphs:
@@ -33,32 +32,19 @@ def describe_review(review: models.UploadReview, options: str = "") -> Iterator[
             yield from (f"  {line}" for paragraph in paragraphs for line in paragraph.splitlines())
 
 
-def _describe_questions(review: models.UploadReview, command: str) -> Iterator[str]:
+def _describe_questions(review: models.UploadReview) -> Iterator[str]:
     for group in review.authorship:
         if group.needs_answer:
-            answer = f"To answer: {command} --in {group.files[0].sha256[:_HASH_LENGTH]} --me NAME (or --not-me)"
-            yield "\n  ".join([group.description, *_limit(_list_speakers(group)), answer])
-    yield from _describe_replacements(review, "asked", command)
+            yield "\n  ".join([group.description, *_limit(_list_speakers(group))])
+    for replacement in review.replacements:
+        if replacement.state == "asked":
+            yield _describe_replacement(replacement)
 
 
-def _describe_replacements(review: models.UploadReview, state: str, command: str) -> Iterator[str]:
-    for each in review.replacements:
-        if each.state == state:
-            pair = _name_pair(each)
-            lines = _describe_replacement(each)
-            if state == "asked":
-                lines.append(f"To replace it: {command} --replace {pair}")
-            yield "\n  ".join([*lines, f"To keep both: {command} --keep {pair}"])
-
-
-def _describe_replacement(replacement: models.FileReplacement) -> list[str]:
+def _describe_replacement(replacement: models.FileReplacement) -> str:
     label = "Removed" if replacement.state == "replaced" else "Would be removed"
     removed = _limit([f"{label}: {each}" for each in replacement.removed])
-    return [replacement.description, replacement.reason, *removed]
-
-
-def _name_pair(replacement: models.FileReplacement) -> str:
-    return f"{replacement.newer[:_HASH_LENGTH]}-{replacement.earlier[:_HASH_LENGTH]}"
+    return "\n  ".join([replacement.description, replacement.reason, *removed])
 
 
 def _list_speakers(group: models.SpeakerGroup) -> list[str]:
@@ -78,7 +64,7 @@ def _limit(lines: Sequence[str], limit: int = _MAX_LINES) -> list[str]:
     return [*lines[:limit], f"… and {len(lines) - limit:,} more, which --json lists."]
 
 
-def fetch_review(client: Client, upload: str) -> models.UploadReview:
+def _fetch_review(client: Client, upload: str) -> models.UploadReview:
     """Wait until an upload has been read, which an answer starts again, and return its review."""
     client.wait_for_upload(upload)
     return client.review_upload(upload)
@@ -91,14 +77,14 @@ def ask_questions(client: Client, review: models.UploadReview) -> models.UploadR
         if names is None:
             break
         client.set_speaker(review.person, group.files[0].sha256, names=names)
-        review = fetch_review(client, review.upload_id)  # One answer can settle other files too.
+        review = _fetch_review(client, review.upload_id)  # One answer can settle other files too.
     while asked := next((each for each in review.replacements if each.state == "asked"), None):
-        report(False, None, "\n  ".join(_describe_replacement(asked)))
+        report(False, None, _describe_replacement(asked))
         answer = prompt("Replace it? (y, n, or Enter to answer later)", default="", show_default=False).strip().lower()
         if answer not in ("y", "yes", "n", "no"):
             break
         client.set_replacement(review.person, asked.newer, asked.earlier, replaces=answer.startswith("y"))
-        review = fetch_review(client, review.upload_id)
+        review = _fetch_review(client, review.upload_id)
     return review
 
 
@@ -113,28 +99,3 @@ def _ask_for_names(group: models.SpeakerGroup) -> list[str] | None:
         if numbers and all(number in names for number in numbers):
             return [names[number] for number in numbers]
     return None
-
-
-def answer_speaker(client: Client, review: models.UploadReview, names: Sequence[str], where: str | None) -> None:
-    """Say which speakers of a file the person is.
-
-    Args:
-        names: Their names in it. Empty if they are nobody there.
-        where: The file's name, or the start of its hash. Needed if the upload has several files.
-
-    Raises:
-        ValueError: It is unclear which file is meant.
-    """
-    files = [file for group in review.authorship for file in group.files]
-    matches = [file for file in files if where in (None, file.name, file.sha256[:_HASH_LENGTH])]
-    if len(matches) != 1:
-        raise ValueError("Name one of this import's files that have speakers, with --in FILE.")
-    client.set_speaker(review.person, matches[0].sha256, names=names)
-
-
-def answer_replacement(client: Client, review: models.UploadReview, pair: str, *, replaces: bool) -> None:
-    """Say whether one of a `pair` of files replaces the other. Raises ValueError if the review has no such pair."""
-    found = next((each for each in review.replacements if _name_pair(each) == pair), None)
-    if found is None:
-        raise ValueError(f"This import has no pair of files {pair}. Copy the command from its review.")
-    client.set_replacement(review.person, found.newer, found.earlier, replaces=replaces)

@@ -14,7 +14,7 @@ from ingestion.folders import format_path, list_files
 from parley.client import Client, Problem, models
 from parley.cost import PricedCost
 from parley.disclosure import ListAddition
-from serving.cli.console import build_table, describe_costs
+from serving.cli.console import build_page_link, build_table, describe_costs
 from serving.cli.import_review import ask_questions, describe_review
 
 _MAX_BATCH_FILES = 200
@@ -91,7 +91,7 @@ class FileImport:
         return not any(file.state == "failed" or (file.warning and not file.owned) for file in self.files)
 
     def describe(self, options: str) -> Iterator[str | Table]:
-        """Yield the review, or a dry run's table, and a summary line. `options` is added to suggested commands."""
+        """Yield the review, or a dry run's table, and a summary line. `options` is added to the undo command."""
         parsed = [file for file in self.files if file.state != "failed"]
         if self.dry_run:
             yield build_table(["File", "Source", "Items", "Own items", "From", "To"], map(_format_row, parsed))
@@ -101,14 +101,15 @@ class FileImport:
             yield f"{len(parsed)} of {len(self.files)} files can be imported; nothing was stored."
             return
         for review in self.reviews:
-            yield from describe_review(review, options)
+            yield from describe_review(review)
         yield from (f"Failed: {file.name}: {file.reason}" for file in self._unsent)
         if any(file.not_sent for file in self.files):
             yield "To have the LLM read the older messages too, open Sources on the page."
         for each in self.added:
-            yield f"{each.describe()} To change that: parley mode {self.person} {each.project}{options}"
+            yield f"{each.describe()} To change that: {build_page_link(self.client, f'sharing/{each.project}')}"
         yield from describe_costs(*self.costs)
         if self.reviews:
+            yield f"To answer questions or correct the review: {build_page_link(self.client, 'sources')}"
             yield f"To undo: parley undo-import {' '.join(each.upload_id for each in self.reviews)}{options}"
         yield f"{len(parsed)} of {len(self.files)} files ingested."
 

@@ -1,17 +1,12 @@
-"""The decision log over HTTP and on the command line, with real twins in offline mode."""
+"""The decision log over HTTP, with real twins in offline mode."""
 
-import pytest
-
-from tests.cli import run_cli
 from tests.e2e.server import ApiClient, RunningServer, assert_problem
 from tests.e2e.stores import events, facts
 
 DINNER, LUNCH = "Dinner: pizza or sushi?", "Lunch: sushi or pizza?"
 
 
-def test_a_decision_is_explained_superseded_and_restored(
-    server: RunningServer, client: ApiClient, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, client: ApiClient) -> None:
     people = client.create_group("log", {"ana": {}, "ben": {}})
     for person in people:
         client.ask(person, "I love pizza because it is easy to share. I hate sushi.")
@@ -27,10 +22,8 @@ def test_a_decision_is_explained_superseded_and_restored(
     related = [each.related for each in client.api.list_decisions("log")]
     assert related == [(f"{DINNER} Decided: pizza",), (f"{LUNCH} Decided: pizza",)]
     assert_problem(client.http.post(f"/rooms/{room['room_id']}/supersessions", json={"decision": "another"}), 409)
-    assert run_cli(["rooms", "supersede", room["room_id"], "--url", server.url]) == 0
-    assert run_cli(["decisions", "log", "--history", "--url", server.url]) == 0
-    printed = capsys.readouterr().out
-    assert "This supersedes an earlier decision" in printed and "Superseded on" in printed
+    client.api.confirm_supersession(room["room_id"], decision=first.id, replaces=True)
+    assert "This supersedes an earlier decision" in client.api.wait_for_room(room["room_id"]).verdict.explanation
     [second] = client.api.list_decisions("log", q=DINNER)
     assert (second.question, list(second.supersedes)) == (LUNCH, [first.id])
     assert f"has replaced it: “{LUNCH}" in client.room(first.room_id)["sequel"]

@@ -1,6 +1,5 @@
 """The review of an import, its questions on the command line, and undoing it."""
 
-import re
 import shlex
 from collections.abc import Callable
 from io import StringIO
@@ -75,15 +74,20 @@ def test_three_reasons_for_learning_nothing_are_told_apart(client: ApiClient) ->
 
 
 def test_review_marks_secrets_and_a_letter_from_somebody_else(
-    server: RunningServer, client: ApiClient, shell: Shell
+    server: RunningServer, client: ApiClient, shell: Shell, tmp_path: Path
 ) -> None:
     uid = client.create_person("jon-review", name="Jon")
+    client.create_project("review", uid)
     files = {
         "tea.md": "I love tea.",
         "secret.md": "Keep this secret: I love karaoke.",
         "letter.txt": "Hi Jon,\nfor your list: I'm allergic to celery.\nBest, Petra\n",
     }
-    output = shell(f"parley review-import {import_files(client, uid, files).upload_id} --url {server.url}")
+    for name, text in files.items():
+        (tmp_path / name).write_text(text)
+    client.api.change_disclosure(uid, "review", mode="speak_for_me")
+    output = shell(f"parley import {tmp_path} --person {uid} --url {server.url}")
+    assert f"{server.url}/#/sharing/review" in output
     assert "Loves tea: " in output and "Loves karaoke (private): " in output
     assert "  letter.txt: Nothing was read as your words." in output
 
@@ -104,7 +108,7 @@ def test_undo_keeps_a_file_of_another_upload_but_stops_sharing_it(client: ApiCli
     assert client.ask(ana, "Who loves kohlrabi?", asker=ben)["evidence"] == []
 
 
-def test_one_printed_command_answers_for_a_folder(
+def test_one_answer_covers_a_folder_and_the_printed_command_undoes_it(
     server: RunningServer, client: ApiClient, shell: Shell, tmp_path: Path
 ) -> None:
     uid = client.create_person("fola-review")
@@ -112,35 +116,40 @@ def test_one_printed_command_answers_for_a_folder(
         (tmp_path / f"{day}.txt").write_text(CHAT.format(day=day))
     output = shell(f"parley import {tmp_path} --person {uid} --url {server.url}")
     assert "Skipper: “I love sailing.”" in output
-    [answer] = re.findall(r"To answer: (.*) NAME", output)
-    output = shell(f"{answer} Skipper")
-    assert "Read as your words: 2 passages by Skipper." in output and "Questions" not in output
-    assert "Replaced" not in output
+    assert f"{server.url}/#/sources" in output
+    [upload] = client.api.list_uploads(uid)
+    [group] = client.api.review_upload(upload.upload_id).authorship
+    client.api.set_speaker(uid, group.files[0].sha256, names=["Skipper"])
+    client.wait_for_upload(upload.upload_id)
+    review = client.api.review_upload(upload.upload_id)
+    [group] = review.authorship
+    assert "Read as your words: 2 passages by Skipper." in group.description and not group.needs_answer
+    assert review.replacements == []
     assert client.list_preferences(uid) == ["like sailing"]
-    shell(output.partition("To undo: ")[2])
+    shell(output.partition("To undo: ")[2].splitlines()[0])
     assert client.list_preferences(uid) == []
 
 
-def test_a_removed_appointment_is_reported_and_comes_back(
-    server: RunningServer, client: ApiClient, shell: Shell
-) -> None:
+def test_a_removed_appointment_is_reported_and_comes_back(client: ApiClient) -> None:
     uid = client.create_person("cato-review")
-    assert import_files(client, uid, build_calendar("Dentist")).totals == ["Busy times: 1."]
+    first = import_files(client, uid, build_calendar("Dentist"))
+    assert first.totals == ["Busy times: 1."]
     upload = import_files(client, uid, build_calendar("Choir")).upload_id
     assert "may replace" in client.api.get_upload(upload).files[0].warning
-    [replace] = re.findall("To replace it: (.*)", shell(f"parley review-import {upload} --url {server.url}"))
-    assert "Removed: Dentist" in shell(replace)
+    [asked] = client.api.review_upload(upload).replacements
+    client.api.set_replacement(uid, asked.newer, asked.earlier, replaces=True)
+    client.wait_for_upload(upload)
     assert "Removed: “Dentist" in client.api.get_upload(upload).files[0].warning
     client.api.erase_upload(upload)
-    assert "Busy times: 1." in shell(f"parley review-import --person {uid} --url {server.url}")
+    assert client.api.review_upload(first.upload_id).totals == ["Busy times: 1."]
 
 
 def test_a_terminal_asks_until_the_answer_is_valid(
-    server: RunningServer, client: ApiClient, shell: Shell, monkeypatch: pytest.MonkeyPatch
+    server: RunningServer, client: ApiClient, shell: Shell, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     uid = client.create_person("tariq-review")
-    client.upload(uid, {"chat.txt": CHAT.format(day=13)})
-    monkeypatch.setattr("serving.cli.imports._is_interactive", lambda _: True)
+    (tmp_path / "chat.txt").write_text(CHAT.format(day=13))
+    monkeypatch.setattr("serving.cli.imports._is_terminal", lambda: True)
     monkeypatch.setattr("sys.stdin", StringIO("7\n2\n"))
-    assert "2. Skipper" in shell(f"parley review-import --person {uid} --url {server.url}")
+    assert "2. Skipper" in shell(f"parley import {tmp_path} --person {uid} --url {server.url}")
     assert client.list_preferences(uid) == ["like sailing"]

@@ -80,7 +80,6 @@ def test_cli_imports_a_mixed_folder_by_content(ingestion_env: IngestionEnv, clie
     assert "4 of 4 files ingested" in output
     assert client.list_preferences(uid) == ["like paddling", "like sushi", "like tea"]
     assert client.profile(uid)["stats"]["busy_times"] == 1
-    assert "whatsapp" in run_command(ingestion_env, "status", "--person", uid)[1]
 
 
 def test_cli_reports_failed_files_and_sets_the_exit_code(

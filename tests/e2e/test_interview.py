@@ -1,14 +1,11 @@
 """The interview without an LLM. See `test_model.py` for the one with it."""
 
 from concurrent.futures import ThreadPoolExecutor
-from io import StringIO
 from operator import itemgetter
 from typing import Any
 
 import httpx
-import pytest
 
-from tests.cli import run_cli
 from tests.e2e.server import ApiClient, assert_problem, make_options, wait_for
 from tests.e2e.test_export import fetch_export, post_import
 
@@ -104,10 +101,3 @@ def test_what_is_taken_back_leaves_the_interview(client: ApiClient) -> None:
     assert interview.start()["step"]["kind"] == "rating"
     client.api.erase_context("unsaid", note)
     assert "quillfest" not in str([interview.read(), fetch_export(client, uid)])
-
-
-def test_the_command_line(client: ApiClient, monkeypatch: pytest.MonkeyPatch) -> None:
-    uid, interview = prepare(client, "typed", "Zoo", "Opera")
-    monkeypatch.setattr("sys.stdin", StringIO("9\n5\nI love otters.\n\n"))
-    assert run_cli(["interview", uid, "typed", "--url", str(client.http.base_url)]) == 0
-    assert (client.list_preferences(uid), interview.read()["status"]) == (["choice Zoo", "like otters"], "finished")

@@ -9,7 +9,6 @@ from parley.client import Client
 from tests.cli import run_cli
 from tests.e2e.server import (
     ApiClient,
-    RunningServer,
     assert_accepted,
     assert_problem,
     make_options,
@@ -59,9 +58,7 @@ def test_choice_outweighs_statements_and_is_measured(client: ApiClient) -> None:
     assert "Pizza" in client.ask(ana, "What did I choose for dinner on Friday?")["answer"]
 
 
-def test_dropping_something_teaches_no_liking(
-    client: ApiClient, server: RunningServer, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_dropping_something_teaches_no_liking(client: ApiClient) -> None:
     notes = {"notes.md": "I love sushi. I am allergic to peanuts."}
     ana, _ = people = client.create_group("dropping", {"ana": notes, "ben": notes})
     before = recommend(client, ana)
@@ -78,8 +75,8 @@ def test_dropping_something_teaches_no_liking(
     client.api.cast_vote(room, ana, option="pizza", reopen=True)
     client.api.wait_for_room(room)
     assert scores(recommend(client, ana))["Pizza"] > scores(before)["Pizza"]
-    assert run_cli(["rooms", "reverse", room, "--url", server.url]) == 0
-    assert ': dropping "pizza".' in capsys.readouterr().out
+    client.api.change_room(room, goal="give_up")
+    assert client.api.wait_for_room(room).verdict.summary.decision.endswith(': dropping "pizza".')
     assert scores(recommend(client, ana)) == scores(before)
     client.api.cast_vote(room, ana, option="pizza", reopen=True)
     assert scores(recommend(client, ana)) == scores(before)

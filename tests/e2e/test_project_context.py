@@ -2,8 +2,7 @@
 
 from typing import Any
 
-from tests.cli import run_cli
-from tests.e2e.server import ApiClient, RunningServer, wait_for
+from tests.e2e.server import ApiClient, wait_for
 
 TRIP = "Disneyland Paris (£2600) or a cottage in Cornwall (£1500)?"
 
@@ -40,10 +39,10 @@ def test_entries_are_superseded_and_safe_to_repeat(client: ApiClient) -> None:
     assert client.http.post(path, json={"value": {"type": "exclusion"}}).status_code == 422
 
 
-def test_description_is_kept_until_replaced_and_binds_nothing(server: RunningServer, client: ApiClient) -> None:
+def test_description_is_kept_until_replaced_and_binds_nothing(client: ApiClient) -> None:
     people = create_group(client, "described", *["I love Disneyland."] * 2)
     client.api.put_project("described", title="Trip", members=people, description="A trip.")
-    assert run_cli(["describe", "described", "Disneyland for £100?", "--url", server.url]) == 0
+    client.api.put_project("described", title="Trip", members=people, description="Disneyland for £100?")
     client.api.put_project("described", title="Holiday", members=people)
     assert client.api.get_project("described").description == "Disneyland for £100?"
     assert not client.decide("described", TRIP, people)["verdict"]["provisional"]

@@ -7,7 +7,7 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import chdir, redirect_stderr, redirect_stdout
-from doctest import ELLIPSIS, OutputChecker
+from doctest import ELLIPSIS, DocTestParser, OutputChecker
 from io import StringIO
 from pathlib import Path
 from typing import Any
@@ -28,26 +28,36 @@ def read_blocks(page: str, language: str) -> str:
     return "".join(re.findall(rf"```{language}\n(.*?)```", (REPOSITORY / page).read_text(), re.DOTALL))
 
 
-def list_steps(page: str) -> list[tuple[list[str], str]]:
-    """Return each command of a page's console blocks, with the output that it shows."""
-    before, *steps = f"\n{read_blocks(page, 'console')}".rstrip().split("\n$ ")
+def run_commands(block: str) -> Iterator[tuple[str, str]]:
+    """Run the commands of a console block. Yields what it shows for each, and what that printed."""
+    before, *steps = f"\n{block}".rstrip().split("\n$ ")
     assert steps and not before
-    parts = (step.partition("\n") for step in steps)
-    return [(shlex.split(command), f"{output}\n") for command, _, output in parts]
+    for step in steps:
+        command, _, shown = step.partition("\n")
+        program, *arguments = shlex.split(command)
+        if program == "cat":
+            yield f"{shown}\n", Path(*arguments).read_text()
+            continue
+        with redirect_stdout(StringIO()) as printed, redirect_stderr(StringIO()) as notes:
+            code = run_cli(arguments)
+        assert (program, code) == ("parley", 0), notes.getvalue()
+        yield f"{shown}\n", printed.getvalue()
+
+
+def run_python(block: str, names: dict[str, Any]) -> Iterator[tuple[str, str]]:
+    """Run a block of an interactive Python session against the local server, with the same results."""
+    block = block.replace("http://127.0.0.1:8000", find_server(load_settings()).url)
+    for example in DocTestParser().get_examples(block):
+        with redirect_stdout(StringIO()) as printed:
+            exec(compile(example.source, "tutorial", "single"), names)
+        yield example.want, printed.getvalue()
 
 
 def follow(page: str) -> Iterator[tuple[str, str]]:
-    """Run a page's commands. Yields what it shows for each, and what that printed."""
-    room = ""
-    for (program, *arguments), shown in list_steps(page):
-        if program == "cat":
-            yield shown, Path(*arguments).read_text()
-            continue
-        with redirect_stdout(StringIO()) as printed, redirect_stderr(StringIO()) as notes:
-            code = run_cli([each.replace("ROOM", room) for each in arguments])
-        assert (program, code) == ("parley", 0), notes.getvalue()
-        room = notes.getvalue().partition("Room: ")[2].partition("\n")[0] or room
-        yield shown, printed.getvalue()
+    """Run a page's examples in order."""
+    names: dict[str, Any] = {}
+    for language, block in re.findall(r"```(console|pycon)\n(.*?)```", (REPOSITORY / page).read_text(), re.DOTALL):
+        yield from run_commands(block) if language == "console" else run_python(block, names)
 
 
 @pytest.fixture(scope="module")

@@ -64,16 +64,12 @@ def test_a_card_turns_a_best_guess_into_a_decision(server: RunningServer, client
     expect(tab.page.get_by_role("definition")).to_contain_text("sushi")
 
 
-def test_a_proposal_is_read_in_full(
-    server: RunningServer, client: ApiClient, tab: Tab, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_a_proposal_is_read_in_full(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     wording = "New members send a selfie, which we compare with their photos. Until then, they cannot write to anybody."
     uma, vic = people = client.create_group("page-wording", {"uma": {}, "vic": {}})
     room = client.decide("page-wording", "How should we handle fakes?", people, expected=2)["room_id"]
     client.api.change_disclosure(uma, "page-wording", mode="show_me_first")
     client.api.send_draft(room, uma, text=f"I propose: Verify every photo — {wording}")
-    assert run_cli(["rooms", "show", room, "--url", server.url]) == 0
-    assert f"Verify every photo: {wording}" in capsys.readouterr().out
     tab.open_as(vic, f"{server.url}/#/rooms/{room}")
     expect(tab.page.get_by_role("radiogroup", name="Verify every photo").first).to_contain_text(wording)
     tab.check_layout("wording")
@@ -83,7 +79,7 @@ def test_a_proposal_is_read_in_full(
     tab.check_layout("wording-decided")
 
 
-def test_drafts_are_sent_from_the_page_and_the_cli(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_a_draft_is_sent_from_the_page(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     ilse, jon = people = client.create_group("page-drafts", {"ilse": {}, "jon": {}})
     client.api.chat(ilse, message="I love sushi, because it is light. I like tacos.")
     client.api.chat(jon, message="I love sushi.")
@@ -97,10 +93,6 @@ def test_drafts_are_sent_from_the_page_and_the_cli(server: RunningServer, client
     tab.press("Send my position")
     expect(tab.page.get_by_role("definition")).to_contain_text("Sushi")
     expect(tab.page.get_by_text("1 draft not sent")).to_be_visible()
-
-    command = ["rooms", "draft", room, jon, "--url", server.url]
-    assert run_cli(command) == run_cli([*command, "--send"]) == 0
-    assert client.api.get_draft(room, jon).status == "sent"
 
 
 def test_a_suspected_limit_is_dismissed_with_an_answer(server: RunningServer, client: ApiClient, tab: Tab) -> None:

@@ -1,4 +1,4 @@
-"""What commands print while the LLM is slow, down or over budget."""
+"""What commands print while the LLM is slow or down."""
 
 from unittest.mock import MagicMock
 
@@ -6,7 +6,6 @@ import pytest
 
 from parley.client import Client, models
 from parley.client.sse import ServerEvent
-from parley.cost import Cost
 from tests.cli import run_cli
 
 
@@ -14,8 +13,8 @@ from tests.cli import run_cli
 def client(monkeypatch: pytest.MonkeyPatch) -> MagicMock:
     client = MagicMock(spec=Client)
     client.__enter__.return_value = client
-    for module in ("twins", "imports"):
-        monkeypatch.setattr(f"serving.cli.{module}.open_client", lambda _: client)
+    client.http = MagicMock(base_url="http://parley.test/")
+    monkeypatch.setattr("serving.cli.twins.open_client", lambda _: client)
     monkeypatch.setenv("TERM", "xterm")
     return client
 
@@ -45,7 +44,7 @@ def test_decide_says_what_it_waits_for_and_how_to_return(
     client.get_room.side_effect = KeyboardInterrupt
     assert run_cli(["decide", "Bach or Verdi?", "--with", "ana"]) == 130
     err = capsys.readouterr().err
-    assert "Reading the question" in err and "parley rooms show r1" in err
+    assert "Reading the question" in err and "http://parley.test/#/rooms/r1" in err
 
 
 def test_one_outage_is_one_warning(client: MagicMock, capsys: pytest.CaptureFixture[str]) -> None:
@@ -54,15 +53,3 @@ def test_one_outage_is_one_warning(client: MagicMock, capsys: pytest.CaptureFixt
     assert run_cli(["chat", "ana", "What now?"]) == 0
     _, warning = capsys.readouterr().out.splitlines()
     assert warning == "Offline mode was used for answering and reading your text: it is down"
-
-
-def test_status_says_that_the_budget_holds_files_up(client: MagicMock, capsys: pytest.CaptureFixture[str]) -> None:
-    client.get_ingestion_status.return_value = MagicMock(names_waiting=0, dead_letters=0)
-    client.get_person.return_value.usage = MagicMock(today=Cost(tokens_read=9000), tokens_per_day=10_000)
-    client.get_rereading.return_value = MagicMock(tokens_left_today=0, running=True, files=2)
-    assert run_cli(["status", "--person", "ana"]) == 0
-    assert capsys.readouterr().out.splitlines()[-3:] == [
-        "LLM usage today: 9,000 of 10,000 tokens.",
-        "Imports get no more of this budget until it renews at 00:00 UTC.",
-        "Files that the LLM will read again: 2.",
-    ]
