@@ -66,7 +66,7 @@ from parley.extraction import ProfileUpdate
 from parley.fallback import Fallback, raise_if_degraded
 from parley.identity import derive_id, make_chat_key, new_transaction, person_group, twin_address
 from parley.journal import Draft, Episode, select_events
-from parley.llm.cause import Cause, Priority, bind_cause, current_cause
+from parley.llm.cause import Cause, Priority, bind_cause
 from parley.log import bind_scope
 from parley.options import Option
 from parley.profile.account import describe_account
@@ -80,7 +80,6 @@ from parley.style import StyleTally, describe_style
 from parley.text.quotation import sanitise_name
 
 _BATCH_SIZE = 1000
-_MAX_AWAITED_LINES = 50  # Chats and rooms do not wait for a larger claim, which counts as an import.
 _SNAPSHOT_INTERVAL = 200  # events
 _SNAPSHOT_SCHEMA = "profile-9"  # Change it when the fold changes, so that older snapshots are ignored.
 
@@ -133,7 +132,7 @@ class Twin:
         self._unprojected: list[Episode] = []  # read, but not yet projected
         self._skipped_to, self._backlog_lock = 0, asyncio.Lock()  # see `_load_backlog`
         self._profile_texts: dict[str, str] = {}  # of the stored memories of style and values, by their IDs
-        self._values_lock, self._claims_lock = asyncio.Lock(), asyncio.Lock()
+        self._values_lock = asyncio.Lock()
         self._position = self._snapshot_position = 0  # the last journal version in the projections, and in the snapshot
         self._fence: Fence | None = None
 
@@ -218,8 +217,6 @@ class Twin:
         """Catch up, then extract pending messages in order, so that each can supersede the one before."""
         await self._catch_up()
         await self._extract(self._fold.unextracted)
-        if len(self._fold.state.unread_lines) <= _MAX_AWAITED_LINES:
-            await self._read_claimed_lines()
         await self._retract_unposted()
 
     async def _extract(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
@@ -236,13 +233,6 @@ class Twin:
     async def _retract_unposted(self) -> None:
         if self._fold.state.unposted:
             await self._apply_written(await self._recorder.retract_unposted(self.fence))
-
-    async def _read_claimed_lines(self) -> None:
-        for event_id in self._fold.state.unread_lines:
-            async with self._claims_lock:
-                if event_id in self._fold.state.unread_lines:
-                    with bind_cause(Cause(self.principal.uid, current_cause().priority)):
-                        await self._apply_written(await self._recorder.record(event_id, self.fence))
 
     async def _apply_written(self, written: Sequence[Episode]) -> None:
         """Fold the events that this twin has just appended, if possible without reading them back."""
@@ -273,7 +263,6 @@ class Twin:
         await self._catch_up()
         if not self._is_extraction_left_to_chat():
             await self._extract(self._fold.unextracted)
-        await self._read_claimed_lines()
         await self._retract_unposted()
         if batch and batch[-1].version > self._fold.position:
             raise SyncError(f"{self._stream} has no event {batch[-1].version} yet", retryable=True)
@@ -434,7 +423,7 @@ class Twin:
             return ProfileUpdate()
         if states_nothing:
             await self._extract([str(message.id)], states_nothing=True)
-        elif self._fold.unextracted or self._fold.state.unread_lines:
+        elif self._fold.unextracted:
             await self._refresh()
         return await self._recorder.report(str(message.id))
 

@@ -692,11 +692,7 @@ RETURNING u.person, f.is_degraded;
 -- Returns a row if any of the person's files is queued or being read.
 -- name: person_has_unread
 SELECT n FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (person, n)
-WHERE person IN (SELECT u.person FROM upload_file f JOIN upload u ON u.id = f.upload WHERE f.state IN ('queued', 'reading'))
-   OR EXISTS (
-    SELECT FROM outbox o JOIN event line USING (stream, version)
-    WHERE o.stream = 'twin/' || call.person AND line.kind = 'words_posted' AND line.payload -> 'is_claimed' = 'true'
-      AND NOT EXISTS (SELECT FROM event WHERE stream = o.stream AND key = 'extraction:' || line.id));
+WHERE person IN (SELECT u.person FROM upload_file f JOIN upload u ON u.id = f.upload WHERE f.state IN ('queued', 'reading'));
 
 -- name: fail_file
 UPDATE upload_file SET state = 'failed', code = %(code)s, reason = %(reason)s

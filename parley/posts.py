@@ -1,6 +1,6 @@
 """Build the events by which words in a project reach their author's twin, and leave it again."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from datetime import datetime
 
 from parley.events.base import ByteRange
@@ -26,7 +26,8 @@ def build_message_drafts(
     if message.by is None:
         return [posted]
     words = WordsPosted(project=project, text=comment.text, context=tuple(context), pasted=tuple(pasted))
-    return [posted, build_post_draft(message.by, str(posted.id), words, at)]
+    key = _make_post_key(str(posted.id))
+    return [posted, Draft(stream=twin_address(message.by), key=key, occurred_at=at, event=words)]
 
 
 def build_withdrawal_drafts(message: Draft[MessagePosted], at: datetime) -> list[Draft]:
@@ -36,7 +37,8 @@ def build_withdrawal_drafts(message: Draft[MessagePosted], at: datetime) -> list
     withdrawn = Draft(stream=message.stream, key=key, occurred_at=at, event=event)
     if person is None:
         return [withdrawn]
-    return [withdrawn, build_unposting_draft(person, [id], key, at)]
+    forgotten = Forgotten(ids=(derive_post_id(person, id),))  # and with the copy, all that was learned from it
+    return [withdrawn, Draft(stream=twin_address(person), key=key, occurred_at=at, event=forgotten)]
 
 
 def make_withdrawal_key(message: str) -> str:
@@ -54,17 +56,10 @@ def build_question_drafts(config: RoomConfig) -> list[Draft]:
     return [Draft(stream=stream, key=f"question:{asked.room}", occurred_at=asked.asked_at, event=event)]
 
 
-def build_post_draft(person: str, origin: str, words: WordsPosted, at: datetime) -> Draft:
-    """Build a twin's copy of its person's words. `origin` identifies the message, or the claim and its line."""
-    return Draft(stream=twin_address(person), key=f"post:{origin}", occurred_at=at, event=words)
+def derive_post_id(person: str, message: str) -> str:
+    """Return the journal ID of a twin's copy of its person's message."""
+    return str(derive_id("episode", twin_address(person), _make_post_key(message)))
 
 
-def derive_post_id(person: str, origin: str) -> str:
-    """Return the journal ID of the event that `build_post_draft` builds."""
-    return str(derive_id("episode", twin_address(person), f"post:{origin}"))
-
-
-def build_unposting_draft(person: str, origins: Iterable[str], key: str, at: datetime) -> Draft:
-    """Build the event with which a twin forgets these copies, and with them all that it learned from them."""
-    event = Forgotten(ids=tuple(derive_post_id(person, each) for each in origins))
-    return Draft(stream=twin_address(person), key=key, occurred_at=at, event=event)
+def _make_post_key(message: str) -> str:
+    return f"post:{message}"

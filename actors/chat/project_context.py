@@ -5,7 +5,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache, partial
 
-from actors.chat.claimed_lines import Claims
 from actors.dependencies import TwinDependencies
 from actors.profile.attribution import PROJECT
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
@@ -55,7 +54,6 @@ class SharedContext:
         self._common: set[tuple[str, Span]] = set()  # the places that several members claim as their own words
         self._posts: dict[str, list[Source]] = {}  # the paragraphs of each of the person's own texts
         self._withheld: dict[str, dict[str, Sequence[str]]] = {}  # person -> cause -> fingerprints
-        self._claims = defaultdict[str, Claims](Claims)
         self._withdrawn = defaultdict[str, list[Source]](list)  # the paragraphs of the person's messages, without text
 
     async def search(self, project: str, query: str, limit: int) -> list[Evidence]:
@@ -87,7 +85,7 @@ class SharedContext:
         return await self._cite_texts(sorted(found[:_MAX_MESSAGES], key=lambda each: each[0].version))
 
     async def _cite_texts(self, found: Sequence[tuple[Episode[_Text], float]]) -> list[Evidence]:
-        people = {self._find_person(text) for text, _ in found}
+        people = {_find_person(text.event) for text, _ in found}
         names = {uid: await self._load_name(uid) for uid in people if uid}
         cited = [self._cite_text(text, score, names) for text, score in found]
         return [each for each in cited if each.quote]
@@ -122,12 +120,6 @@ class SharedContext:
             return text.by == self._person
         return self._attribute_passage(project, text) == ("own", None)
 
-    def _find_person(self, text: Episode) -> str | None:
-        """Return the ID of a message's author, or of a passage's claimant or else its uploader."""
-        if has_event(text, PassageShared):
-            return self._claims[parse_owner(text.stream)].find_author(text) or text.event.person
-        return text.event.by if isinstance(text.event, MessagePosted) else None
-
     async def _load_name(self, uid: str) -> str:
         try:
             return sanitise_name((await self._dependencies.people.get_person(uid)).name, uid)
@@ -141,16 +133,14 @@ class SharedContext:
         cite = partial(Evidence, id=str(text.id), source="context", valid_from=written_at, score=score)
         if isinstance(event, NoteAdded):
             return cite(quote=event.text, whose="unknown", speaker=PROJECT)
-        person = self._find_person(text) or ""
+        person = _find_person(text.event) or ""
         withheld = set[str]().union(*self._withheld.get(person, {}).values())
-        whose: Authorship = "own" if person == self._person else "other"
-        speaker = None if person == self._person else names.get(person, PLANNER)
         if isinstance(event, MessagePosted):
+            whose: Authorship = "own" if person == self._person else "other"
+            speaker = None if person == self._person else names.get(person, PLANNER)
             quote = remove_withheld(event.text, withheld).strip()
             return cite(quote=quote, whose=whose, speaker=speaker, source_file=CONVERSATION)
-        withheld.update(*self._withheld.get(event.person, {}).values())
-        if person == event.person:
-            whose, speaker = self._attribute_passage(parse_owner(text.stream), event)
+        whose, speaker = self._attribute_passage(parse_owner(text.stream), event)
         return cite(
             quote=remove_withheld(_read_passage(event), withheld),
             whose=whose,
@@ -171,7 +161,6 @@ class SharedContext:
 
     def _apply(self, project: str, episode: Episode) -> None:
         event = episode.event
-        self._claims[project].apply(episode)
         if has_event(episode, NoteAdded):
             self._index_text(project, episode, episode.event.text, replaces=episode.event.replaces)
         elif has_event(episode, PassageShared):
@@ -210,8 +199,8 @@ class SharedContext:
         """Index one copy per place in a file, preferably the reader's."""
         place = (project, passage.event.span)
         earlier = self._copies.get(place, passage)
-        claimants = {each.person for each in (passage.event, earlier.event) if each.speaker == each.person}
-        if len(claimants) > 1:
+        authors = {each.person for each in (passage.event, earlier.event) if each.speaker == each.person}
+        if len(authors) > 1:
             self._common.add(place)
         kept = self._copies[place] = passage if passage.event.person == self._person else earlier
         self._index_text(project, kept, _read_passage(kept.event), replaces=[str(earlier.id)])
@@ -238,7 +227,14 @@ class SharedContext:
             raise RetrievalError(f"the shared texts of {project} cannot be read: {error}", retryable=True) from error
 
 
-def list_current_passages(events: Sequence[Episode]) -> list[Episode[PassageShared]]:
+def _find_person(text: _Text) -> str | None:
+    """Return the ID of a message's author, or of a passage's uploader."""
+    if isinstance(text, PassageShared):
+        return text.person
+    return text.by if isinstance(text, MessagePosted) else None
+
+
+def _list_current_passages(events: Sequence[Episode]) -> list[Episode[PassageShared]]:
     """Return the passages among a project's events that no newer file has replaced."""
     is_current = {id: each.is_undone for each in select_events(events, PassagesReplaced) for id in each.ids}
     return [each for each in select(events, PassageShared) if is_current.get(str(each.id), True)]
@@ -248,7 +244,7 @@ def search_shared_documents(events: Sequence[Episode], query: str, limit: int) -
     """Return up to `limit` passages from a project's events, oldest first: the best matches, then the newest."""
     latest = {(each.person, each.cause): each.fingerprints for each in select_events(events, SentencesWithheld)}
     withheld = set[str]().union(*latest.values())
-    texts = {str(each.id): each for each in list_current_passages(events)}
+    texts = {str(each.id): each for each in _list_current_passages(events)}
     index = _index_passages(tuple((id, each.event.text) for id, each in texts.items()))
     found = list(dict.fromkeys([*index.search(query, limit=limit), *reversed(texts)]))[:limit]
     return [

@@ -118,7 +118,6 @@ class FoldState(BaseModel):
     last_message: _LastMessage | None = None
     confidential_transactions: frozenset[str] = frozenset()
     unextracted: tuple[str, ...] = ()
-    unread_lines: tuple[str, ...] = ()  # claimed ones that wait for extraction, oldest first
     degraded: tuple[str, ...] = ()  # messages that were extracted offline, and wait for the LLM to return
     posts: dict[str, str] = Field(default_factory=dict)  # the `WordsPosted` that state each entry
     unposted: frozenset[str] = frozenset()  # entries that went with their post, and that the projections still hold
@@ -300,8 +299,6 @@ class ProfileFold:
                 post = event.post or state.posts.get(event.copy_of or "")
                 if post:
                     state.posts[event_id] = post
-            case WordsPosted(is_claimed=True) if event.project:
-                state.unread_lines += (event_id,)
             case WordsPosted() if event.project:
                 state.unextracted += (event_id,)
             case MessageSent(role="person"):
@@ -470,7 +467,6 @@ class ProfileFold:
     def _stop_waiting(self, ids: Collection[str]) -> None:
         state = self.state
         state.unextracted = tuple(each for each in state.unextracted if each not in ids)
-        state.unread_lines = tuple(each for each in state.unread_lines if each not in ids)
         state.degraded = tuple(each for each in state.degraded if each not in ids)
 
     def _unpost(self, entries: set[str]) -> None:

@@ -8,6 +8,7 @@ from typing_extensions import TypedDict
 from memory.retrieval.query import strip_vocatives
 from parley.events.chat import MessageSent, SessionSummarised
 from parley.events.imports import ChunkImported, ItemImported, TextImported
+from parley.events.project import CONVERSATION
 from parley.events.twin import (
     ChoiceMade,
     Forgotten,
@@ -178,7 +179,7 @@ def _project_post(episode: Episode, post: WordsPosted) -> Iterator[NewMemory]:
             text=text,
             whose=_AUTHORSHIP[own],
             domain="post",
-            extra=_omit_none(part=part, source_file=post.place, undated=post.dated_by == "upload" or None),
+            extra=_omit_none(part=part, source_file=CONVERSATION),
         )
 
 

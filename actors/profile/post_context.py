@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from actors.dependencies import TwinDependencies
 from parley.errors import RequestError
-from parley.events.project import MessagePosted, PassageShared
+from parley.events.project import MessagePosted
 from parley.events.twin import WordsPosted
 from parley.extraction import SourceText
 from parley.identity import parse_owner
@@ -17,7 +17,7 @@ _QUESTION_CHARS = 1000
 
 
 class _Line(NamedTuple):
-    """`speaker` is a person's ID, or a name."""
+    """`speaker` is a person's ID, or empty for a planner."""
 
     speaker: str
     name: str
@@ -33,7 +33,7 @@ class PostContext:
 
     async def build_source(self, post: Episode[WordsPosted]) -> SourceText:
         """Return a post with the words that it answers. If those were withdrawn or erased, it has no context."""
-        source = SourceText(text=post.event.text, written_at=post.occurred_at, dated_by=post.event.dated_by)
+        source = SourceText(text=post.event.text, written_at=post.occurred_at)
         for id in post.event.context:
             if id not in self._lines:
                 self._lines[id] = await self._load_line(id)
@@ -49,17 +49,12 @@ class PostContext:
 
     async def _load_line(self, id: str) -> _Line | None:
         episode = await self._journal.find_by_id(id)
-        if episode is None:
+        if episode is None or not isinstance(episode.event, MessagePosted):
             return None
-        match episode.event:
-            case MessagePosted(by=by, text=text) if not await self._journal.find(
-                episode.stream, make_withdrawal_key(id)
-            ):
-                return _Line(by or "", await self._load_name(by) if by else PLANNER, text)
-            case PassageShared(speaker=speaker, text=text):
-                return _Line(speaker or "", sanitise_name(speaker or "", "Somebody"), text)
-            case _:
-                return None
+        if await self._journal.find(episode.stream, make_withdrawal_key(id)):
+            return None
+        by = episode.event.by
+        return _Line(by or "", await self._load_name(by) if by else PLANNER, episode.event.text)
 
     async def _load_name(self, uid: str) -> str:
         try:

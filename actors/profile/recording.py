@@ -18,6 +18,7 @@ from actors.profile.post_context import PostContext
 from actors.profile.validity import contradicts, find_protected
 from parley.errors import Fenced
 from parley.events.chat import ChatTurn, MessageSent
+from parley.events.project import CONVERSATION
 from parley.events.twin import ChoiceMade, ExtractionFinished, PreferenceStated, Retracted, TwinEvent, WordsPosted
 from parley.extraction import Author, Extraction, ProfileUpdate, SourceText
 from parley.fallback import raise_if_degraded
@@ -71,9 +72,8 @@ class Recorder:
         return written
 
     async def _record_posts(self, first: Episode[WordsPosted], fence: Fence) -> list[Episode]:
-        waiting = self._fold.state.unread_lines if first.event.is_claimed else self._fold.unextracted
-        posts, extraction = await self._extract_posts(first, waiting)
-        if not first.event.is_claimed and any(found.statement.is_one_off for found in extraction.statements):
+        posts, extraction = await self._extract_posts(first, self._fold.unextracted)
+        if any(found.statement.is_one_off for found in extraction.statements):
             extraction = _tie_to_rooms(extraction, await self._find_rooms(first.event))
         drafts, known = list[Draft](), self._fold.profile.current
         for number, post in enumerate(posts):
@@ -268,9 +268,9 @@ def _build_statement(source: Episode, statement: Statement) -> PreferenceStated:
     match source.event:
         case ChoiceMade():
             return PreferenceStated(statement=statement, choice=str(source.id))
-        case WordsPosted(project=project, place=place):
+        case WordsPosted(project=project):
             return PreferenceStated(
-                statement=statement.replace(source_file=place), project=project, post=str(source.id)
+                statement=statement.replace(source_file=CONVERSATION), project=project, post=str(source.id)
             )
         case _:  # A message can be forgotten in part, so its statements do not cite it.
             return PreferenceStated(statement=statement)

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence, Set
 from datetime import datetime
 
-from parley.events.project import CONVERSATION, SHARED_CHAT
+from parley.events.project import CONVERSATION
 from parley.profile.access import AccessNeed
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Profile, ProfileEntry, Statement
@@ -121,10 +121,8 @@ def _is_protected(earlier: Statement, later: Statement) -> bool:
 
 
 def _outweighs_post(earlier: Statement, later: Statement) -> bool:
-    """An uploader can forge a claimed line, and others write the context in which a message is read."""
-    if isinstance(earlier.value, Allergy | AccessNeed):
-        return later.source_file in (CONVERSATION, SHARED_CHAT)
-    return later.source_file == SHARED_CHAT and earlier.source_file != SHARED_CHAT
+    """Others write the context in which a project's message is read, so it ends no allergy or access need."""
+    return isinstance(earlier.value, Allergy | AccessNeed) and later.source_file == CONVERSATION
 
 
 def _merge_into_confirmed(entries: Sequence[ProfileEntry]) -> tuple[ProfileEntry, ...]:

@@ -5,8 +5,7 @@ from datetime import datetime
 from itertools import groupby
 
 from ingestion.events.drafts import shorten_key
-from ingestion.events.versions import hash_parts
-from parley.events.imports import ChunkImported, DocumentImported, ItemImported, ReplyLinks, TextImported
+from parley.events.imports import ChunkImported, DocumentImported, ItemImported, TextImported
 from parley.events.project import DocumentShared, PassageShared
 from parley.identity import project_address
 from parley.journal import Draft
@@ -38,11 +37,9 @@ def build_passage_key(person: str, source: TextImported) -> str:
 
 def _share_text(stream: str, person: str, draft: Draft, source: TextImported) -> Iterator[Draft]:
     if isinstance(source, ChunkImported):
-        page, author, thread = source.page, None, ""
-        message, follows = "", []
+        page, author = source.page, None
     else:
-        page, author, thread = None, source.other_author, hash_parts(source.thread)
-        message, follows = hash_parts(source.revision.item), _hash_links(source.links)
+        page, author = None, source.other_author
     dates = _find_date_changes(source)
     for number, (text, start, end, own) in enumerate(_split_public_text(source, dates)):
         at = next((at for begin, at in reversed(dates.items()) if begin <= start), draft.occurred_at)
@@ -55,18 +52,10 @@ def _share_text(stream: str, person: str, draft: Draft, source: TextImported) ->
             start=start,
             end=end,
             page=page,
-            thread=thread,
-            message=message,
-            follows=tuple(follows),
             dated_by=source.dated_by if at == draft.occurred_at else "header",
         )
         key = build_passage_key(person, source) + (f":{number}" if number else "")
         yield Draft(stream=stream, key=key[:512], occurred_at=at, event=event)
-
-
-def _hash_links(links: ReplyLinks) -> list[str]:
-    """Put the answered message last. An item's ID may hold a mail address, so only its hash is shared."""
-    return [hash_parts(id) for id in sorted(links.earlier, key=lambda id: id == links.answers)]
 
 
 def _find_date_changes(source: TextImported) -> dict[int, datetime]:

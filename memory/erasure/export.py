@@ -22,7 +22,7 @@ async def export_rows(person: str, connection: Connection) -> RowsByTable:
 
 
 async def export_shared_events(person: str, connection: Connection) -> list[Episode]:
-    """Return a person's notes, messages and claims in projects, chats with other twins and contributions to rooms."""
+    """Return a person's notes and messages in projects, chats with other twins and contributions to rooms."""
     journal = JournalRewrite(connection)
     messages = await journal.fetch_ids("messages_to_other_twins", person=person)
     projects = await journal.fetch_ids("projects_of", person=person)

@@ -114,7 +114,7 @@ WHERE stream = ANY(%(projects)s) AND %(person)s IN (payload ->> 'person', payloa
 
 -- name: conversation_by
 SELECT id FROM event
-WHERE stream = ANY(%(projects)s) AND kind IN ('message_posted', 'message_withdrawn', 'lines_claimed', 'claim_undone')
+WHERE stream = ANY(%(projects)s) AND kind IN ('message_posted', 'message_withdrawn')
   AND %(person)s IN (payload ->> 'by', payload #>> '{comment,person}');
 
 -- name: conversation_of_project
@@ -123,9 +123,6 @@ WHERE stream = 'project/' || %(project)s AND kind IN ('message_posted', 'message
 
 -- name: links_to_room
 SELECT id FROM event WHERE stream = ANY(%(projects)s) AND key = 'question:' || %(room)s;
-
--- name: claims_in
-SELECT FROM event WHERE stream = ANY(%(projects)s) AND kind = 'lines_claimed';
 
 -- name: notes_by
 SELECT id FROM event WHERE stream = ANY(%(projects)s) AND kind = 'note_added' AND payload ->> 'by' = %(person)s;

@@ -308,7 +308,7 @@ class DocumentStore:
         return {sha256 for (sha256,) in await self._postgres.fetch_all("contributing_files", id=upload)}
 
     async def has_unfinished_import(self, person: str) -> bool:
-        """Return whether any of the person's files or claimed lines is queued or still being read."""
+        """Return whether any of the person's files is queued or still being read."""
         return bool(await self._postgres.fetch_batched("person_has_unread", person=person))
 
     async def find_owner_and_size(self, file: FileKey) -> tuple[str, int] | None:

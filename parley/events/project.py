@@ -9,8 +9,8 @@ from parley.events.imports import FileEvent
 from parley.profile.entries import DatedBy
 from parley.records import Span
 
-CONVERSATION, SHARED_CHAT = "the project's conversation", "a shared chat"
-"""What the citations of a message and of a claimed line show instead of a file's name."""
+CONVERSATION = "the project's conversation"
+"""What the citation of a message shows instead of a file's name."""
 
 
 class NoteAdded(Event):
@@ -44,9 +44,6 @@ class PassageShared(FileEvent):
 
     Attributes:
         speaker: The person's ID for their own words. Otherwise the author's name, or None if that is unknown.
-        thread: For a message, a hash of its conversation's title.
-        message: For a message, a hash of its item ID.
-        follows: The same hashes of the messages that help to understand it. It answers the last.
         dated_by: Where the event's time comes from.
     """
 
@@ -57,9 +54,6 @@ class PassageShared(FileEvent):
     start: int
     end: int
     page: int | None = None
-    thread: str = ""
-    message: str = ""
-    follows: tuple[str, ...] = ()
     dated_by: DatedBy = "message"
 
     @property
@@ -125,23 +119,6 @@ class QuestionRaised(Event):
     room: str
 
 
-class LinesClaimed(Event):
-    """The person `by` says that they wrote what shared chats have under a `name`. `lines` has its fingerprints."""
-
-    kind: Literal["lines_claimed"] = "lines_claimed"
-    by: str
-    name: str
-    lines: tuple[str, ...]
-
-
-class ClaimUndone(Event):
-    """The claims to a `name`, which were made `by` this person, no longer stand."""
-
-    kind: Literal["claim_undone"] = "claim_undone"
-    by: str
-    name: str
-
-
-ConversationEvent = MessagePosted | MessageWithdrawn | QuestionRaised | LinesClaimed | ClaimUndone
+ConversationEvent = MessagePosted | MessageWithdrawn | QuestionRaised
 
 ProjectEvent = NoteAdded | DocumentShared | PassageShared | PassagesReplaced | SentencesWithheld | ConversationEvent

@@ -11,13 +11,12 @@ from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
 from parley.events.imports import ImportEvent, Revision
 from parley.events.interview import InterviewEvent
-from parley.events.project import CONVERSATION, SHARED_CHAT
 from parley.fallback import Fallback
 from parley.profile.account import ValueStatement
 from parley.profile.assessment import HeldView
 from parley.profile.bookings import Booking
 from parley.profile.decisions import Decision
-from parley.profile.entries import Change, DatedBy, Statement
+from parley.profile.entries import Change, Statement
 from parley.recommendations import RecommendationRecord
 from parley.records import Value
 
@@ -41,10 +40,10 @@ class PreferenceStated(ProjectScoped):
 
 
 class WordsPosted(ProjectScoped):
-    """The person wrote to a project's conversation, or claimed a line of a shared chat. The twin extracts from it.
+    """The person wrote to a project's conversation. The twin extracts from it.
 
     Attributes:
-        context: The project's messages or lines that lead up to it. The last is the one that it answers.
+        context: The project's messages that lead up to it. The last is the one that it answers.
         pasted: The parts of `text` that other people wrote.
     """
 
@@ -52,13 +51,6 @@ class WordsPosted(ProjectScoped):
     text: str
     context: tuple[EventId, ...] = ()
     pasted: tuple[ByteRange, ...] = ()
-    is_claimed: bool = False
-    dated_by: DatedBy = "message"
-
-    @property
-    def place(self) -> str:
-        """What citations show instead of a file's name."""
-        return SHARED_CHAT if self.is_claimed else CONVERSATION
 
 
 class ExtractionFinished(Event):

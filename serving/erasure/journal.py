@@ -61,10 +61,6 @@ _KEPT_OF_PERSON = (
 _KEPT_OF_NOTES = "Options on which rooms have voted, even if they were written with an erased note in mind."
 _KEPT_BY_TWINS = "Each participant's own votes and disclosure log, in their own twin."
 _KEPT_IN_INTERVIEWS = "The wording of interview questions that were answered, until each answer is erased."
-_KEPT_OF_CLAIMS = (
-    "Claimed lines of a shared chat are kept twice: by their author's twin until the claim is undone, and in the "
-    "file until its uploader erases it."
-)
 _KEPT_IN_OTHER_UPLOADS = "A file that you imported more than once, until its other imports are undone too."
 _DELIVERED = "Whatever people have read, and the decisions that webhooks, mailboxes and calendars have received."
 
@@ -98,8 +94,6 @@ class JournalErasure:
             self._projects = await rewrite.fetch_ids("projects_of", person=self._person)
         rooms = await rewrite.fetch_ids("rooms_of", person=self._person, projects=self._projects)
         await rewrite.lock([twin_address(self._person), *self._projects, *rooms])
-        if self._person and await rewrite.run("claims_in", projects=self._projects):
-            self.remains.append(_KEPT_OF_CLAIMS)
         await self._erase_target(target)
         return await self._propagate(rooms) if rewrite.removed.total() else None
 

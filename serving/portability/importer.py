@@ -45,6 +45,7 @@ from parley.identity import derive_id, new_transaction, twin_address
 from parley.journal import Episode, select
 from serving.composition import Adapters
 from serving.portability.manifest import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
+from serving.portability.older_exports import convert_event
 
 _MB = 1024 * 1024
 _MAX_EVENT_BYTES = 4 * _MB
@@ -193,8 +194,10 @@ class ExportImporter:
                     raise RequestError(
                         f"The export has more than {_MAX_EVENTS} events.", 413, "Upload its files instead."
                     )
-                if from_json(line)["event"]["kind"] not in _LOCAL_KINDS:
-                    yield Episode.model_validate_json(line)
+                episode = from_json(line)
+                if episode["event"]["kind"] not in _LOCAL_KINDS:
+                    episode["event"] = convert_event(episode["event"])
+                    yield Episode.model_validate_json(to_json(episode))
 
     def _convert_events(self) -> Iterator[Episode]:
         for exported in self._read_events():

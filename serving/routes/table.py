@@ -17,7 +17,6 @@ from serving.services import (
     briefs,
     calendars,
     chat,
-    claims,
     comments,
     conflicts,
     connectors,
@@ -51,6 +50,7 @@ from serving.services import (
     rooms,
     seats,
     sessions,
+    speakers,
     uploads,
     webhooks,
 )
@@ -134,9 +134,6 @@ ROUTES: dict[str, list[Route]] = {
             response_class=EventStream,
             frames=ProjectStreamEvent,
         ),
-        Route("GET /people/{uid}/projects/{id}/claims", claims.list_chat_authors, errors=[404]),
-        Route("POST /people/{uid}/projects/{id}/claims", claims.claim_lines, errors=[404, 409]),
-        Route("DELETE /people/{uid}/projects/{id}/claims", claims.undo_claim, status=204),
     ],
     "uploads": [
         Route(
@@ -151,7 +148,7 @@ ROUTES: dict[str, list[Route]] = {
         Route("PUT /people/{uid}/documents/{sha256}/replaces/{earlier}", replacements.set_replacement, errors=[404]),
         Route("GET /uploads/{id}", uploads.get_upload, errors=[404], core=True),
         Route("GET /uploads/{id}/review", uploads.review_upload, errors=[404]),
-        Route("PUT /people/{uid}/documents/{sha256}/speaker", claims.set_speaker, status=204, errors=[404, 409]),
+        Route("PUT /people/{uid}/documents/{sha256}/speaker", speakers.set_speaker, status=204, errors=[404, 409]),
     ],
     "ingestion": [
         Route("GET /people/{uid}/ingestion", ingestion.get_ingestion_status, errors=[404]),

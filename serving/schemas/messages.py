@@ -1,13 +1,13 @@
-"""A project's conversation, and claims to the lines of its shared chats."""
+"""A project's conversation."""
 
 from datetime import datetime
 
 from pydantic import ConfigDict, Field
 
 from negotiation.config import MAX_QUESTION_LENGTH
-from parley.identity import PersonId, RoomId
+from parley.identity import RoomId
 from parley.public.conversation import Remark
-from serving.schemas.base import FreeText, Schema, ShortText
+from serving.schemas.base import FreeText, Schema
 
 
 class ProjectMessage(Remark):
@@ -38,25 +38,3 @@ class MessageQuestionIn(Schema):
     )
     wait_for_people: bool = Field(False, description="Keep the room open until all members have answered.")
     secret: bool = Field(False, description="A secret poll shows nobody's vote.")
-
-
-class ChatAuthor(Schema):
-    """A name in the chats that members have shared with a project."""
-
-    name: str
-    claimed_by: PersonId | None
-    claimed: int = Field(description="The number of lines that the claimant's twin has.")
-    unclaimed: int = Field(description="The number of other lines, such as those of a later export.")
-    sample: list[str] = Field(description="The latest unclaimed lines from each member who has shared any.")
-    shared_by: list[str] = Field(description="The names of those members.")
-    up_to: int = Field(description="Pass it with a claim, which then covers no line that was shared later.")
-    is_suggested: bool = Field(description="The person has this name, or has claimed it before.")
-    may_claim: bool
-
-
-class ClaimIn(Schema):
-    """The name under which a person wrote in shared chats."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"name": "Ana Silva"}]})
-    name: ShortText
-    up_to: int | None = Field(None, description="From the list of authors. Defaults to all that is shared by now.")

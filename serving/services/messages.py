@@ -2,14 +2,19 @@
 
 import asyncio
 from collections.abc import AsyncGenerator, Sequence
+from datetime import datetime
 
+from ingestion.events.attribution import find_provenance
 from memory.journal.messages import MessageStore, StoredMessage
+from memory.journal.registry import Person
 from negotiation.comments import build_reply_error, compose_comment
 from negotiation.config import MAX_QUESTION_LENGTH, RoomRequest
 from negotiation.conversation import publish_comment
 from negotiation.understanding import describe_understanding
 from parley.errors import RequestError
+from parley.events.base import ByteRange
 from parley.events.project import MessagePosted, MessageWithdrawn, QuestionRaised
+from parley.extraction import Author, SourceText
 from parley.identity import new_transaction, project_address
 from parley.journal import Draft, Episode, has_event, select, select_events
 from parley.posts import CONTEXT_MESSAGES, PLANNER, build_message_drafts, build_withdrawal_drafts
@@ -27,7 +32,6 @@ from serving.services.operation import operation
 from serving.services.projects import require_member
 from serving.services.room_setup import configure_room, require_group
 from serving.services.rooms import create_room, load_history
-from serving.shared_chats import find_pasted
 
 _EVENTS_PER_READ = 200
 
@@ -152,7 +156,7 @@ async def _write_message(
     await require_member(replica, body.person, project)
     person = await replica.adapters.registry.get_person(body.person)
     at = await next_event_time(replica, person.uid)
-    pasted = await asyncio.to_thread(find_pasted, body.text, person, at)
+    pasted = await asyncio.to_thread(_find_pasted, body.text, person, at)
     return build_message_drafts(project, message, at, [str(each.id) for each in context], pasted)
 
 
@@ -238,3 +242,9 @@ async def _list_changed(episodes: Sequence[Episode], store: MessageStore) -> dic
             if message:
                 changed[episode.version] = message
     return changed
+
+
+def _find_pasted(text: str, person: Person, at: datetime) -> tuple[ByteRange, ...]:
+    """Return the parts of a person's text, written `at` this time, that quote other people."""
+    author = Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
+    return tuple(find_provenance(SourceText(text=text, written_at=at), author, at.date()).others or ())

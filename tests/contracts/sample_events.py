@@ -11,9 +11,7 @@ from parley.events.chat import AnswerRated, SessionSummarised
 from parley.events.imports import CalendarCovered, DocumentImported, EntitiesFound, FilesLinked
 from parley.events.interview import InterviewAnswered, InterviewContinued
 from parley.events.project import (
-    ClaimUndone,
     DocumentShared,
-    LinesClaimed,
     MessagePosted,
     MessageWithdrawn,
     NoteAdded,
@@ -144,6 +142,4 @@ def list_project_events() -> list[JournalEvent]:
         MessagePosted(comment=Comment(id=ID, person="ana", text="Hi"), by="ana"),
         MessageWithdrawn(message=ID, by=None),
         QuestionRaised(message=ID, room="r1"),
-        LinesClaimed(by="ana", name="Ana S.", lines=["ab"]),
-        ClaimUndone(by="ana", name="Ana S."),
     ]

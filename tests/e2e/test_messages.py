@@ -1,7 +1,8 @@
-"""A project's conversation, and claims to the lines of a shared chat, on a full server."""
+"""A project's conversation, and a shared chat, on a full server."""
 
 import json
 from contextlib import closing
+from hashlib import sha256
 from io import BytesIO
 from zipfile import ZipFile
 
@@ -18,7 +19,6 @@ CHAT = """\
 13/03/2026, 10:03 - Cy: Yes!
 13/03/2026, 10:04 - Skipper: I love sailing.
 """
-LATER = CHAT + "14/03/2026, 09:00 - Cy: I love chess.\n"
 
 
 def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: ApiClient) -> None:
@@ -82,33 +82,13 @@ def test_a_reply_is_asked_with_its_context_and_a_withdrawn_message_can_be_erased
         assert [each for each in stores.events(server, stream) if "zqxbed" in str(each)] == []
 
 
-def test_an_author_claims_only_the_lines_that_they_were_offered(client: ApiClient) -> None:
-    api, (bo, cy, di) = client.api, client.create_group("crew", {"bo": {}, "cy": {}, "di": {}})
-    upload = client.post_upload(bo, {"chat.txt": CHAT}, "crew").json()["upload_id"]
-    client.wait_for_upload(upload)
-    offer, other = api.list_chat_authors(cy, "crew")
-    assert (offer.name, offer.sample, other.name) == ("Cy", ["I hate karaoke.", "Yes!"], "Skipper")
+def test_each_member_imports_a_shared_chat_under_their_own_name(client: ApiClient) -> None:
+    bo, cy, di = client.create_group("crew", {"bo": {}, "cy": {}, "di": {}})
+    client.upload(bo, {"chat.txt": CHAT}, "crew")
     assert client.list_preferences(cy) == []
+    client.upload(cy, {"chat.txt": CHAT})
+    assert "dislike karaoke" in client.list_preferences(cy)
+
+    client.upload(di, {"chat.txt": CHAT}, "crew")
     with pytest.raises(Problem, match="Another member has this name"):
-        api.claim_lines(di, "crew", name="Cy")
-
-    client.upload(bo, {"chat.txt": LATER}, "crew")
-    for _ in range(2):
-        claimed = api.claim_lines(cy, "crew", name="Cy", up_to=offer.up_to)
-        assert (claimed.claimed, claimed.sample) == (2, ["I love chess."])
-    assert client.list_preferences(cy) == ["dislike karaoke", "like bowling"]
-    assert {each["valid_from"][:10] for each in client.profile(cy)["entries"]} == {"2026-03-13"}
-
-    api.claim_lines(di, "crew", name="Skipper")
-    with pytest.raises(Problem, match="Di has claimed"):
-        api.claim_lines(cy, "crew", name="Skipper")
-    answer = client.ask(cy, "What did Di say about sailing?", project="crew")
-    assert "Di" in [each["speaker"] for each in answer["evidence"]]
-    api.undo_claim(di, "crew", name="Skipper")
-    api.claim_lines(cy, "crew", name="Skipper")
-    assert client.list_preferences(di) == []
-
-    assert "Claimed lines" in " ".join(api.erase_upload(upload).remains)
-    assert client.list_preferences(cy) == ["dislike karaoke", "like bowling", "like sailing"]
-    api.undo_claim(cy, "crew", name="Cy")
-    assert client.list_preferences(cy) == ["like sailing"]
+        client.api.set_speaker(di, sha256(CHAT.encode()).hexdigest(), names=["Cy"])

@@ -8,7 +8,6 @@ import { renderChoiceOffer } from "../privacy/choice.js";
 import { renderRoomRow } from "../room/list.js";
 import { renderInterviewOffer } from "../twin/interview.js";
 import { renderBrief } from "./brief.js";
-import { renderClaims } from "./claims.js";
 import { renderContext } from "./context.js";
 import { renderDecisions } from "./decisions.js";
 import { renderMembers } from "./members.js";
@@ -41,7 +40,6 @@ export async function projectView({ me, id, signal }) {
   const [project, contextCard] = [await load(), await renderContext(id)];
   const { title, description } = project;
   const messages = await renderMessages({ me, id, signal }, project.members);
-  const claims = renderClaims(me, id, ownsProject(me, project));
   poll(load, () => 4, signal);
   return [
     h("a.kicker.back", { href: "#/projects" }, "← All projects"),
@@ -52,7 +50,6 @@ export async function projectView({ me, id, signal }) {
       h(
         "div",
         renderChoiceOffer(me, id),
-        claims,
         roomForm,
         rooms,
         messages,

@@ -5,12 +5,9 @@ from playwright.sync_api import expect
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
 
-CHAT = "13/03/2026, 10:00 - Kai: I love roses.\n13/03/2026, 10:01 - Lu: I love tulips.\n"
 
-
-def test_a_member_claims_lines_talks_and_raises_a_question(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+def test_a_member_talks_and_raises_a_question(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     kai, lu = client.create_group("page-garden", {"kai": {}, "lu": {}})
-    client.upload(kai, {"chat.txt": CHAT}, "page-garden")
     tab.open_as(lu, f"{server.url}/#/projects/page-garden")
     expect(tab.page.get_by_label("Your message")).to_be_visible()
     client.api.post_message("page-garden", person=kai, text="What do we plant: roses or tulips?")
@@ -21,8 +18,6 @@ def test_a_member_claims_lines_talks_and_raises_a_question(server: RunningServer
     reply = tab.page.get_by_role("article", name="Lu")
     expect(reply).to_contain_text("Replying to Kai")
     tab.check_layout("messages")
-    tab.press("These lines are mine")
-    expect(tab.page.locator("#claims")).to_contain_text("1 line claimed by you")
     tab.press("Withdraw", reply)
     tab.press("Withdraw remark")
     expect(reply).not_to_contain_text("water")

@@ -6,20 +6,14 @@ from pathlib import Path
 import pytest
 
 from ingestion.events.items import DocumentItems
-from ingestion.events.shared_context import build_shared_drafts
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.extraction.triage import trim_context
 from ingestion.parsers.registry import parse_file
-from memory.journal.registry import Person
-from parley.events.twin import WordsPosted
 from parley.extraction import SourceText
-from parley.journal import Episode
 from serving.erasure.payloads import dump_event
 from serving.erasure.sentences import SentenceRedactor
-from serving.schemas.messages import ClaimIn
-from serving.shared_chats import SharedChats
 from tests.unit.ingestion.test_items import ANA, item_versions, make_upload
-from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
+from tests.unit.parsers.builders import four_letter_pieces, make_parse_options
 
 REPORTED = Path(__file__).parents[2] / "fixtures" / "reported"
 ASKED, OTHER, NO = "Can you do 16 March 2027?", "Can you do 17 March 2027?", "No, I can't."
@@ -212,18 +206,6 @@ def test_old_reply_keeps_a_parent_that_is_no_question() -> None:
         ("Ben", "The audit is on 16 March.", 0), ("Ana", "I am in hospital for the whole of that day.", 0)
     )
     assert trim_context(read_reply("day.json", chat)).question == "The audit is on 16 March."
-
-
-def test_claimed_line_answers_its_thread() -> None:
-    chat = write_slack(("Ana", ASKED, 0), ("Ana", OTHER, None), ("Ben", NO, 0))
-    versions = item_versions(parse_file("day.json", chat.encode(), make_parse_options()), make_upload())
-    shared = build_shared_drafts("trip", "ana", [each.drafts[0] for each in versions])
-    lines = [
-        Episode(**dict(each), version=at, recorded_at=NOW, transaction_id="t") for at, each in enumerate(shared, 1)
-    ]
-    chats = SharedChats("trip", lines, [Person(uid="ben", name="Ben")], "ben")
-    _, claimed = chats.build_claim_drafts(ClaimIn(name="Ben"), NOW)
-    assert isinstance(claimed.event, WordsPosted) and claimed.event.context == (str(lines[0].id),)
 
 
 def test_erasing_a_sentence_reaches_the_replies_that_quote_it() -> None:

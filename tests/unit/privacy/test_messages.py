@@ -11,10 +11,9 @@ from actors.matching.job import build_matcher
 from ingestion.extraction.job import build_extractor
 from negotiation.comments import compose_comment
 from parley.events.project import MessagePosted
-from parley.events.twin import WordsPosted
 from parley.extraction import Extraction
 from parley.journal import Episode
-from parley.posts import build_message_drafts, build_post_draft, build_withdrawal_drafts
+from parley.posts import build_message_drafts, build_withdrawal_drafts
 from tests.fakes.echo import EchoModel
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT
@@ -63,16 +62,12 @@ async def test_a_posted_constraint_vetoes_and_a_posted_order_does_not() -> None:
     assert list_ruled_out(await group.read(room, "ben")) == ["peanut stew"]
 
 
-@pytest.mark.parametrize(("is_claimed", "ruled_out"), [(True, {"peanut stew", "beef steak"}), (False, {"peanut stew"})])
-async def test_a_claimed_line_ends_no_constraint_and_a_message_no_allergy(
-    is_claimed: bool, ruled_out: set[str]
-) -> None:
+async def test_a_message_ends_no_allergy() -> None:
     group = await Group.create(ana="I am allergic to peanuts. I am vegetarian.", ben="")
-    text, at = "I am no longer allergic to peanuts. I am no longer vegetarian.", group.world.clock.advance(timedelta(1))
-    words = WordsPosted(project=PROJECT, text=text, is_claimed=is_claimed)
-    await group.world.journal.append([build_post_draft("ana", "line", words, at)], "post")
+    group.world.clock.advance(timedelta(1))
+    await post(group, "ana", "I am no longer allergic to peanuts. I am no longer vegetarian.")
     room = await group.decide("peanut stew", "beef steak", "rice")
-    assert set(list_ruled_out(await group.read(room, "ben"))) == ruled_out
+    assert list_ruled_out(await group.read(room, "ben")) == ["peanut stew"]
 
 
 async def test_a_bare_reply_is_not_quoted_without_what_it_answers() -> None:
@@ -116,19 +111,6 @@ async def test_a_withdrawal_during_the_extraction_leaves_nothing() -> None:
     await restart(group, "ana", extractor=AsyncMock(extract=extract_too_late))
     assert await list_quotes(group, "ana") == []
     assert "sushi" not in str(await group.world.dependencies.recall.list_memories("ana"))
-
-
-async def test_a_large_claim_does_not_keep_a_twin_from_vetoing() -> None:
-    group = await Group.create(ana="I am allergic to peanuts.", ben="")
-    extract = AsyncMock(return_value=Extraction())
-    await restart(group, "ana", extractor=AsyncMock(extract=extract))
-    line, now = WordsPosted(project=PROJECT, text="Noted.", is_claimed=True), group.world.clock.now()
-    await group.world.journal.append([build_post_draft("ana", str(at), line, now) for at in range(120)], "claim")
-    room = await group.decide("peanut stew", "rice")
-    assert list_ruled_out(await group.read(room, "ben")) == ["peanut stew"]
-    assert not extract.called
-    await group.twins["ana"].observe([])
-    assert [len(call.args[0]) for call in extract.call_args_list] == [100, 20]
 
 
 async def test_forgetting_hides_a_message_from_other_twins_and_can_be_undone() -> None:

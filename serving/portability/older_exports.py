@@ -1,0 +1,19 @@
+"""Convert the events in an export of version 0.2.0 to today's."""
+
+from typing import Any
+
+from parley.events.project import CONVERSATION
+
+type Payload = dict[str, Any]
+
+_DROPPED_FIELDS = {"words_posted": ("is_claimed", "dated_by")}
+
+
+def convert_event(event: Payload) -> Payload:
+    """Return an exported event's payload in today's form. A current one is returned as it is."""
+    dropped = _DROPPED_FIELDS.get(event["kind"], ())
+    event = {name: value for name, value in event.items() if name not in dropped}
+    if event["kind"] == "preference_stated" and event["statement"].get("source_file") == "a shared chat":
+        # Another member uploaded these words. Like a project's message, they must never end an allergy.
+        event["statement"] = event["statement"] | {"source_file": CONVERSATION}
+    return event
