@@ -32,7 +32,6 @@ nav:
       - how-to/connect-calendars.md
       - how-to/correct-your-twin.md
       - how-to/get-advice.md
-      - how-to/interview.md
       - how-to/project-context.md
       - how-to/project-conversation.md
       - how-to/plan-with-twins.md

@@ -24,7 +24,7 @@ class Mailbox:
             if isinstance(turn.event, MessageAnswered):
                 self._answers[key] = turn.event.answer
                 self._waiting.pop(key, None)
-            elif has_event(turn, MessageSent) and key not in self._answers and not turn.event.question:
+            elif has_event(turn, MessageSent) and key not in self._answers:
                 self._waiting[key] = turn
         while len(self._answers) > _MAX_CACHED_ANSWERS:
             self._answers.popitem(last=False)

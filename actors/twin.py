@@ -12,15 +12,12 @@ from typing import Self
 
 from actors.briefing.inquiries import TwinAnswer, answer_inquiry
 from actors.briefing.members import MemberBrief, write_brief
-from actors.chat.confirmation import describe_changes
 from actors.chat.conversation import TwinChat, build_answer_draft
 from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Principal, TwinDependencies
 from actors.drafting.store import DraftStore
 from actors.drafting.writer import DraftWriter
-from actors.interview.interface import Topic
-from actors.interview.interviewer import Interviewer
 from actors.mailbox import Mailbox
 from actors.matching.similarity import SimilarityService
 from actors.prediction.predictor import Predictor
@@ -29,7 +26,6 @@ from actors.profile.disclosure import DisclosurePolicy, build_consent_drafts
 from actors.profile.fold import FoldState, ProfileFold, drop_credential_entries
 from actors.profile.forms import Form, plan_form
 from actors.profile.golden import GoldenFact, GoldenFactResult
-from actors.profile.interviews import Progress
 from actors.profile.memories import (
     build_memories,
     build_profile_memory,
@@ -60,7 +56,6 @@ from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, 
 from parley.drafts import DraftTopic, PositionDraft
 from parley.errors import RetrievalError, SyncError, TwinError, VoteError
 from parley.events.chat import MessageSent
-from parley.events.interview import InterviewAnswered
 from parley.events.twin import Disclosed, DraftDiscarded, EntriesReviewed, Explained, PreferenceStated, Recommended
 from parley.extraction import ProfileUpdate
 from parley.fallback import Fallback, raise_if_degraded
@@ -123,7 +118,6 @@ class Twin:
             Voter(evaluator, dependencies.move_policy, self._similarity, self._read_views),
             PrivateAdviser(evaluator),
         )
-        self._interviewer, self._interview_lock = Interviewer(dependencies, evaluator, self._predictor), asyncio.Lock()
         writer = DraftWriter(evaluator, dependencies.embedder, dependencies.model)
         self._drafts = DraftStore(self._fold, dependencies, writer)
         self._conflicts = ConflictChecker(evaluator)
@@ -354,16 +348,6 @@ class Twin:
         await self._catch_up()
         return self._fold.build_profile_without(entries)
 
-    async def report_recorded(self, event_id: str) -> ProfileUpdate:
-        """Return what a message or a choice added to the profile, extracting it first if it is still pending."""
-        await self._refresh()
-        return await self._recorder.report(event_id)
-
-    async def describe_recorded(self, recorded: ProfileUpdate) -> list[str]:
-        """Tell the person what was recorded and how it will count, in the sentences that a chat uses."""
-        additions = await self._reviewer.list_additions([each.id for each in recorded.entries])
-        return [*describe_changes(recorded, self._fold), *(each.describe() for each in additions)]
-
     async def search_memories(self, query: str, limit: int) -> list[Memory]:
         """Return the memories closest to a query, including messages that are not embedded yet."""
         await self._catch_up()
@@ -548,37 +532,6 @@ class Twin:
             drafts = plan_value_edit(await self.profile(), remove, add, transaction, self._dependencies.clock.now())
             await self._dependencies.journal.append(drafts, transaction, fence=self.fence)
         return await self.profile()
-
-    # --- interviews
-
-    async def get_interview(self, project: str) -> Progress:
-        """Return where the interview about a project stands, without calling an LLM."""
-        await self._catch_up()
-        return self._fold.state.interviews.get(project)
-
-    async def continue_interview(self, topic: Topic, *, may_restart: bool) -> tuple[Progress, Fallback | None]:
-        """Write the next step unless one is waiting. With `may_restart`, another interview follows a finished one."""
-        async with self._interview_lock:
-            progress = await self.get_interview(topic.project)
-            if progress.is_finished and may_restart:
-                progress = Progress()
-            if progress.current or progress.is_finished:
-                return progress, None
-            await self._refresh()
-            await self._index_backlog()
-            policy = await self._load_policy(topic.project)
-            fallback = await self._interviewer.write_steps(topic, progress, policy, self.fence)
-            return await self.get_interview(topic.project), fallback
-
-    async def answer_interview(self, answered: InterviewAnswered, evidence: Sequence[Draft]) -> Progress:
-        """Commit an answer together with its message or choice, unless its step is no longer the current one."""
-        async with self._interview_lock:
-            step = (await self.get_interview(answered.project)).current
-            if step and step.id == answered.step:
-                now = self._dependencies.clock.now()
-                draft = Draft(stream=self._stream, key=f"interview:{step.id}", occurred_at=now, event=answered)
-                await self._dependencies.journal.append([*evidence, draft], new_transaction(), fence=self.fence)
-            return await self.get_interview(answered.project)
 
     # --- disclosure
 

@@ -234,7 +234,6 @@ async def _check_abilities(
 ) -> AsyncIterator[_Check]:
     # These imports are slow, and only a configured LLM needs them.
     from actors.chat.job import ANSWER
-    from actors.interview.job import INTERVIEW
     from actors.matching.job import MATCH
     from actors.moves.job import DEBATE
     from actors.review.llm import SCREEN
@@ -243,7 +242,7 @@ async def _check_abilities(
     from parley.llm.openai_endpoint import OpenAIEndpoint
     from parley.llm.openai_model import OpenAIModel
 
-    jobs = (EXTRACT, MATCH, PARSE, ANSWER, DEBATE, INTERVIEW, SCREEN)
+    jobs = (EXTRACT, MATCH, PARSE, ANSWER, DEBATE, SCREEN)
     async with AsyncExitStack() as stack:
         model = OpenAIModel(OpenAIEndpoint(settings, settings.model.name, traffic))
         stack.push_async_callback(model.close)

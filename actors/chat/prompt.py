@@ -64,7 +64,11 @@ If any part of the last message tells you something about them or the world (a l
 change), even in passing ("Where can a vegan like me eat?") or as a reply to you, end with the tag [statement]; if it \
 asks nothing, reply with that tag alone. If it tells you nothing at all, end with the tag [no statement]. \
 The application then reports what it recorded. Never say yourself that anything was noted, changed, forgotten, \
-sent or booked."""
+sent or booked.
+If they ask you to interview them, or are answering your interview, always reply with one short question about \
+something that neither the evidence nor the conversation tells you: first their limits (food, access, times, money), \
+then what they value in group decisions, and why. Tag it [chat], and also [statement] after an answer. \
+Stop when they want to, or when nothing useful is left to ask."""
 _COMMANDS = """
 If the last message itself asks you to forget something, to keep something private or no longer private, to stop \
 using something in group decisions, or to undo forgetting, reply with the tag [command] alone."""

@@ -24,7 +24,7 @@ from parley.events.chat import ChatTurn, MessageSent
 from parley.events.imports import ItemImported
 from parley.events.twin import Retracted
 from parley.identity import person_group, project_group
-from parley.journal import Episode, select_events
+from parley.journal import Episode, select, select_events
 from parley.ports import NewMemory
 from parley.records import Evidence, Fact, Memory
 from parley.text.credentials import has_credentials
@@ -143,9 +143,9 @@ class Retrieval:
                 self._namespace.forget(removed)
 
     async def index_backlog(self, unprojected: Sequence[Episode]) -> None:
-        """Index imported items and interview answers by keyword, before they are embedded. Raises `RetrievalError`."""
+        """Index imported items by keyword, before they are embedded. Raises `RetrievalError`."""
         # A request to forget is left to the fold, which hides its targets at once and can undo that.
-        events = [each for each in unprojected if each.version > self._indexed_version and _is_indexed_early(each)]
+        events = [each for each in select(unprojected, ItemImported, Retracted) if each.version > self._indexed_version]
         for batch in batched(events, _INDEX_BATCH_SIZE):
             namespace = await self.load_namespace()
             if new_events := [each for each in batch if each.version > self._indexed_version]:
@@ -278,12 +278,6 @@ class Retrieval:
                     found.surrounding += await self.shared.search(project, query.keywords, _MAX_SURROUNDING)
             except RetrievalError:
                 found.missing.append(f"project {project}")
-
-
-def _is_indexed_early(episode: Episode) -> bool:
-    if isinstance(episode.event, MessageSent):
-        return bool(episode.event.question)
-    return isinstance(episode.event, ItemImported | Retracted)
 
 
 def _is_imported_message(memory: Memory) -> bool:

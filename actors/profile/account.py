@@ -11,7 +11,6 @@ from pydantic import BaseModel, Field
 from actors.profile.citations import cite_decision, cite_entries
 from parley.events.base import Event
 from parley.events.chat import MessageSent
-from parley.events.interview import InterviewAnswered, InterviewContinued
 from parley.events.twin import (
     ChoiceMade,
     Corrected,
@@ -79,8 +78,6 @@ class AccountState(BaseModel):
             case PreferenceStated() if isinstance(event.statement.value, Leaning):
                 self.evidence_count += 1
                 self.has_begun |= _shows_values(event.statement)
-            case InterviewAnswered() | InterviewContinued() if event.done == event.total:
-                self.evidence_count += _FURTHER_EVIDENCE  # A finished interview is always enough.
             case ChoiceMade() if event.decision.why:
                 self.evidence_count += 1
                 self.has_begun = True

@@ -7,7 +7,6 @@ from pydantic import BaseModel, Field
 
 from actors.profile.account import AccountState
 from actors.profile.bookings import find_event_uid
-from actors.profile.interviews import Interviews
 from actors.profile.occasions import Occasions
 from actors.profile.validity import resolve_entries
 from actors.profile.voice import derive_tuning, extract_own_writing
@@ -134,7 +133,6 @@ class FoldState(BaseModel):
     screenings: dict[str, Screening] = Field(default_factory=dict)
     relevance: dict[str, dict[str, Relevance]] = Field(default_factory=dict)  # by project first
     account: AccountState = Field(default_factory=AccountState)
-    interviews: Interviews = Field(default_factory=Interviews)
     occasions: Occasions = Field(default_factory=Occasions)
 
 
@@ -162,7 +160,6 @@ class ProfileFold:
                 self._count_style(episode)
                 self._apply(episode)
                 self.state.account.apply(str(episode.id), episode.event)
-                self.state.interviews.apply(episode.event)
                 self.state.occasions.apply(episode, self.state.statements)
                 self._advance_time(episode.recorded_at)
                 self.state.position, self._profile = episode.version, None

@@ -150,7 +150,7 @@ def _project_statement(person: str, episode: Episode, event: PreferenceStated) -
 
 
 def _project_message(episode: Episode, message: MessageSent) -> Iterator[NewMemory]:
-    """Yield separate memories for a message's own and pasted parts. Answers in an interview do not expire."""
+    """Yield separate memories for a message's own and pasted parts."""
     expiry = (episode.recorded_at + CHAT_RETENTION).date().isoformat()
     for part, (text, _, _, own) in enumerate(split_by_author(message.content, 0, message.pasted)):
         yield NewMemory(
@@ -160,12 +160,11 @@ def _project_message(episode: Episode, message: MessageSent) -> Iterator[NewMemo
             domain="chat",
             session_id=message.session_id,
             turn=message.turn,
-            expiration_date=None if message.question else expiry,
+            expiration_date=expiry,
             extra=_omit_none(
                 part=part if message.pasted else None,
                 sender=message.sender,
                 project=message.project,
-                question=message.question or None,
                 may_count=not message.private,
             ),
         )

@@ -1,4 +1,4 @@
-"""Extract statements from a person's chat turns, posts, interview answers and reasons for choices.
+"""Extract statements from a person's chat turns, posts and reasons for choices.
 
 Each is pending until an `ExtractionFinished` event names it. That event and the statements
 are appended in one commit, so a crash can repeat the extractor's work but never its result.
@@ -28,7 +28,7 @@ from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.withheld import remove_withheld
 from parley.records import Fence
 from parley.text.credentials import has_credentials
-from parley.text.quotation import split_quotable
+from parley.text.quotation import remove_quotations, split_quotable
 
 _CONTEXT_TURNS = 6
 _CONTEXT_CHARS = 600
@@ -51,7 +51,8 @@ class Recorder:
         """Extract a pending event, journal the result in the event's transaction, and return the new events.
 
         Args:
-            states_nothing: The LLM that answered this message found no statement in it.
+            states_nothing: The LLM that answered this message found no statement in it. A reply to the twin's
+                question is extracted all the same: a bare "yes" can state a limit.
 
         Raises:
             Fenced: Another instance of the twin has taken over, or an erasure is under way.
@@ -63,7 +64,7 @@ class Recorder:
             return []
         source = await self._build_source(pending, pending.event)
         known = drop_credential_entries(self._fold.profile).current
-        extraction = await self._extract([source.replace(states_nothing=states_nothing)], known)
+        extraction = await self._extract([source.replace(states_nothing=states_nothing and not source.question)], known)
         if any(found.statement.is_one_off for found in extraction.statements):
             extraction = _tie_to_rooms(extraction, await self._find_rooms(pending.event))
         drafts = _build_drafts(pending, extraction, known)
@@ -203,7 +204,7 @@ class Recorder:
         return SourceText(
             text=event.content,
             written_at=pending.occurred_at,
-            question=event.question or _find_open_question(turns),
+            question=_find_open_question(turns),
             context="\n".join(line[:_CONTEXT_CHARS] for line in lines if not has_credentials(line)),
             to_twin=True,
             ahead_of_history=self._fold.state.has_deferred_items and await self._is_importing(self._person.uid),
@@ -219,10 +220,11 @@ class Recorder:
 
 
 def _find_open_question(turns: Sequence[Episode[ChatTurn]]) -> str:
-    """Return the question with which the twin ended the last turn, or an empty string."""
-    if turns and turns[-1].event.role == "twin" and (text := turns[-1].event.content.strip()).endswith("?"):
-        return list(split_quotable(text))[-1].strip()
-    return ""
+    """Return the twin's last question in the last turn, or an empty string. What it recorded may follow that."""
+    if not turns or turns[-1].event.role != "twin":
+        return ""
+    sentences = [each.strip() for each in split_quotable(remove_quotations(turns[-1].event.content))]
+    return next((each for each in reversed(sentences) if each.endswith("?")), "")
 
 
 def _silence(source: SourceText, silenced: Set[str]) -> SourceText:

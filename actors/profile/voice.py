@@ -47,7 +47,7 @@ def extract_own_writing(event: Event) -> str:
             own = [each.text for each in event.passages if each.own is not False]
             return event.text if len(own) == len(event.passages) else "\n".join(own)
         case PreferenceStated(statement=statement, revision=None) if statement.span:
-            return statement.quote.rpartition("?")[2]  # only the answer in a form or an interview
+            return statement.quote.rpartition("?")[2]  # only the answer in a form or a transcript
         case _:
             return ""
 

@@ -269,7 +269,6 @@ class Evaluator:
                 proposal.asked_at,
                 for_owner=self.for_owner,
                 unused=self.unused,
-                project=proposal.project,
                 scale=PLAN_EVIDENCE_SCALE if proposal.plan else 1,
             )
         return MatchRequest(

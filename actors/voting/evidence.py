@@ -38,7 +38,6 @@ log = logging.getLogger(__name__)
 MAX_PASSAGES = 32
 MAX_CHARS = 7_000
 MAX_SEARCHES = 8
-_MAX_INTERVIEW_ANSWERS = 4
 
 type LoadNamespace = Callable[[], Awaitable[Namespace]]
 type Match = Callable[[Sequence[MatchOption], Sequence[ScoredOption]], Awaitable[MatchResult]]
@@ -205,7 +204,6 @@ async def retrieve_passages(
     *,
     for_owner: bool,
     unused: Sequence[ProfileEntry] = (),
-    project: str = "",
     scale: int = 1,
 ) -> tuple[Passage, ...]:
     """Return the pieces of the person's own text that are most relevant to the queries, best first.
@@ -217,7 +215,6 @@ async def retrieve_passages(
         fold: The person's folded journal.
         for_owner: The result is for the person alone, so private text is included.
         unused: Entries that must not count. Paragraphs that state one are left out.
-        project: The latest answers in interviews about it are returned whatever the queries.
         scale: Multiplies the limits on searches, passages and characters.
     """
     max_passages, max_chars = scale * MAX_PASSAGES, scale * MAX_CHARS
@@ -227,9 +224,9 @@ async def retrieve_passages(
         memories = list(islice(filter(visible.is_own, namespace.known.values()), max_passages + 1))
         memories.sort(key=lambda each: (each.metadata["created_at"], each.metadata.get("start", 0), each.id))
         if len(memories) > max_passages or sum(len(each.text) for each in memories) > max_chars:
-            answers = _list_interview_answers(namespace, project)
-            found = await _search(namespace, MemoryQuery("", [fold.name], now, visible.is_searchable), queries, scale)
-            memories = list({each.id: each for each in (*answers, *found)}.values())
+            memories = await _search(
+                namespace, MemoryQuery("", [fold.name], now, visible.is_searchable), queries, scale
+            )
     except RetrievalError:
         log.warning("Memory store unavailable; matching from the profile only")
         return ()
@@ -237,7 +234,7 @@ async def retrieve_passages(
     for memory in islice(filter(visible.is_own, memories), max_passages):
         if size < max_chars and (quote := visible.read(memory)):
             previous = namespace.find_question(memory, visible.is_searchable)
-            question = visible.read(previous) if previous else visible.read_question(memory)
+            question = visible.read(previous) if previous else ""
             passages.append(Passage(evidence=cite_memory(memory).replace(quote=quote), question=question))
             size += len(quote) + len(question)
     return tuple(passages)
@@ -251,12 +248,6 @@ async def list_writings(load_namespace: LoadNamespace, fold: ProfileFold, unused
     except RetrievalError:
         return []
     return sorted(each.id for each in namespace.known.values() if visible.is_own(each))
-
-
-def _list_interview_answers(namespace: Namespace, project: str) -> list[Memory]:
-    replies = (each for each in namespace.known.values() if "question" in each.metadata)
-    answers = [each for each in replies if each.metadata.get("project") == project]
-    return sorted(answers, key=lambda each: -each.metadata["turn"])[:_MAX_INTERVIEW_ANSWERS]
 
 
 async def _search(namespace: Namespace, search: MemoryQuery, queries: Sequence[str], scale: int) -> list[Memory]:
@@ -295,7 +286,7 @@ class _VisibleText:
     def _may_use_turn(self, memory: Memory) -> bool:
         """In a room, a message counts whole or not at all. Its extraction or a later message can withhold it."""
         data = memory.metadata
-        if not data.get("question") and not keep_statements(memory.text):
+        if not keep_statements(memory.text):
             return False  # Asking about an option is no opinion on it.
         if self._for_owner:
             return True
@@ -322,11 +313,6 @@ class _VisibleText:
         if has_credentials(memory.text):
             return ""
         return remove_withheld("\n\n".join(self._list_paragraphs(memory)), self._withdrawn).strip()
-
-    def read_question(self, memory: Memory) -> str:
-        """The twin's question may quote an earlier answer."""
-        question = memory.metadata.get("question", "")
-        return "" if _repeats(question, self._hidden) else remove_withheld(question, self._withdrawn)
 
     def _list_paragraphs(self, memory: Memory) -> Iterator[str]:
         data = memory.metadata

@@ -34,8 +34,6 @@ class ChatTurnInput(Value):
     Attributes:
         person: The twin's owner.
         sender: UID of the message's author.
-        question: The twin's question that this message answers, if any.
-        question_sources: The IDs of the events that the question was written from.
         is_edit: It replaces an earlier version of itself.
         tool: Set if a button sent it.
     """
@@ -49,8 +47,6 @@ class ChatTurnInput(Value):
     content: str
     said_at: AwareDatetime
     project: str | None = None
-    question: str = ""
-    question_sources: tuple[str, ...] = ()
     is_edit: bool = False
     tool: ButtonCall | None = None
     previews_questions: bool = False
@@ -146,8 +142,6 @@ def build_message_draft(turn: ChatTurnInput) -> Draft[MessageSent]:
         role=turn.role,
         sender=turn.sender,
         content=turn.content,
-        question=turn.question,
-        question_sources=turn.question_sources,
         pasted=tuple(pasted or ()),
         needs_extraction=is_owner and not turn.tool,
         private=is_private(turn.content),

@@ -91,13 +91,9 @@ SELECT id FROM event WHERE stream = %(stream)s AND kind = 'preference_stated';
 
 -- name: reasoned_events
 SELECT stream, id::text FROM event
-WHERE kind IN ('recommended', 'explained', 'position_drafted', 'interview_continued', 'values_written')
+WHERE kind IN ('recommended', 'explained', 'position_drafted', 'values_written')
   AND (stream = %(stream)s
    OR 'project/' || coalesce(payload ->> 'project', payload #>> '{recommendation,request,project}') = ANY(%(projects)s));
-
--- name: interview_answers
-SELECT FROM event
-WHERE kind = 'interview_answered' AND (stream = %(stream)s OR 'project/' || (payload ->> 'project') = ANY(%(projects)s));
 
 -- name: file_events
 SELECT id FROM event
@@ -186,12 +182,6 @@ WHERE stream = ANY(%(twins)s)
   AND kind IN ('verdict_remembered', 'time_booked', 'disclosed', 'choice_made', 'position_drafted', 'draft_discarded')
   AND (%(room)s IN (payload ->> 'room', payload #>> '{booking,room}', payload #>> '{record,room}')
        OR strpos(payload #>> '{decision,subject}', %(room)s) > 0);
-
--- Members rate a room's options in interviews, under its question.
--- name: interview_ratings_of_room
-SELECT id FROM event
-WHERE stream = ANY(%(twins)s) AND kind = 'choice_made' AND starts_with(payload #>> '{decision,subject}', %(prefix)s)
-  AND starts_with(payload #>> '{decision,question}', %(question)s);
 
 -- name: unretracted_events
 SELECT id FROM event WHERE stream = %(stream)s AND (%(all)s OR id IN (SELECT unnest(%(ids)s::uuid[])))

@@ -315,26 +315,6 @@ class Capacity(Model):
     per: Literal["total", "day", "week", "month"] = "total"
 
 
-class ChatAuthor(Model):
-    """A name in the chats that members have shared with a project."""
-
-    name: str
-    claimed_by: str | None
-    claimed: int
-    """The number of lines that the claimant's twin has."""
-    unclaimed: int
-    """The number of other lines, such as those of a later export."""
-    sample: list[str]
-    """The latest unclaimed lines from each member who has shared any."""
-    shared_by: list[str]
-    """The names of those members."""
-    up_to: int
-    """Pass it with a claim, which then covers no line that was shared later."""
-    is_suggested: bool
-    """The person has this name, or has claimed it before."""
-    may_claim: bool
-
-
 class ChatOut(Model):
     """A twin's stored answer."""
 
@@ -957,44 +937,6 @@ class InquiryOut(Model):
     items: list[ReportItem]
     """The answers in words, for a person or an LLM."""
     fallbacks: list[parley.fallback.Fallback]
-
-
-class InterviewOut(Model):
-    """Where a person's interview about a project stands."""
-
-    status: Literal["new", "started", "finished", "nothing_to_ask"]
-    done: int
-    """The number of steps that were answered or skipped."""
-    total: int
-    """The expected number of steps, at most 8. It is 0 before the start."""
-    step: InterviewStep | None
-    """The step to answer. If there is none, POST to have one written."""
-    recorded: list[str] = Field(default_factory=list)
-    """Sentences on what was recorded from the words, and how it counts."""
-    fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
-    """What was done without the LLM, and why."""
-
-
-class InterviewPrediction(Model):
-    """The answer that a twin expects from its person, and why."""
-
-    answer: str
-    confidence: float
-    """The probability that they are on that side, for or against."""
-    explanation: str
-
-
-class InterviewStep(Model):
-    """One question of an interview."""
-
-    id: str
-    kind: Literal["open", "reason", "trade_off", "rating", "prediction"]
-    question: str
-    option: str | None
-    """The answer to the question that is to be rated, if any."""
-    answers: list[str]
-    """What to choose from. Empty if only words are asked for."""
-    prediction: InterviewPrediction | None
 
 
 class Invitation(Model):

@@ -256,21 +256,6 @@ class Operations:
     def stream_messages(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
         """Stream each message that is new or has changed since `Last-Event-ID`, until your access ends."""
 
-    @operation("GET", "/people/{uid}/projects/{id}/claims")
-    def list_chat_authors(self, uid: str, id: str) -> list[models.ChatAuthor]:
-        """List the authors in the project's shared chats, with counts and a sample. Yours come first."""
-
-    @operation("POST", "/people/{uid}/projects/{id}/claims")
-    def claim_lines(self, uid: str, id: str, *, name: str, up_to: int | None = NOT_GIVEN) -> models.ChatAuthor:
-        """Confirm that you wrote the lines under a name. What your twin learns from them counts as posted.
-
-        Lines that are shared later need another claim. Repeating one adds nothing.
-        """
-
-    @operation("DELETE", "/people/{uid}/projects/{id}/claims", query=["name"])
-    def undo_claim(self, uid: str, id: str, *, name: str) -> None:
-        """Free a name that a person has claimed. Their twin forgets its lines. The owner may undo a false claim."""
-
     @operation("POST", "/upload", query=["dry_run"], files=["files"])
     def upload(
         self, *, person: str, files: list[File], dry_run: bool = NOT_GIVEN, project: str | None = NOT_GIVEN
@@ -572,20 +557,6 @@ class Operations:
     @operation("POST", "/recommendations/{id}/answer")
     def answer_recommendation(self, id: str, *, option: str, answer: Literal["yes", "no"]) -> models.OptionAnswerOut:
         """Answer the questions in an option's `checks`. Later recommendations and rooms use the answer."""
-
-    @operation("GET", "/people/{uid}/projects/{id}/interview")
-    def get_interview(self, uid: str, id: str) -> models.InterviewOut:
-        """Get the progress of your interview about a project, and its current step. No LLM is called."""
-
-    @operation("POST", "/people/{uid}/projects/{id}/interview")
-    def start_interview(self, uid: str, id: str) -> models.InterviewOut:
-        """Start or resume your interview about a project. After a finished one, this starts another."""
-
-    @operation("POST", "/people/{uid}/projects/{id}/interview/answers")
-    def answer_interview(
-        self, uid: str, id: str, *, step: str, answer: str | None = NOT_GIVEN, words: str | None = NOT_GIVEN
-    ) -> models.InterviewOut:
-        """Answer or skip the current step, and get the next. Sending the same answer again records nothing more."""
 
     @operation("POST", "/rooms", headers=["idempotency_key"])
     def open_room(

@@ -31,8 +31,6 @@ class MessageSent(_Turn):
 
     Attributes:
         sender: The author's ID.
-        question: The twin's question that the message answers, if any.
-        question_sources: The events that the question was written from. It is erased with any of them.
         pasted: The parts of `content` that other people wrote.
         needs_extraction: The twin extracts statements from it.
         private: Some of it is sensitive or was told in confidence, or that was never checked.
@@ -47,8 +45,6 @@ class MessageSent(_Turn):
     role: Literal["person", "guest"]
     sender: str
     content: str
-    question: str = ""
-    question_sources: tuple[str, ...] = ()
     pasted: tuple[ByteRange, ...] = ()
     needs_extraction: bool = False
     private: bool = True

@@ -10,7 +10,6 @@ from parley.drafts import PositionDraft
 from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
 from parley.events.imports import ImportEvent, Revision
-from parley.events.interview import InterviewEvent
 from parley.fallback import Fallback
 from parley.profile.account import ValueStatement
 from parley.profile.assessment import HeldView
@@ -266,7 +265,6 @@ class VerdictRemembered(ProjectScoped):
 TwinEvent = (
     ChatEvent
     | ImportEvent
-    | InterviewEvent
     | PreferenceStated
     | ExtractionFinished
     | ChoiceMade

@@ -10,8 +10,6 @@ CHOSEN_SCORE = 5.0
 NOT_CHOSEN_SCORE = 1.5
 """The scores implied by picking one of several options."""
 
-INTERVIEW_PREFIX = "interview-"
-"""Begins the subject of an answer in an interview."""
 
 USUAL_STRENGTH = 0.8
 """The strength of a decision that was never corrected."""
@@ -84,9 +82,8 @@ class Decision(Value):
 
     @property
     def shows_values(self) -> bool:
-        """Whether it is a standing choice with a reason or from an interview, and neither private nor secret."""
-        is_considered = bool(self.why) or self.subject.startswith(INTERVIEW_PREFIX)
-        return is_considered and not (self.private or self.is_secret or self.valid_until or self.answer)
+        """Whether it is a standing choice with a reason, and neither private nor secret."""
+        return bool(self.why) and not (self.private or self.is_secret or self.valid_until or self.answer)
 
     @property
     def description(self) -> str:

@@ -19,7 +19,6 @@ from parley.events.twin import (
 )
 from parley.identity import new_pseudonym, parse_owner, project_address, twin_address
 from parley.journal import Episode, select, select_events
-from parley.profile.decisions import INTERVIEW_PREFIX
 from parley.profile.entries import Statement
 from parley.records import Evidence
 from serving.erasure.payloads import collect_strings, dump_event, get_event_id
@@ -55,7 +54,7 @@ async def erase_dependents(rewrite: JournalRewrite) -> None:
 async def erase_reasoning(rewrite: JournalRewrite, person: str, projects: Collection[str]) -> None:
     """Erase what twins wrote for a person, and for anybody in the projects at these addresses.
 
-    That is advice, explanations, drafts, interview steps and the person's account of values, because an LLM's sentence
+    That is advice, explanations, drafts and the person's account of values, because an LLM's sentence
     may use more than it cites. Cached responses go too, also those that were never journaled.
     """
     found = await rewrite.fetch_all("reasoned_events", stream=twin_address(person), projects=list(projects))
@@ -94,10 +93,7 @@ def _strip_erased(event: Event, rewrite: JournalRewrite) -> Event | None:
     """Return the event without references to erased events, or None to erase all of it."""
     erased = rewrite.blanked
     match event:
-        case MessageSent():  # An ID that somebody typed is no citation.
-            is_stale = any(id in erased or id in rewrite.replaced for id in event.question_sources)
-            return event.replace(question="", question_sources=()) if is_stale else event
-        case WordsPosted():  # They stay the person's own, whatever becomes of those that they answer.
+        case MessageSent() | WordsPosted():  # They stay the person's own, even if they answer or name an erased event.
             return event
         case MessageAnswered():
             is_stale = any(_is_stale_evidence(each, rewrite) for each in event.answer.evidence)
@@ -156,10 +152,6 @@ async def redact_room(
     verdicts = [str(each.id) for each in select(room, VerdictReached)]
     await erase_answers(rewrite, verdicts)  # a twin explains a decision with the reasons of others
     copies = await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins)
-    twins += await rewrite.fetch_ids("twins_in", projects=[project_address(proposal.project)])
-    copies += await rewrite.fetch_events(
-        "interview_ratings_of_room", twins=twins, prefix=INTERVIEW_PREFIX, question=proposal.question
-    )
     for episode in copies:
         await replace_room_event(rewrite, episode, redaction.redact(episode.event))
 

@@ -60,7 +60,6 @@ _KEPT_OF_PERSON = (
 )
 _KEPT_OF_NOTES = "Options on which rooms have voted, even if they were written with an erased note in mind."
 _KEPT_BY_TWINS = "Each participant's own votes and disclosure log, in their own twin."
-_KEPT_IN_INTERVIEWS = "The wording of interview questions that were answered, until each answer is erased."
 _KEPT_IN_OTHER_UPLOADS = "A file that you imported more than once, until its other imports are undone too."
 _DELIVERED = "Whatever people have read, and the decisions that webhooks, mailboxes and calendars have received."
 
@@ -134,8 +133,6 @@ class JournalErasure:
         projects.update(await rewrite.fetch_ids("projects_of_rooms", rooms=redacted))
         await rewrite.fence([twin_address(self._person), *await rewrite.fetch_ids("twins_in", projects=list(projects))])
         await erase_reasoning(rewrite, self._person, projects)
-        if await rewrite.run("interview_answers", stream=twin_address(self._person), projects=list(projects)):
-            self.remains.append(_KEPT_IN_INTERVIEWS)
         await erase_dependents(rewrite)
         await remove_erased_keys(rewrite, self._person)
         await rewrite.fence(rewrite.touched)

@@ -15,7 +15,6 @@ from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.files.originals import OriginalStore
 from negotiation.visibility import Reader
 from parley.events.chat import MessageAnswered
-from parley.events.interview import InterviewContinued
 from parley.events.room import RoomOpened, VerdictReached
 from parley.events.twin import Explained, PositionDrafted
 from parley.identity import room_address, twin_address
@@ -46,7 +45,7 @@ async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle]
             while episodes := await adapters.journal.read(twin_address(person.uid), after=after):
                 episodes = [_hide_report(each, outdated) for each in episodes]
                 # These can name an option that another person has since withdrawn.
-                left_out = InterviewContinued | Explained | PositionDrafted
+                left_out = Explained | PositionDrafted
                 exported = [each for each in episodes if not isinstance(each.event, left_out)]
                 await asyncio.to_thread(journal.write, _to_jsonl(exported).encode())
                 rendered += select(episodes, *markdown.RENDERED_KINDS)

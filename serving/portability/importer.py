@@ -26,7 +26,6 @@ from parley.errors import RequestError
 from parley.events.base import Erased, Event, ProjectScoped
 from parley.events.chat import MessageSent
 from parley.events.imports import ItemImported
-from parley.events.interview import InterviewAnswered, InterviewContinued
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
@@ -45,7 +44,7 @@ from parley.identity import derive_id, new_transaction, twin_address
 from parley.journal import Episode, select
 from serving.composition import Adapters
 from serving.portability.manifest import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
-from serving.portability.older_exports import convert_event
+from serving.portability.older_exports import DROPPED_KINDS, convert_event
 
 _MB = 1024 * 1024
 _MAX_EVENT_BYTES = 4 * _MB
@@ -63,8 +62,6 @@ _LOCAL_KINDS = {
         PositionDrafted,
         DraftDiscarded,
         TimeBooked,
-        InterviewContinued,
-        InterviewAnswered,
     )
 }
 """Events that are left out, because a project of the same name here has other members and rooms."""
@@ -195,7 +192,7 @@ class ExportImporter:
                         f"The export has more than {_MAX_EVENTS} events.", 413, "Upload its files instead."
                     )
                 episode = from_json(line)
-                if episode["event"]["kind"] not in _LOCAL_KINDS:
+                if episode["event"]["kind"] not in _LOCAL_KINDS | DROPPED_KINDS:
                     episode["event"] = convert_event(episode["event"])
                     yield Episode.model_validate_json(to_json(episode))
 

@@ -6,7 +6,10 @@ from parley.events.project import CONVERSATION
 
 type Payload = dict[str, Any]
 
-_DROPPED_FIELDS = {"words_posted": ("is_claimed", "dated_by")}
+DROPPED_KINDS = {"interview_answered"}
+"""It only counted an interview's steps. The answers are messages and choices, and their entries are events too."""
+
+_DROPPED_FIELDS = {"message_sent": ("question", "question_sources"), "words_posted": ("is_claimed", "dated_by")}
 
 
 def convert_event(event: Payload) -> Payload:

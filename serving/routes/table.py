@@ -27,7 +27,6 @@ from serving.services import (
     erasure,
     health,
     ingestion,
-    interviews,
     invitations,
     listings,
     llm,
@@ -206,9 +205,6 @@ ROUTES: dict[str, list[Route]] = {
         Route("GET /recommendations/{id}", recommendations.get_recommendation, errors=[404]),
         Route("POST /recommendations/{id}/choice", recommendations.choose, errors=[404]),
         Route("POST /recommendations/{id}/answer", recommendations.answer_recommendation, errors=[404]),
-        Route("GET /people/{uid}/projects/{id}/interview", interviews.get_interview, errors=[404]),
-        Route("POST /people/{uid}/projects/{id}/interview", interviews.start_interview, errors=[404]),
-        Route("POST /people/{uid}/projects/{id}/interview/answers", interviews.answer_interview, errors=[404, 409]),
     ],
     "rooms": [
         Route("POST /rooms", rooms.open_room, status=202, errors=[400, 404], core=True),

@@ -26,7 +26,6 @@ import { profileView } from "./twin/profile.js";
 import { chatView } from "./twin/chat.js";
 import { completeGoogleConsent } from "./twin/connectors.js";
 import { firstRunView } from "./twin/first-run.js";
-import { interviewView } from "./twin/interview.js";
 import { sourcesView } from "./twin/sources.js";
 
 /** Views by the first segment of the fragment. `under` is the navigation item to highlight. */
@@ -43,7 +42,6 @@ const VIEWS = new Map([
     "projects",
     { draw: (context) => (context.id ? projectView(context) : projectListView(context)), under: "projects" },
   ],
-  ["interview", { draw: interviewView, under: "projects" }],
   ["ask", { draw: askView, under: "projects" }],
   ["join", { draw: joinView, isPublic: true }],
   ["sign-in", { draw: signInView, isPublic: true }],

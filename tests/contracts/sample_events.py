@@ -9,7 +9,6 @@ from parley.events import JournalEvent, room
 from parley.events.base import Erased
 from parley.events.chat import AnswerRated, SessionSummarised
 from parley.events.imports import CalendarCovered, DocumentImported, EntitiesFound, FilesLinked
-from parley.events.interview import InterviewAnswered, InterviewContinued
 from parley.events.project import (
     DocumentShared,
     MessagePosted,
@@ -123,8 +122,6 @@ def list_twin_events() -> list[JournalEvent]:
         ValuesWritten(
             statements=[{"id": f"{ID}:0", "text": "Calm first.", "origin": "llm"}], seen=[ID], epoch=0, evidence_count=3
         ),
-        InterviewContinued(project="trip", done=0, total=8, steps=[{"id": "s", "kind": "open", "question": "Why?"}]),
-        InterviewAnswered(project="trip", done=1, total=8, step="s", digest="a1"),
         ValueStated(text="Calm first."),
         ValueRejected(statement="a1", cited=["b2"]),
         VerdictRemembered(project="trip", room="r1", text="Decided: a."),

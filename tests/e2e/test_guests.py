@@ -17,7 +17,6 @@ from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_opti
 from tests.e2e.test_access import assert_agents_are_refused
 from tests.e2e.test_chat_tools import use
 from tests.e2e.test_integrations import open_socket
-from tests.e2e.test_interview import Interview, add_shortlist
 
 RETREAT = {"id": "retreat", "label": "Retreat", "start": "2027-02-01T09:00:00Z", "end": "2027-02-01T17:00:00Z"}
 DAY_AFTER = {"id": "later", "label": "Later", "start": "2027-02-02T09:00:00Z", "end": "2027-02-02T17:00:00Z"}
@@ -317,17 +316,6 @@ def test_organisers_are_offered_to_reopen_what_discarded_people_decided(choir: C
     state = choir.decide(room)
     assert (state["winner"], state["verdict"]["summary"]["next_step"]) == ("Bach", "")
     wait_for(lambda: "discarded" not in choir.list_inbox("ana"), "the offer lapses")
-
-
-def test_a_guest_is_interviewed_about_their_room_alone(choir: Choir) -> None:
-    add_shortlist(choir["ana"], choir.id, "Vienna", "Prague")
-    choir.read(choir.ask(issues=offer("Raise the fee", "Sell the piano")))
-    room, interview = choir.ask(), Interview(choir["gil"], choir.uid("gil"), choir.id)
-    assert_problem(choir["gil"].http.post(interview.path), 403)
-    choir.join("gil", choir.make_link(room)).raise_for_status()
-    choir.read(room)
-    assert [step["option"] for step in interview.skip_all()] == ["Bach", "Verdi", "Orff"]
-    assert_problem(choir["ana"].http.get(interview.path), 403)
 
 
 def test_the_reason_of_a_vote_by_link_is_posted_once_and_only_on_request(choir: Choir) -> None:

@@ -157,8 +157,6 @@ def test_own_votes_teach_a_twin_and_predict_similar_voters(client: ApiClient) ->
     guessed = {state["labels"][each["option"]]: each for each in state["verdict"]["certificate"]["predictions"]}
     assert {each["person"] for each in guessed.values()} == {ana}
     assert guessed["7"]["score"] > 3 > 2 > guessed["8"]["score"] and 0.6 < guessed["7"]["confidence"] < 1
-    step = client.http.post(f"/people/{ana}/projects/camps/interview").json()["step"]
-    assert (step["question"], step["option"], step["kind"]) == ("Which motion?", "7", "prediction")
     assert scores(recommend(client, ana, "Casinos", "Parks"))["Parks"] > 3.5
     assert_accepted(client.http.put(f"/rooms/{state['room_id']}/votes/{ana}", json={"option": "7", "reopen": True}))
     faithfulness = client.profile(ana)["faithfulness"]
@@ -198,15 +196,13 @@ def test_correction_triggers_a_recount(client: ApiClient) -> None:
     wait_for(lambda: client.room(state["room_id"])["winner"] == loser, "the other option wins")
 
 
-def test_vetoed_options_are_not_asked_and_a_new_vote_replaces_the_old(client: ApiClient) -> None:
+def test_a_new_vote_replaces_the_old(client: ApiClient) -> None:
     ana, ben = client.create_group("revote", {"ana": {}, "ben": {"me.md": "I am allergic to peanuts.\n"}})
     issues = [
         {"name": "dinner", "options": make_options("Peanut curry", "Pizza")},
         {"name": "game", "options": make_options("Chess", "Darts")},
     ]
     room = client.decide("revote", "What shall we do?", [ana, ben], issues=issues, mode="poll")["room_id"]
-    interview = client.http.post(f"/people/{ana}/projects/revote/interview").json()
-    assert (interview["step"]["option"], interview["total"]) == ("Pizza", 3)
     for option in ("Chess", "Pizza", "Chess"):
         assert_accepted(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": option, "reopen": True}))
         assert client.list_preferences(ana) == [f"choice {option}"]

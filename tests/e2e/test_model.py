@@ -4,7 +4,6 @@ import json
 import re
 from collections.abc import Iterator
 from io import BytesIO
-from operator import itemgetter
 from typing import Any
 from zipfile import ZipFile
 
@@ -24,12 +23,9 @@ from tests.e2e.server import (
     summarise_entry,
     wait_for,
 )
-from tests.e2e.test_export import fetch_export
-from tests.e2e.test_interview import Interview
 from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.http_server import Answer, HttpServer
-from tests.fakes.interviews import FOLLOW_UP, draft_interview
-from tests.fakes.judgements import REASON, judge_all
+from tests.fakes.judgements import judge_all
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply, Request
 
 LIKES_SUSHI = "Date: 2026-05-20\n\nI love sushi.\nI can't eat peanuts, I am allergic to them.\n"
@@ -80,7 +76,6 @@ def sum_up(request: Request) -> dict[str, Any]:
 
 SCRIPTS = {
     "RecordPoints": sum_up,
-    "DraftQuestions": lambda request: draft_interview(request.prompt),
     "ContextDraft": read_context,
     "QuestionDraft": draft_question,
     "Judgements": judge_options,
@@ -387,52 +382,3 @@ def test_values_are_written_by_a_job_exported_and_erased_with_uncited_evidence(
 
     [written] = client.api.refresh_values(ana).values
     assert client.api.delete_value(ana, written.id).values == []
-
-
-def test_an_interview_asks_where_the_twin_is_unsure_and_informs_its_ballots(
-    client: ApiClient, endpoint: ModelEndpoint
-) -> None:
-    (uid,) = client.create_group("supper", {"ivy": {"a.md": LIKES_SUSHI}})
-    interview = Interview(client, uid, "supper")
-    opening = interview.start()["step"]
-    assert interview.answer(words="A hushed room.")["step"]["question"] == FOLLOW_UP
-    endpoint.requests.clear()
-    assert interview.read()["step"] == interview.start()["step"]
-    assert "DraftQuestions" not in [each.schema_name for each in endpoint.requests]
-
-    assert interview.answer(words="My days are loud.")["step"]["question"] == "Which table?"
-    assert interview.answer(answer="Outdoors", words="For the stars.")["step"]["question"] == "Which music?"
-    assert interview.answer()["step"]["question"] == "Which starter?"
-    for _ in range(3):
-        prediction = interview.answer(answer=interview.read()["step"]["answers"][0])["step"]["prediction"]
-        assert (prediction["answer"], prediction["explanation"]) == ("strongly for", REASON)
-    assert itemgetter("status", "done")(interview.answer()) == ("finished", 8)
-    assert REASON not in str(client.profile(uid))
-
-    client.wait_for_projections()
-    endpoint.requests.clear()
-    issues = [{"name": "dinner", "options": make_options("Sushi", "Kare-kare")}]
-    client.decide("supper", "Where?", [uid], issues=issues, wait_for_people=True)
-    judged = next(each.prompt for each in endpoint.requests if each.schema_name == "Judgements")
-    assert f'"in_reply_to":"{opening["question"]}","passage":"A hushed room."' in judged
-    assert "For the stars." in judged and FOLLOW_UP in judged
-
-    (memory,) = (each for each in client.api.list_memories(uid) if each.quote == "A hushed room.")
-    client.api.erase_memory(uid, memory.id)
-    export = str(fetch_export(client, uid))
-    assert "hushed" not in export and FOLLOW_UP not in export and "My days are loud." in export
-    assert interview.read()["status"] == "finished"
-
-
-def test_an_interview_outlasts_an_outage_and_does_not_follow_up_a_secret(
-    client: ApiClient, endpoint: ModelEndpoint, model: Model, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    (uid,) = client.create_group("brunch", {"jo": {}})
-    interview = Interview(client, uid, "brunch")
-    interview.start()
-    with monkeypatch.context() as patch:
-        patch.setattr(model, "down", True)
-        stalled = interview.answer(words="Keep this between us: I am leaving for Tromso.")
-    assert (stalled["done"], stalled["step"], stalled["fallbacks"][0]["job"]) == (1, None, "interview")
-    assert interview.start()["step"]["kind"] == "trade_off"
-    assert not any("Tromso" in each.prompt for each in endpoint.requests if each.schema_name == "DraftQuestions")

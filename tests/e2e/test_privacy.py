@@ -25,10 +25,8 @@ from tests.e2e.server import (
     wait_for,
 )
 from tests.e2e.test_export import fetch_export, post_import
-from tests.e2e.test_interview import Interview
 from tests.fakes.echo import PROSE, echo_answer, echo_calls
 from tests.fakes.http_server import Answer, HttpServer
-from tests.fakes.interviews import draft_interview
 from tests.fakes.judgements import judge_all
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
 
@@ -165,9 +163,6 @@ def repeat_prompt(request: Request) -> ChatReply:
         return ChatReply({"unrelated": []})
     if request.schema_name == "WrittenValues":
         return ChatReply({"values": [{"text": f"{OWN_EYES} {marks}", "cites": [1]}]})
-    if request.schema_name == "DraftQuestions":
-        questions = draft_interview(request.prompt)["questions"]
-        return ChatReply({"questions": [each | {"question": f"{each['question']} {marks}"} for each in questions]})
     if request.schema_name not in ("Ideas", "Judgements", "JudgementsAndChanges"):
         return ChatReply(request.prompt, unchecked=True, words_per_piece=50)
     data = json.loads(request.body["messages"][-1]["content"])
@@ -512,17 +507,16 @@ def test_no_route_shows_what_leads_in_an_open_secret_poll(offline: RunningServer
         assert "azul, catan" not in shown and verdict.winner.id not in shown
 
 
-def test_an_interview_and_values_reach_nobody_and_keep_nothing_of_an_erased_file(repeating: RunningServer) -> None:
+def test_values_reach_nobody_and_keep_nothing_of_an_erased_file(repeating: RunningServer) -> None:
     with create_club(repeating, "I love sushi.") as club:
         ana = club.uid("ana")
         upload = club.ana.post_upload(ana, {"more.md": "I love zqxdiary soup."}).json()["upload_id"]
         club.ana.wait_for_upload(upload)
         club.allow(mode="speak_for_me")
-        interview = Interview(club.ana, ana, club.project)
-        interview.start()
-        interview.answer(words="A dinner needs zqxanswer.")
-        assert "does not count" in str(interview.answer(words="Between us, I hate karaoke.")["recorded"])
-        interview.answer(answer=interview.read()["step"]["answers"][0], words="For the zqxwhy.")
+        club.ana.ask(ana, "I want a dinner with zqxanswer.")
+        advice = club.ana.api.recommend(person=ana, context="Dinner?", options=["Rice", "Noodles"])
+        club.ana.api.choose(advice.id, option="Rice", why="For the zqxwhy.")
+        club.ana.wait_for_projections()
         club.ana.http.post(f"/twin/{ana}/values", json={"text": "I want zqxown."}).raise_for_status()
         values = club.ana.http.post(f"/twin/{ana}/values/refresh").json()["values"]
         assert "zqxanswer zqxdiary zqxown zqxwhy" in values[1]["text"]
@@ -536,32 +530,6 @@ def test_an_interview_and_values_reach_nobody_and_keep_nothing_of_an_erased_file
         club.decide("Pizza", "Soup")
         kept = str([fetch_export(club.ana, ana), club.ana.api.list_memories(ana)])
         assert ("zqxdiary" in kept, "zqxwhy" in kept) == (False, True)
-
-
-def test_an_erased_persons_note_leaves_the_interviews_of_others(repeating: RunningServer) -> None:
-    with create_club(repeating, "I love sushi.") as club:
-        club.ana.http.post(f"/projects/{club.project}/context", json={"text": "Mind the zqxnote."}).raise_for_status()
-        interview = Interview(club.ben, club.uid("ben"), club.project)
-        assert "zqxnote" in interview.start()["step"]["question"]
-        interview.answer(words="Candles.")
-        interview.answer()
-        receipt = club.ana.http.delete(f"/people/{club.uid('ana')}").json()
-        kept = club.read_bens_export() + str(interview.start())
-        assert ("zqxnote" in kept, "candles" in kept) == (False, True)
-        assert "interview" in str(receipt["remains"])
-
-
-def test_an_erased_persons_idea_leaves_the_ratings_of_others(offline: RunningServer) -> None:
-    with create_club(offline, "I love minestrone.\n\nI love pizza.", bens="I love pizza. I hate soup.") as club:
-        club.allow(entries={club.find_entry("minestrone"): "named"})
-        club.ben.opt_in(club.uid("ben"), club.project)
-        assert club.ben.room(club.decide())["winner"].lower() == "pizza"
-        interview = Interview(club.ben, club.uid("ben"), club.project)
-        rated = [interview.start()["step"], interview.answer(answer="for")["step"]]
-        interview.answer(answer="for")
-        assert "minestrone" in str(rated).lower() and "interview_continued" not in club.read_bens_export()
-        club.ana.http.delete(f"/people/{club.uid('ana')}").raise_for_status()
-        assert not club.read_bens_export().count("minestrone")
 
 
 def test_only_the_person_chooses_and_each_import_says_what_it_added(offline: RunningServer) -> None:

@@ -59,7 +59,7 @@ async def test_a_model_that_speaks_the_protocol_but_fails_the_cases_is_not_used(
 
         assert {finding.status for finding in await run_checks(settings)} == {"ok", "weak"}
         assert capsys.readouterr().out.count("this job stays offline") == 7
-        for job in ("extract", "match", "parse", "answer", "debate", "interview", "review"):
+        for job in ("extract", "match", "parse", "answer", "debate", "review"):
             assert not await uses_model(job, adapters.model)
 
         await adapters.abilities.save("match", passed=True)

@@ -11,7 +11,6 @@ export const JOBS = {
   answer: "answering",
   debate: "debating",
   review: "choosing what your twin may repeat",
-  interview: "interviewing",
 };
 
 /**

@@ -6,7 +6,6 @@ import { h, redraw } from "../lib/dom.js";
 import { form, quietButton, section, submitButton } from "../lib/widgets.js";
 import { renderChoiceOffer } from "../privacy/choice.js";
 import { renderRoomRow } from "../room/list.js";
-import { renderInterviewOffer } from "../twin/interview.js";
 import { renderBrief } from "./brief.js";
 import { renderContext } from "./context.js";
 import { renderDecisions } from "./decisions.js";
@@ -47,16 +46,7 @@ export async function projectView({ me, id, signal }) {
     description && h("p", description),
     h(
       ".columns",
-      h(
-        "div",
-        renderChoiceOffer(me, id),
-        roomForm,
-        rooms,
-        messages,
-        renderDecisions(id),
-        renderBrief(id),
-        renderInterviewOffer(me, id),
-      ),
+      h("div", renderChoiceOffer(me, id), roomForm, rooms, messages, renderDecisions(id), renderBrief(id)),
       h("aside.stack", people, contextCard, planners),
     ),
   ];

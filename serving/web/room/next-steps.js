@@ -4,7 +4,6 @@ import { get, path } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { actions } from "../lib/widgets.js";
 import { renderEmailForm } from "../notifications/email.js";
-import { renderInterviewOffer } from "../twin/interview.js";
 import { isActive } from "./status.js";
 
 const BEFORE_CLOSING = [
@@ -28,7 +27,6 @@ export function createNextSteps() {
     const isDecided = status === "closed" && Boolean(winner);
     element.hidden = !state.isParticipant || !(isDecided || (isActive(state) && voted.includes(me.uid)));
     if (element.hidden) return;
-    if (!loading) element.append(renderInterviewOffer(me, state.config.proposal.project));
     loading ??= Promise.all([get("/twin/{uid}/profile", { uid: me.uid }), renderEmailForm(me)]);
     const [{ entries }, fields] = await loading;
     const [title, text] = isDecided ? AFTER_CLOSING : BEFORE_CLOSING;

@@ -5,7 +5,7 @@ import { h } from "../lib/dom.js";
 import { actions, field, openFormDialog, quietButton, section, submitButton, toast } from "../lib/widgets.js";
 import { renderQuotes } from "./evidence.js";
 
-const EMPTY = "Nothing yet. It grows as you answer “Why?” in an interview, a choice or an entry. Only you see it.";
+const EMPTY = "Nothing yet. It grows as you give reasons in the chat, for a choice or in an entry. Only you see it.";
 const ORIGINS = { llm: "Your twin’s reading", person: "Written by you", quote: "From your entries and choices" };
 
 /** @param {Session} me @param {Api.ValueStatement[]} values @param {Action} reload */

@@ -14,7 +14,6 @@ from scenarios.demo.story import load_story
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import SINGLE_PROCESS, ApiClient, assert_problem, running_server
-from tests.e2e.test_interview import add_shortlist
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.identity_provider import CLIENT, IdentityProvider
 
@@ -348,29 +347,3 @@ def test_interrupted_answer_is_retried_without_duplicating_the_message(deploymen
     tab.press("Try again")
     tab.expect_text("Not quite")
     assert jo.profile("jo")["stats"]["chat_turns"] == 2
-
-
-def test_an_interview_is_offered_resumed_and_corrected(deployment: Deployment, tab: Tab) -> None:
-    ines = deployment.register("ines", "I love hiking.")
-    ines.api.put_project("works-outing", title="Works outing", members=["ines"])
-    add_shortlist(ines, "works-outing", "Pottery", MARKUP, "Hiking", topic="activity")
-    deployment.sign_in(tab, "ines", "projects/works-outing")
-    tab.follow("Start the interview")
-    tab.press("Skip")
-    tab.expect_text("Step 2 of 3")
-    tab.follow("← Works outing")
-    tab.expect_text("Resume at step 2 of 3")
-    tab.check_layout("interview-offer")
-    tab.follow("Resume at step 2 of 3")
-    tab.type("Why? (optional)", "I hate queues.")
-    tab.press("Next")
-    tab.expect_text("Choose a rating")
-    tab.page.get_by_label("Neutral").check()
-    tab.press("Next")
-    tab.expect_text("I love hiking.")
-    tab.check_layout("interview")
-    tab.page.get_by_label("Against", exact=True).check()
-    tab.press("Correct my twin")
-    tab.expect_text("That was all")
-    tab.check_layout("interview-end")
-    assert 'I turned down "Hiking"' in str(ines.profile("ines"))

@@ -7,8 +7,9 @@ from datetime import timedelta
 
 import pytest
 
+from actors.twin import Twin
 from ingestion.events.normalise import ChatTurnInput, build_message_draft
-from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
+from parley.extraction import Author, ExtractedStatement, Extraction, ProfileUpdate, SourceText
 from parley.fallback import Fallback
 from parley.journal import Draft
 from parley.profile.entries import ProfileEntry, Statement
@@ -69,6 +70,12 @@ async def send(world: TwinWorld, text: str, role: str = "person") -> str:
     return str(event.id)
 
 
+async def report(twin: Twin, message: str) -> ProfileUpdate:
+    """Return what a chat would report as recorded from a message."""
+    await twin.profile()
+    return await twin._recorder.report(message)
+
+
 async def test_a_message_is_extracted_once_even_if_it_states_nothing(
     world: TwinWorld, extractor: ScriptedExtractor
 ) -> None:
@@ -77,7 +84,7 @@ async def test_a_message_is_extracted_once_even_if_it_states_nothing(
     await send(world, "egg")
     await send(world, "kiwi", role="guest")
     await asyncio.gather(twin.profile(), twin.profile(), twin.observe([]))
-    recorded = await (await world.twin("ana")).report_recorded(greeting)
+    recorded = await report(await world.twin("ana"), greeting)
     assert [source.text for source in extractor.texts] == ["Hello", "egg"]
     assert (recorded.entries, recorded.rejected, recorded.fallback) == ((), {"quote_not_found": 1}, FALLBACK)
 
@@ -107,16 +114,16 @@ async def test_a_reply_is_read_with_its_question_and_only_earlier_turns(
 
 async def test_an_amendment_ends_an_entry_and_inherits_its_privacy(world: TwinWorld) -> None:
     twin = await world.twin("ana")
-    (kiwi,) = (await twin.report_recorded(await send(world, "kiwi"))).entries
+    (kiwi,) = (await report(twin, await send(world, "kiwi"))).entries
     await twin.correct(kiwi.id, "private", "t")
-    recorded = await twin.report_recorded(await send(world, "egg not kiwi"))
+    recorded = await report(twin, await send(world, "egg not kiwi"))
     assert [entry.id for entry in recorded.ended] == [kiwi.id]
     assert [(entry.private, entry.confidential) for entry in recorded.entries] == [(True, True)]
 
 
 async def test_a_confirmed_constraint_is_reported_instead_of_ended(world: TwinWorld) -> None:
     twin = await world.twin("ana")
-    (kiwi,) = (await twin.report_recorded(await send(world, "kiwi"))).entries
+    (kiwi,) = (await report(twin, await send(world, "kiwi"))).entries
     await twin.correct(kiwi.id, "confirm", "t")
-    recorded = await twin.report_recorded(await send(world, "egg not kiwi"))
+    recorded = await report(twin, await send(world, "egg not kiwi"))
     assert (recorded.ended, [entry.id for entry in recorded.protected]) == ((), [kiwi.id])

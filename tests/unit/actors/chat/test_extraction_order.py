@@ -109,3 +109,25 @@ async def test_offline_a_limit_inside_a_question_is_kept_for_rooms_to_ask(questi
     [answer] = await world.chat("ana", question)
     profile = await (await world.twin("ana")).profile()
     assert bool(profile.constraints) == ("I'll ask you" in answer) == states_limit
+
+
+async def test_an_interviews_short_answers_are_recorded_with_their_questions() -> None:
+    vegan = {"kind": "diet", "object": "vegan", "quote": "Yes"}
+    sesame = {"kind": "allergy", "object": "sesame", "quote": "Sesame"}
+    extractor = ScriptedModel(*(json.dumps({"statements": [claim]}) for claim in (vegan, sesame)))
+    model = ScriptedModel(
+        "Are you vegan? [chat] [no statement]",
+        "Any allergies? [chat] [statement]",
+        "What matters most to you on a trip? [chat] [no statement]",  # It overlooks the answer.
+    )
+    world = make_world(model)
+    world.dependencies = replace(world.dependencies, extractor=build_extractor(extractor))
+
+    assert (await send(world, "Interview me")).text == "Are you vegan?"
+    assert "interview them" in model.prompts[0]
+    assert (await send(world, "Yes")).text.startswith("Any allergies? Recorded: ")
+    assert "Recorded: Allergic to sesame" in (await send(world, "Sesame")).text
+    first, second = extractor.prompts
+    assert "<question>Are you vegan?" in first and "<question>Any allergies?" in second
+    profile = await (await world.twin("ana")).profile()
+    assert {entry.value.type for entry in profile.constraints} == {"diet", "allergy"}

@@ -1,1 +1,0 @@
-"""A twin's short interview with its person about one project."""

@@ -1,0 +1,19 @@
+"""The events of an export from version 0.2.0 are converted to today's."""
+
+from parley.events.chat import MessageSent
+from parley.events.project import CONVERSATION
+from parley.events.twin import WordsPosted
+from serving.portability.older_exports import convert_event
+
+
+def test_an_answer_in_an_interview_becomes_a_chat_message() -> None:
+    turn = {"session_id": "interview-1", "message_id": "m", "turn": 1, "role": "person", "sender": "ana"}
+    answer = {"kind": "message_sent", "content": "Sesame", "question": "Any allergies?", "question_sources": []}
+    assert MessageSent.model_validate(convert_event(turn | answer)).content == "Sesame"
+
+
+def test_a_line_of_a_shared_chat_and_its_entry_count_as_posted() -> None:
+    line = {"kind": "words_posted", "text": "I love tea.", "is_claimed": True, "dated_by": "message"}
+    assert WordsPosted.model_validate(convert_event(line)).text == "I love tea."
+    entry = {"kind": "preference_stated", "statement": {"source_file": "a shared chat"}}
+    assert convert_event(entry)["statement"] == {"source_file": CONVERSATION}
