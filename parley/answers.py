@@ -2,7 +2,7 @@
 
 from typing import Literal
 
-from pydantic import Field, JsonValue
+from pydantic import Field
 
 from parley.cost import Cost
 from parley.fallback import Fallback
@@ -25,18 +25,10 @@ AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "c
 - `search`: passages that resemble the question. They may not answer it.
 - `unknown`: the twin does not know.
 - `recorded`: the message asked nothing, and the answer says what was recorded from it.
-- `command`: the result of a request to forget, to keep private, to undo, to open a room or to vote.
+- `command`: the result of a request to forget, to keep private, to share, not to use, or to undo.
 """
 
-Action = Literal["forget", "keep_private", "share", "do_not_use", "end", "undo"]
-
-
-class ProposedAction(Value):
-    """A tool or a command, such as `cast_vote` or `forget`, that waits for the next message to confirm it."""
-
-    id: str
-    name: str
-    arguments: dict[str, JsonValue]
+Action = Literal["forget", "keep_private", "share", "do_not_use", "undo"]
 
 
 class RecordedEntry(Value):
@@ -50,20 +42,17 @@ class RecordedEntry(Value):
     ended: bool = Field(description="The message replaced this entry, or says that it no longer holds.")
 
 
-class PendingCommand(Value):
-    """A command that waits for confirmation, with the keys of the targets that were offered.
-
-    A request for secrecy hides its likely targets at once, and the reply releases what was not meant.
+class PickList(Value):
+    """What a command may have meant. The next message can pick from it by number.
 
     Attributes:
-        released_by_yes: The IDs of the previous message's entries, which were hidden only as a precaution.
-        released_by_no: The IDs of the targets that were not private before.
+        keys: The ID of each entry, or the fingerprint of each sentence.
+        lines: The numbered line of the answer's text that describes each.
     """
 
     action: Action
     keys: tuple[str, ...]
-    released_by_yes: tuple[str, ...] = ()
-    released_by_no: tuple[str, ...] = ()
+    lines: tuple[str, ...]
 
 
 class Answer(Value):
@@ -78,9 +67,8 @@ class Answer(Value):
         fallbacks: The jobs that were done offline although an LLM is configured.
         rejected: The number of LLM results that failed a check, by reason.
         importing: An import was still running.
-        pending: The command that the answer asks to confirm.
-        proposed: The action that the answer asks to confirm.
-        links: The rooms that the answer is about.
+        pick_list: The list that the text asks to pick from.
+        links: The rooms that the answer is about, and the pages where the person can go on.
         cost: The LLM usage.
     """
 
@@ -92,7 +80,6 @@ class Answer(Value):
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
     importing: bool = False
-    pending: PendingCommand | None = None
-    proposed: ProposedAction | None = None
+    pick_list: PickList | None = None
     links: tuple[PageLink, ...] = ()
     cost: Cost = Cost()

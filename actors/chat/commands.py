@@ -1,4 +1,4 @@
-"""Carry out "forget", "keep private", "share", "do not use", "end" and "undo".
+"""Carry out "forget", "keep private", "share", "do not use" and "undo".
 
 The generator selects targets; nothing here interprets language.
 """
@@ -7,11 +7,12 @@ import asyncio
 from collections import defaultdict
 from collections.abc import Iterable, Sequence, Set
 from dataclasses import dataclass, replace
+from itertools import islice
+from textwrap import shorten
 from typing import NamedTuple
 
-from actors.chat.confirmation import describe_confidential, describe_entries, describe_unused
-from actors.chat.interface import AnswerRequest, Command, CommandTarget, Selection
-from actors.chat.pending import ask_to_confirm, phrase_question
+from actors.chat.confirmation import PROFILE_LINK, describe_confidential, describe_entries, describe_unused
+from actors.chat.interface import AnswerRequest, CommandTarget, Selection
 from actors.chat.retraction import build_forgetting_drafts, list_exchange_ids, preview_drafts
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import TwinDependencies
@@ -20,13 +21,15 @@ from actors.profile.citations import cite_entries, contains_words, describe_entr
 from actors.profile.corrections import build_correction, plan_correction
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
+from actors.profile.sentence_types import is_question_sentence
 from actors.profile.validity import is_outdated
-from parley.answers import Answer, PendingCommand
+from parley.answers import Answer, PickList
+from parley.commands import Command
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten, PreferenceStated, Remainder
 from parley.extraction import ProfileUpdate
-from parley.journal import Draft, Episode, select, select_events
+from parley.journal import Draft, Episode, select_events
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Change, ProfileEntry, Statement
 from parley.profile.withheld import fingerprint_sentence, fingerprint_statements
@@ -42,19 +45,21 @@ _UNAVAILABLE = Answer(
 )
 _TOO_LATE = "There is nothing to undo: what I forget can be brought back only with your very next message."
 _WITHHELD = "I will not use that message in decisions. Other people never see what you write in this chat."
-_IS_THAT_IT = 'Is that what you meant? Say "yes" or "no".'
-_IS_THAT_ALL = 'Is that all you meant? Until you say "yes", your previous message is private too.'
 _NAMING = "Each project's privacy page sets what I may tell the others."
 _NOT_FOUND = {
-    "forget": 'I found nothing to forget. Name it, as in "Forget what I said about the party".',
-    "keep_private": 'I found no such entry. Name it, as in "Keep my budget private". Nobody else sees this chat.',
-    "do_not_use": 'I found no such entry, so nothing has changed. Name it, as in "Do not use my budget".',
+    "forget": "I found nothing to forget.",
+    "keep_private": "I found no entry to make private. Nobody else sees this chat.",
+    "do_not_use": "I found no such entry, so nothing has changed.",
     "share": f"I found no such private entry. {_NAMING}",
-    "end": "I found no such entry, so nothing has changed.",
 }
-_MAX_LISTED = 4
-_RECENT_BONUS = 0.1
-_MAX_SIMILAR, _MIN_COSINE = 20, 0.3
+_WHICH = {
+    "forget": "I have forgotten nothing yet. Pick what to forget, by its number:",
+    "keep_private": "I can't tell which entry you mean, so it is not private yet. Pick it by its number:",
+    "do_not_use": "Nothing has changed yet. Pick what to stop using in decisions, by its number:",
+    "share": "Nothing has changed yet. Pick what need no longer be private, by its number:",
+}
+_MAX_LISTED, _MAX_PICKABLE, _MAX_LINE_CHARS = 4, 8, 160
+_MAX_SIMILAR = 20
 
 
 class CommandResult(NamedTuple):
@@ -85,7 +90,6 @@ class CommandRunner:
         recorded: What was extracted from that message.
         turns: The owner's earlier turns in the session, oldest first.
         fresh: Memories that the store may not have yet.
-        is_guess: The message may be no command at all.
     """
 
     command: Command
@@ -97,12 +101,11 @@ class CommandRunner:
     fold: ProfileFold
     dependencies: TwinDependencies
     retrieval: Retrieval
-    is_guess: bool = False
 
     async def run(self) -> CommandResult:
         """Select the command's targets, and return the answer and the events to commit.
 
-        If the selection needs confirmation, no target changes, except that a secret is hidden meanwhile.
+        Unless the selection is certain, no target changes, and the answer is a list to pick from.
         """
         if self.command.action == "undo":
             return await self._undo()
@@ -120,44 +123,46 @@ class CommandRunner:
         fallbacks = [selection.fallback] if selection.fallback else []
         return CommandResult(answer.replace(rejected=selection.rejected, fallbacks=fallbacks), drafts)
 
-    async def confirm(self, pending: PendingCommand) -> CommandResult:
-        """Apply the command to exactly the targets that the previous answer named."""
-        if pending.action == "keep_private":
-            return self._release("It stays private.", pending.released_by_yes)
+    async def apply_picked(self, keys: Sequence[str]) -> CommandResult:
+        """Apply the command to exactly the targets that the owner has picked from a list."""
         try:
-            sources = await self._load_sources()
+            sources = await self._load_sources() if self.command.action == "forget" else []
         except RetrievalError:
             return CommandResult(_UNAVAILABLE)
         candidates = await asyncio.to_thread(self._list_candidates, self.fold.profile.entries, sources, {})
-        targets = [each for each in candidates if each.key in pending.keys]
+        targets = [each for each in candidates if each.key in keys]
         if not targets:
-            return CommandResult(Answer(text=_NOT_FOUND[pending.action]))
-        if pending.action == "forget":
-            return await self._forget(targets, candidates, sources)
-        return self._change_entries(_list_entries(targets))
-
-    def cancel(self, pending: PendingCommand) -> CommandResult:
-        """Drop the command, and release what it hid by mistake."""
-        if pending.action == "keep_private":
-            return self._release('Please name what you meant, as in "Keep my budget private".', pending.released_by_no)
-        return CommandResult(Answer(text="All right, nothing has changed."))
+            return CommandResult(Answer(text=_NOT_FOUND[self.command.action]))
+        return await self._carry_out(targets, candidates, sources)
 
     async def _apply(
         self, selection: Selection, candidates: Sequence[CommandTarget], sources: Sequence[_Source]
     ) -> CommandResult:
         action, targets = self.command.action, selection.targets
-        if action == "keep_private" and (targets or (self.is_guess and self.recorded.entries)):
-            return self._keep_private(_list_entries(targets), is_certain=selection.certain and not self.is_guess)
-        means_last_words = not self.command.topic or self.message.event.requests_secrecy
-        if not targets and means_last_words and action in ("keep_private", "do_not_use"):
+        if targets and selection.certain and action != "share":  # Only a pick lifts a secret.
+            return await self._carry_out(targets, candidates, sources)
+        if action == "keep_private" and self._restated:
+            return self._keep_private([])
+        if not targets and not self.command.topic and action in ("keep_private", "do_not_use"):
             return self._withhold_last_words()
-        if not targets:
-            return self._decline(Answer(text=_NOT_FOUND[action]))
-        if not selection.certain or self.is_guess or action in ("share", "end"):
-            return self._decline(self._ask_confirmation(targets, sources))
-        if action == "forget":
-            return await self._forget(targets, candidates, sources)
-        return self._change_entries(_list_entries(targets))
+        return self._decline(self._ask_to_pick(targets or self._list_likeliest(candidates), sources))
+
+    async def _carry_out(
+        self, targets: Sequence[CommandTarget], candidates: Sequence[CommandTarget], sources: Sequence[_Source]
+    ) -> CommandResult:
+        entries = _list_entries(targets)
+        match self.command.action:
+            case "forget":
+                return await self._forget(targets, candidates, sources)
+            case "keep_private":
+                return self._keep_private(entries)
+            case "share":
+                drafts = self._correct(entries, "not_private")
+                text = f"This is no longer private: {_list_targets(targets)}. {_NAMING}"
+            case _:
+                drafts = [*self._correct(entries, "do_not_use"), *self._withhold_messages()]
+                text = describe_unused(entries, self.fold)
+        return CommandResult(Answer(text=text, evidence=cite_entries(entries)), drafts)
 
     # Candidates
 
@@ -177,19 +182,18 @@ class CommandRunner:
         return [*sources, _Source(current, False, _split_sentences(self._lead_in))]
 
     async def _find_similar(self) -> dict[str, float]:
-        """Return the cosine of sentences that are close to the topic, by fingerprint."""
+        """Return the cosine of the sentences that are closest to the topic, by fingerprint."""
         if not self.command.topic:
             return {}
         found = await self.retrieval.find_similar(self.command.topic, _MAX_SIMILAR)
-        close = (memory for memory in reversed(found) if memory.score >= _MIN_COSINE)
-        return {key: memory.score for memory in close for key in _split_sentences(memory.text)}
+        return {key: memory.score for memory in reversed(found) for key in _split_sentences(memory.text)}
 
     def _list_candidates(
         self, entries: Sequence[ProfileEntry], sources: Sequence[_Source], similar: dict[str, float]
     ) -> list[CommandTarget]:
         recent, forgets = self._find_recent(), self.command.action == "forget"
         later = set[str]()
-        if forgets or self.is_guess:
+        if forgets:
             later = {entry.id for entry in self.recorded.entries if not contains_words(self._lead_in, entry.quote)}
         sentences = {key: text for source in sources for key, text in source.sentences.items()}
         targets = [
@@ -199,7 +203,7 @@ class CommandRunner:
                 _locate_entry(entry, sources, sentences.keys()),
                 entry,
             )
-            for entry in entries
+            for entry in reversed(entries)
             if entry.id not in later and (entry.private or self.command.action != "share")
         ]
         if forgets:
@@ -211,18 +215,27 @@ class CommandRunner:
 
         def rank(target: CommandTarget) -> tuple[bool, float]:
             cosine = max((similar.get(key, 0.0) for key in target.sentences), default=0.0)
-            return target.recent and not self.command.topic, _RECENT_BONUS * target.recent + measure_overlap(
-                self.command.topic, target.text
-            ) + cosine
+            return target.recent and not self.command.topic, measure_overlap(self.command.topic, target.text) + cosine
 
         marked = (replace(target, recent=target.key in recent) for target in targets)
         return sorted(marked, key=rank, reverse=True)
 
+    def _list_likeliest(self, candidates: Sequence[CommandTarget]) -> list[CommandTarget]:
+        """Leave out what the command would not change, entries that have ended, and questions."""
+        likeliest = []
+        for target in candidates:
+            if target.entry is None:
+                is_pointless = is_question_sentence(target.text)
+            else:
+                is_hidden = self.command.action == "keep_private" and target.entry.confidential
+                is_unused = self.command.action == "do_not_use" and target.entry.unused
+                is_pointless = is_hidden or is_unused or target.entry.superseded_at is not None
+            if not is_pointless:
+                likeliest.append(target)
+        return likeliest
+
     def _find_recent(self) -> set[str]:
-        """Return the keys that "that" may mean: what was offered, stated just now, or used in the last answer."""
-        pending = find_pending(self.turns)
-        if pending and pending.action != "end" and not split_words(self._lead_in):
-            return set(pending.keys)
+        """Return the keys that "that" may mean: what was stated just now, or used in the last answer."""
         if split_words(self._lead_in) or (self.recorded.entries and self.command.action != "forget"):
             return {*_split_sentences(self._lead_in), *(entry.id for entry in self.recorded.entries)}
         answer = _get_last_answer(self.turns)
@@ -244,82 +257,56 @@ class CommandRunner:
 
     def _decline(self, answer: Answer) -> CommandResult:
         """Change no target. The request may repeat one, so it is itself forgotten, or at least kept out of rooms."""
-        if self.command.action == "forget" and not self.is_guess:
+        if self.command.action == "forget":
             return CommandResult(answer, self._retract(Forgotten()))
+        if self.command.action == "keep_private" and len(self.turns) >= 2:  # The secret may be in no entry.
+            return CommandResult(answer, self._withhold_messages(str(self.turns[-2].id)))
         return CommandResult(answer, self._withhold_messages())
 
-    def _ask_confirmation(self, targets: Sequence[CommandTarget], sources: Sequence[_Source]) -> Answer:
-        pending = PendingCommand(action=self.command.action, keys=tuple(target.key for target in targets))
-        quoting = (source.evidence for source in sources if not source.sentences.keys().isdisjoint(pending.keys))
-        evidence = (*cite_entries(_list_entries(targets)), *quoting)
-        question = phrase_question(pending.action, _list_targets(targets))
-        return ask_to_confirm(question, pending, evidence, str(self.message.id))
+    def _ask_to_pick(self, targets: Sequence[CommandTarget], sources: Sequence[_Source]) -> Answer:
+        action = self.command.action
+        named = dict(islice(_name_targets(targets).items(), _MAX_PICKABLE))
+        if not named:
+            return Answer(text=_NOT_FOUND[action])
+        lines = [f"{number}. {shorten(name, _MAX_LINE_CHARS)}" for number, name in enumerate(named, 1)]
+        keys = [target.key for target in named.values()]
+        quoting = (source.evidence for source in sources if not source.sentences.keys().isdisjoint(keys))
+        return Answer(
+            text="\n".join([_WHICH[action], *lines]),
+            evidence=(*cite_entries(_list_entries(named.values())), *quoting),
+            pick_list=PickList(action=action, keys=tuple(keys), lines=tuple(lines)),
+            links=(PROFILE_LINK,),
+        )
 
-    def _keep_private(self, selected: Sequence[ProfileEntry], *, is_certain: bool) -> CommandResult:
-        """Hide the entries at once, with whatever the command itself restates. Then ask about any doubt."""
-        restated = (entry for entry in self.recorded.entries if not contains_words(self._rest, entry.quote))
+    def _keep_private(self, selected: Sequence[ProfileEntry]) -> CommandResult:
+        """Hide the entries, with whatever the command itself states."""
         echoes = self._find_echoes(selected)
-        entries = {entry.id: entry for entry in (*selected, *restated) if entry.id not in echoes}
+        entries = {entry.id: entry for entry in (*selected, *self._restated) if entry.id not in echoes}
         drafts = [*self._correct(entries.values(), "private"), *self._withhold_messages()]
         if echoes:
             drafts += build_forgetting_drafts(self.message, Forgotten(ids=echoes))
         text = describe_confidential(list(entries.values()), preview_drafts(self.fold, self.message, drafts)[0])
+        return CommandResult(Answer(text=text, evidence=cite_entries(entries.values())), drafts)
 
-        last = self.fold.state.last_message
-        hidden = last.hidden if last and last.transaction == self.message.transaction_id else ()
-        quotes = {entry.quote for entry in entries.values()}
-        others = [entry for entry in self._find_entries(hidden) if entry.quote not in quotes]
-        evidence = cite_entries([*entries.values(), *others])
-        if is_certain and not others:
-            return CommandResult(Answer(text=text, evidence=evidence), drafts)
-        pending = PendingCommand(
-            action="keep_private",
-            keys=tuple(entries),
-            released_by_yes=tuple(entry.id for entry in others),
-            released_by_no=tuple(id for id, entry in entries.items() if not entry.private),
-        )
-        question = _IS_THAT_ALL if others else _IS_THAT_IT
-        return CommandResult(ask_to_confirm(f"{text} {question}", pending, evidence, str(self.message.id)), drafts)
+    @property
+    def _restated(self) -> list[ProfileEntry]:
+        """The entries that were extracted from the command's own words."""
+        return [entry for entry in self.recorded.entries if not contains_words(self._rest, entry.quote)]
 
     def _find_echoes(self, selected: Sequence[ProfileEntry]) -> tuple[str, ...]:
         """Return the IDs of limits that are suspected only because the command names a known one."""
         new = {entry.id for entry in self.recorded.entries}
         known = [each for each in selected if each.value.is_hard and not each.superseded_at and each.id not in new]
-        if self.is_guess or not known:
+        if not known:
             return ()
         suspected = [entry for entry in selected if entry.id in new and entry.is_suspected]
         return tuple(entry.id for entry in suspected if contains_words(self.command.quote, entry.quote))
-
-    def _release(self, text: str, ids: Sequence[str]) -> CommandResult:
-        entries = self._find_entries(ids)
-        if entries:
-            text += f" This is no longer private: {self._name_entries(entries)}."
-        return CommandResult(Answer(text=text, evidence=cite_entries(entries)), self._correct(entries, "not_private"))
-
-    def _change_entries(self, entries: Sequence[ProfileEntry]) -> CommandResult:
-        match self.command.action:
-            case "share":
-                drafts = self._correct(entries, "not_private")
-                text = f"This is no longer private: {self._name_entries(entries)}. {_NAMING}"
-            case "end":
-                drafts = self._correct(entries, "not_any_more")
-                text = f"This no longer holds: {self._name_entries(entries)}."
-            case _:
-                drafts = [*self._correct(entries, "do_not_use"), *self._withhold_messages()]
-                text = describe_unused(entries, self.fold)
-        return CommandResult(Answer(text=text, evidence=cite_entries(entries)), drafts)
 
     def _correct(self, entries: Iterable[ProfileEntry], change: Change) -> list[Draft]:
         key, at, drafts = self.message.id, self.message.occurred_at, list[Draft]()
         for number, entry in enumerate(entries):
             drafts += plan_correction(self.fold, entry.id, change, f"{key}:{number}", at)
         return drafts
-
-    def _find_entries(self, ids: Sequence[str]) -> list[ProfileEntry]:
-        return [entry for entry in self.fold.profile.entries if entry.id in ids]
-
-    def _name_entries(self, entries: Sequence[ProfileEntry]) -> str:
-        return "; ".join(dict.fromkeys(describe_entry(entry, self.fold.timezone) for entry in entries))
 
     def _withhold_last_words(self) -> CommandResult:
         """A message counts in rooms even if it gave no entry."""
@@ -350,7 +337,7 @@ class CommandRunner:
         ids = (*(entry.id for entry in entries), *event_ids)
         in_files = {key for each in affected if each.evidence.source_file for key in each.sentences.keys() & sentences}
         retraction = Forgotten(
-            ids=(*ids, *self._list_guessed_request()),
+            ids=ids,
             remainders=tuple(left),
             silenced=tuple(sorted(in_files | fingerprint_statements(entry for entry in entries if entry.source_file))),
             projects=tuple(sorted(set(self.fold.projects.values()))) if files else (),
@@ -367,13 +354,6 @@ class CommandRunner:
         kept = (ProfileEntry(**dict(copy.event.statement), id=str(copy.id)) for copy in copies)
         answer = Answer(text=text, evidence=cite_entries(kept))
         return CommandResult(answer, [*self._retract(retraction, sentences, claims), *copies])
-
-    def _list_guessed_request(self) -> list[str]:
-        """A message that only resembled a request to forget is kept until that is confirmed."""
-        asked = select(self.turns[-2:], MessageSent)
-        if self.request.pending != "forget" or not asked or str(asked[0].id) in self.fold.forgotten:
-            return []
-        return list_exchange_ids(asked[0])
 
     async def _undo(self) -> CommandResult:
         buffer = self.fold.undo_buffer
@@ -396,7 +376,7 @@ class CommandRunner:
         """Add this message to a retraction, and keep whatever it says besides the command and the forgotten claims."""
         rest = " ".join(text for key, text in _split_sentences(self._rest).items() if key not in sentences)
         left = [Remainder(text=rest, said_at=self.message.occurred_at)] if rest else []
-        tainted = [entry for entry in self.recorded.entries if not contains_words(self._rest, entry.quote)]
+        tainted = self._restated
         copies = [
             self._copy_entry(entry)
             for entry in tainted
@@ -447,10 +427,16 @@ def make_copy_key(message: Episode[MessageSent], entry_id: str) -> str:
     return f"spared:{message.id}:{entry_id}"
 
 
-def find_pending(turns: Sequence[Episode[ChatTurn]]) -> PendingCommand | None:
-    """Return the command that the last of these turns asks to confirm."""
+def find_picked(turns: Sequence[Episode[ChatTurn]], message: Episode[MessageSent]) -> tuple[Command, list[str]] | None:
+    """Return the command and its targets' keys, if the message has nothing but numbers from the last answer's list."""
     answer = _get_last_answer(turns)
-    return answer.pending if answer else None
+    if answer is None or answer.pick_list is None or turns[-1].version > message.version:  # sent before the list
+        return None
+    keys = {str(number): key for number, key in enumerate(answer.pick_list.keys, 1)}
+    numbers = [word for word in split_words(message.event.content) if word != "and"]
+    if not numbers or not keys.keys() >= set(numbers):
+        return None
+    return Command(action=answer.pick_list.action, quote=message.event.content), [keys[each] for each in numbers]
 
 
 def _get_last_answer(turns: Sequence[Episode[ChatTurn]]) -> Answer | None:
@@ -505,19 +491,23 @@ def _cut_sentences(sources: Iterable[_Source], sentences: Set[str]) -> tuple[lis
     return event_ids, left
 
 
-def _list_entries(targets: Sequence[CommandTarget]) -> list[ProfileEntry]:
+def _list_entries(targets: Iterable[CommandTarget]) -> list[ProfileEntry]:
     return [target.entry for target in targets if target.entry]
 
 
-def _list_targets(targets: Sequence[CommandTarget]) -> str:
-    """Name the entries, and quote the sentences that no entry stands for."""
+def _name_targets(targets: Sequence[CommandTarget]) -> dict[str, CommandTarget]:
+    """Describe the entries, and quote the sentences that no entry stands for. Each name has its first target."""
     covered = {key for target in targets if target.entry for key in target.sentences}
-    names = [
-        *dict.fromkeys(
-            each.text if each.entry else quote_text(each.text)
-            for each in targets
-            if each.key not in covered or each.entry
-        )
-    ]
+    named: dict[str, CommandTarget] = {}
+    for target in targets:
+        if target.entry:
+            named.setdefault(target.text, target)
+        elif target.key not in covered:
+            named.setdefault(quote_text(target.text), target)
+    return named
+
+
+def _list_targets(targets: Sequence[CommandTarget]) -> str:
+    names = list(_name_targets(targets))
     more = f" and {len(names) - _MAX_LISTED} more" if len(names) > _MAX_LISTED else ""
     return "; ".join(names[:_MAX_LISTED]) + more

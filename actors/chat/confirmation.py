@@ -8,17 +8,24 @@ from collections.abc import Iterable, Iterator, Sequence
 from actors.profile.citations import describe_entry
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from parley.answers import RecordedEntry
+from parley.answers import PageLink, RecordedEntry
 from parley.extraction import ProfileUpdate
 from parley.profile.claims import identify_claim
 from parley.profile.entries import ProfileEntry
 from parley.profile.tastes import Leaning
 
+PROFILE_LINK = PageLink(label="Your profile", fragment="#/profile")
+LIMITS_LINK = PageLink(label="The form for limits", fragment="#/limits")
+
 NOTHING_RECORDED = (
-    "I recorded nothing in your profile from that, but I keep the message for search. "
-    "If it should rule options out, add it to your profile. "
-    'If it was a request, ask "What can you do?"'
+    "I changed nothing in your profile, but I keep the message for search. "
+    "If it should rule options out, use the form for limits."
 )
+NOTHING_READ = (
+    "I changed nothing in your profile. Without an LLM I read only plain statements, such as “I am vegan”, "
+    "and only search the rest. To rule something out, use the form for limits."
+)
+NAME_THE_SECRET = 'If you meant something else, name it, as in "Keep my budget private".'
 UNCLEAR_AUTHOR = (
     "Some of that may be somebody else's text, so I left it out of your profile. "
     "If it is about you, send just those sentences in a new message."
@@ -69,10 +76,12 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
         yield UNCLEAR_AUTHOR
 
 
-def describe_confidential(entries: Sequence[ProfileEntry], fold: ProfileFold) -> str:
+def describe_confidential(
+    entries: Sequence[ProfileEntry], fold: ProfileFold, opening: str = "I'll keep this private"
+) -> str:
     """Name the entries that have become confidential, and say whether their constraints still count."""
     descriptions = dict.fromkeys(describe_entry(entry, fold.timezone) for entry in entries)
-    text = f"I'll keep this private: {'; '.join(descriptions)}."
+    text = f"{opening}: {'; '.join(descriptions)}."
     if _find_muted(entries, fold):
         return f"{text} {VETOES_NOTHING}"
     has_constraint = any(entry.value.is_hard and entry.superseded_at is None for entry in entries)

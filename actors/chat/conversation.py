@@ -7,28 +7,32 @@ from datetime import datetime
 from functools import partial
 from typing import Protocol
 
-from actors.chat.commands import CommandResult, CommandRunner, find_pending, make_copy_key
+from actors.chat.commands import CommandRunner, find_picked, make_copy_key
 from actors.chat.confirmation import (
     IMPORT_RUNNING,
+    LIMITS_LINK,
+    NAME_THE_SECRET,
+    NOTHING_READ,
     NOTHING_RECORDED,
     describe_changes,
     describe_confidential,
     list_changes,
 )
 from actors.chat.conflicts import warn_of_conflicts
-from actors.chat.interface import AnswerRequest, Command, Reply, TextSink, discard_text
-from actors.chat.pending import offer_to_end, report_unconfirmed
+from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.retraction import preview_drafts
 from actors.chat.retrieval import Retrieval, RetrievalRequest, Retrieved
-from actors.chat.tool_schemas import BUTTON_TOOLS, Cancel, Confirm
-from actors.chat.toolbox import Toolbox, find_proposed
+from actors.chat.standing import report_standing
+from actors.chat.tool_schemas import OWNER_TOOLS
+from actors.chat.toolbox import Toolbox
 from actors.chat.visibility import build_request, redact_memory
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.citations import cite_entries
 from actors.profile.fold import ProfileFold
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import as_stored, build_memories, cite_memory
-from parley.answers import Answer, PageLink, PendingCommand
+from parley.answers import Answer, PageLink
+from parley.commands import Command, find_named_secret
 from parley.disclosure import ListAddition
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten
@@ -38,12 +42,12 @@ from parley.journal import Draft, Episode, select
 from parley.llm.tool_calling import parse_call
 from parley.ports import ToolCall
 from parley.profile.entries import ProfileEntry
-from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Memory
 from parley.text.quotation import split_by_author
 
 _MAX_FRESH = 40  # unindexed messages that are added to the evidence
 _RECALL_DEPTH = 5  # passages in which a self-test looks for its fact
+_PRECAUTION = "To be safe, I have made your previous message private"
 _EDITED = "I've dropped the earlier version of this message and what I recorded from it."
 
 
@@ -71,7 +75,7 @@ def build_answer_draft(message: Episode[MessageSent], answer: Answer, now: datet
 
 
 class TwinChat:
-    """Answers messages. The twin commits what it returns; only a confirmed room or vote is written from here."""
+    """Answers messages. It writes nothing: the twin commits what it returns."""
 
     def __init__(
         self,
@@ -108,63 +112,54 @@ class TwinChat:
         turns = found.turns = [turn for turn in found.turns if _precedes(turn, message)]
         search_again = partial(self._search_again, search, fresh, fold)
         search_log = partial(self._retrieval.search_decisions, search)
-        toolbox = Toolbox(self._dependencies, str(message.id), search_again, search_log, event.previews_questions)
+        toolbox = Toolbox(self._dependencies, search_again, search_log)
         build = partial(self._build_request, message, search, found, fold, toolbox)
-        reply = await self._generate_reply(event, build, record, sink)
+        picked = find_picked(turns, message)
+        if event.tool:
+            reply = Reply(kind="profile")
+        elif picked:
+            reply = Reply(kind="command", command=picked[0], states_nothing=True)
+        else:
+            reply = await self._generate_reply(build, record, sink)
         recorded = await record(states_nothing=reply.states_nothing)
         request, stated = build(recorded), recorded.entries
         answer, drafts = _convert_reply(reply, found), list[Draft]()
-        pending = find_pending(turns)
-        command = _find_command(reply, request)
-        if reply.tool and not command:
-            use_tool = toolbox.offer if reply.is_guess else toolbox.answer
-            result = await use_tool(reply.tool, request)
-            answer = await _append(answer if answer.text else answer.replace(kind=result.kind), result, sink)
+        if event.tool:
+            tool = parse_call(ToolCall(name=event.tool.name, arguments=event.tool.arguments), OWNER_TOOLS)
+            result = await toolbox.answer(tool, request)
+            answer = await _append(answer.replace(kind=result.kind), result, sink)
+        command = _find_command(reply, request, event)
         if command:
             runner = CommandRunner(
-                command,
-                request,
-                message,
-                recorded,
-                turns,
-                fresh,
-                fold,
-                self._dependencies,
-                self._retrieval,
-                reply.is_guess,
+                command, request, message, recorded, turns, fresh, fold, self._dependencies, self._retrieval
             )
-            result, drafts = await _run_command(runner, reply, pending)
-            await sink(result.text)
+            result, drafts = await (runner.apply_picked(picked[1]) if picked else runner.run())
+            answer = await _append(answer, result, sink)
             fold, events = preview_drafts(fold, message, drafts)
-            answer, recorded = _join_answers(answer, result), _refresh_recorded(recorded, message, fold)
+            recorded = _refresh_recorded(recorded, message, fold)
             if command.question:
                 fresh += self._build_memories(events, fold.position + 1)
                 answer = _join_answers(
                     answer, await self._ask(replace(search, text=command.question), fresh, fold, sink)
                 )
         if request.is_owner:
-            confidential = _find_newly_confidential(message, turns, fold, reported=answer.evidence if command else ())
-            report = await self._report_changes(message, recorded, confidential, fold, is_statement=reply.is_statement)
+            hidden = _find_newly_confidential(message, turns, fold, reported=answer.evidence if command else ())
+            is_statement = reply.is_statement and not (command or hidden)
+            report = await self._report_changes(message, recorded, fold, is_statement=is_statement)
             answer = await _append(answer, report, sink)
+            answer = await _append(answer, _report_precaution(hidden, fold, has_command=command is not None), sink)
             if was_importing:
                 answer = await _append(answer, Answer(text=IMPORT_RUNNING, importing=True), sink)
             standing = [entry for entry in stated if entry.value in (each.value for each in recorded.entries)]
-            if pending and not (command and command.action == pending.action):
-                answer = await _append(answer, report_unconfirmed(pending.action), sink)
-            offer_id = None if answer.proposed else str(message.id)
-            warning = await warn_of_conflicts(self._principal.uid, standing, self._dependencies, offer_id)
-            answer = await _append(answer, warning, sink)
-            ending = offer_to_end(recorded, fold.profile, None if answer.proposed else offer_id)
-            answer = await _append(answer, ending, sink)
+            answer = await _append(
+                answer, await warn_of_conflicts(self._principal.uid, standing, self._dependencies), sink
+            )
+            answer = await _append(answer, report_standing(recorded, fold.profile), sink)
         return answer, drafts
 
     async def _generate_reply(
-        self, event: MessageSent, build: Callable[[ProfileUpdate], AnswerRequest], record: RecordMessage, sink: TextSink
+        self, build: Callable[[ProfileUpdate], AnswerRequest], record: RecordMessage, sink: TextSink
     ) -> Reply:
-        if event.tool:
-            call = ToolCall(name=event.tool.name, arguments=event.tool.arguments)
-            return Reply(kind="command", tool=parse_call(call, BUTTON_TOOLS))
-
         async def record_first() -> AnswerRequest:
             return build(await record())
 
@@ -183,7 +178,7 @@ class TwinChat:
     ) -> AnswerRequest:
         request = build_request(search, found, fold, self._dependencies.clock.now())
         request = replace(request, recorded=recorded.entries, tools=toolbox)
-        return _allow_commands(request, message, found.turns, fold) if request.is_owner else request
+        return _allow_commands(request, message, fold) if request.is_owner else request
 
     async def examine(self, fact: GoldenFact, fold: ProfileFold) -> GoldenFactResult:
         """Ask a golden question as the owner, without storing anything.
@@ -242,48 +237,35 @@ class TwinChat:
         return [as_stored(self._principal.uid, memory) for memory in build_memories(self._principal.uid, messages)]
 
     async def _report_changes(
-        self,
-        message: Episode[MessageSent],
-        recorded: ProfileUpdate,
-        confidential: Sequence[ProfileEntry],
-        fold: ProfileFold,
-        *,
-        is_statement: bool,
+        self, message: Episode[MessageSent], recorded: ProfileUpdate, fold: ProfileFold, *, is_statement: bool
     ) -> Answer:
         sentences = list(describe_changes(recorded, fold))
         additions = await self._list_additions([x.id for x in recorded.entries if not (x.private or x.unused)])
         sentences += (each.describe() for each in additions)
-        if confidential:
-            sentences.append(describe_confidential(confidential, fold))
+        links = [PageLink(label=f"Your list for {x.title}", fragment=f"#/privacy/{x.project}") for x in additions]
         if is_statement and not sentences:
-            sentences.append(NOTHING_RECORDED)
+            is_offline = self._dependencies.model is None or recorded.fallback is not None
+            sentences.append(NOTHING_READ if is_offline else NOTHING_RECORDED)
+            links.append(LIMITS_LINK)
         if message.event.is_edit:
             sentences.append(_EDITED)
         return Answer(
             text=" ".join(sentences),
-            evidence=cite_entries([*recorded.entries, *recorded.ended, *recorded.protected, *confidential]),
+            evidence=cite_entries([*recorded.entries, *recorded.ended, *recorded.protected]),
             recorded=list_changes(recorded, fold.timezone),
             fallbacks=(recorded.fallback,) if recorded.fallback else (),
             rejected=recorded.rejected,
-            links=tuple(
-                PageLink(label=f"Your list for {x.title}", fragment=f"#/privacy/{x.project}") for x in additions
-            ),
+            links=tuple(links),
         )
 
 
-def _find_command(reply: Reply, request: AnswerRequest) -> Command | None:
-    """Return the command that the message gives, or the waiting one that it confirms or cancels."""
-    if request.pending and request.proposed and reply.tool in (Confirm(id=request.proposed.id), Cancel()):
-        return Command(action=request.pending, quote=request.message)
-    return reply.command if request.command_text else None
-
-
-async def _run_command(runner: CommandRunner, reply: Reply, pending: PendingCommand | None) -> CommandResult:
-    if pending and isinstance(reply.tool, Confirm):
-        return await runner.confirm(pending)
-    if pending and isinstance(reply.tool, Cancel):
-        return runner.cancel(pending)
-    return await runner.run()
+def _find_command(reply: Reply, request: AnswerRequest, message: MessageSent) -> Command | None:
+    """Return the owner's command. A request for secrecy that the privacy filter found stands if an LLM misses it."""
+    if not request.command_text:
+        return None
+    if reply.command is None and message.private:
+        return find_named_secret(request.command_text)
+    return reply.command
 
 
 def _precedes(turn: Episode[ChatTurn], message: Episode[MessageSent]) -> bool:
@@ -291,20 +273,9 @@ def _precedes(turn: Episode[ChatTurn], message: Episode[MessageSent]) -> bool:
     return turn.event.role == "twin" or turn.version < message.version
 
 
-def _allow_commands(
-    request: AnswerRequest, message: Episode[MessageSent], turns: Sequence[Episode[ChatTurn]], fold: ProfileFold
-) -> AnswerRequest:
-    sent = select(turns[-2:], MessageSent)
-    previous = [turn for turn in sent if turn.event.role == "person" and str(turn.id) not in fold.forgotten]
-    pending = find_pending(turns)
-    return replace(
-        request,
-        command_text=_keep_own_words(message),
-        previous_command_text=remove_withheld("\n".join(map(_keep_own_words, previous)), fold.silenced),
-        proposed=find_proposed(turns, message),
-        can_undo=fold.undo_buffer is not None and fold.undo_buffer.next_message in (None, str(message.id)),
-        pending=pending.action if pending else None,
-    )
+def _allow_commands(request: AnswerRequest, message: Episode[MessageSent], fold: ProfileFold) -> AnswerRequest:
+    can_undo = fold.undo_buffer is not None and fold.undo_buffer.next_message in (None, str(message.id))
+    return replace(request, command_text=_keep_own_words(message), can_undo=can_undo)
 
 
 def _keep_own_words(message: Episode[MessageSent]) -> str:
@@ -326,6 +297,14 @@ def _find_newly_confidential(
         for entry in fold.profile.current
         if entry.confidential and entry.stated_at in previous and entry.id not in known
     ]
+
+
+def _report_precaution(hidden: Sequence[ProfileEntry], fold: ProfileFold, *, has_command: bool) -> Answer:
+    """The privacy filter cannot tell what a request is about, so its effect is not worded as what was asked for."""
+    if not hidden:
+        return Answer(text="")
+    text = describe_confidential(hidden, fold, _PRECAUTION)
+    return Answer(text=text if has_command else f"{text} {NAME_THE_SECRET}", evidence=cite_entries(hidden))
 
 
 def _refresh_recorded(recorded: ProfileUpdate, message: Episode[MessageSent], fold: ProfileFold) -> ProfileUpdate:
@@ -374,7 +353,6 @@ def _join_answers(first: Answer, second: Answer) -> Answer:
         fallbacks=tuple(dict.fromkeys(first.fallbacks + second.fallbacks)),
         rejected=Counter(first.rejected) + Counter(second.rejected),
         importing=first.importing or second.importing,
-        pending=first.pending or second.pending,
-        proposed=first.proposed or second.proposed,
-        links=first.links + second.links,
+        pick_list=first.pick_list or second.pick_list,
+        links=tuple(dict.fromkeys(first.links + second.links)),
     )

@@ -10,7 +10,8 @@ from pydantic import Field
 
 from actors.chat.decisions import FoundDecision
 from actors.chat.workspace import ToolResult
-from parley.answers import Action, AnswerKind, PageLink, ProposedAction
+from parley.answers import AnswerKind, PageLink
+from parley.commands import Command
 from parley.fallback import Fallback
 from parley.ports import ChatMessage, Tool
 from parley.profile.entries import Profile, ProfileEntry
@@ -42,14 +43,14 @@ class ChatPassage:
 
 
 class ToolRunner(Protocol):
-    """What a generator may do with tools. Nothing here writes."""
+    """What a generator may do with tools. They only read."""
 
     async def list_targets(self, request: "AnswerRequest") -> Sequence[Mapping[str, object]]:
         """Describe the projects and rooms that the sender's tools can name."""
         ...
 
     async def look_up(self, tool: Tool, request: "AnswerRequest") -> "AnswerRequest":
-        """Run a reading tool, and return the request with what it found."""
+        """Run a tool, and return the request with what it found."""
         ...
 
 
@@ -72,9 +73,6 @@ class AnswerRequest:
         recorded: The entries that were extracted from this message, once `include_statements` has been called.
         record: Extracts the message, and returns the request as it is afterwards. None if that is not needed.
         can_undo: The previous message made the twin forget something.
-        pending: The command that the twin has just asked the owner to confirm.
-        proposed: The tool or command that the twin has just asked the owner to confirm.
-        previous_command_text: The `command_text` of the owner's previous message.
         tools: None if no tool may be used.
         results: What tools have found for this message.
     """
@@ -92,9 +90,6 @@ class AnswerRequest:
     recorded: Sequence[ProfileEntry] = ()
     record: Callable[[], Awaitable["AnswerRequest"]] | None = None
     can_undo: bool = False
-    pending: Action | None = None
-    proposed: ProposedAction | None = None
-    previous_command_text: str = ""
     tools: ToolRunner | None = None
     results: Sequence[ToolResult] = ()
 
@@ -122,18 +117,6 @@ class AnswerRequest:
         return f"{sanitise_name(self.profile.name, self.profile.person)} has not shared that."
 
 
-class Command(Value):
-    """A request to change what the twin remembers or shares."""
-
-    action: Action
-    quote: str = Field(description="The words of the message that make the request, verbatim, and no other words.")
-    topic: str = Field(
-        default="",
-        description='Search words for what is meant, with synonyms, also in English. Empty for "that" or "yes".',
-    )
-    question: str = Field(default="", description="A separate question in the same message, verbatim. Usually empty.")
-
-
 class Reply(Value):
     """A generator's result.
 
@@ -144,9 +127,7 @@ class Reply(Value):
         is_statement: The message tells something, so the twin must say whether it recorded anything.
         states_nothing: The LLM says outright that there is nothing to extract from the message.
         command: What the owner asks for, if `kind` is `command`.
-        tool: The action that the owner asks for or confirms. It has not been run.
-        is_guess: `command` or `tool` only resembles the message, so it must be offered first.
-        links: The rooms that the answer is about.
+        links: The rooms that the answer is about, and the pages where the person can go on.
         rejected: The number of LLM results that failed a check, by reason.
         fallback: Why the configured LLM did not answer.
     """
@@ -157,8 +138,6 @@ class Reply(Value):
     is_statement: bool = False
     states_nothing: bool = False
     command: Command | None = None
-    tool: Tool | None = None
-    is_guess: bool = False
     links: tuple[PageLink, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
     fallback: Fallback | None = None
@@ -185,7 +164,7 @@ class CommandTarget:
 
 @dataclass(frozen=True)
 class Selection:
-    """The targets of a command. Unless it is `certain`, the owner is asked before anything changes."""
+    """The targets of a command. Unless it is `certain`, the owner picks from a list before anything changes."""
 
     targets: Sequence[CommandTarget] = ()
     certain: bool = True

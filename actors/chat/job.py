@@ -8,7 +8,6 @@ from actors.chat.interface import (
     AnswerGenerator,
     AnswerRequest,
     ChatPassage,
-    Command,
     CommandTarget,
     Reply,
     Selection,
@@ -16,7 +15,9 @@ from actors.chat.interface import (
     discard_text,
 )
 from actors.chat.llm import LlmAnswerGenerator
+from actors.chat.offline.commands import match_targets
 from actors.chat.offline.generator import OfflineAnswerGenerator
+from parley.commands import Command
 from parley.llm.job import Job
 from parley.ports import ChatModel, Embedder
 from parley.profile.entries import Profile
@@ -44,7 +45,7 @@ class _Answerer:
     async def select_targets(
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
     ) -> Selection:
-        result = await SELECT_TARGETS.run(self.model, self.offline, request, command, candidates)
+        result = await SELECT_TARGETS.run(self.model, request, command, candidates)
         return replace(result.value, fallback=result.fallback)
 
 
@@ -59,14 +60,13 @@ async def _answer_offline(answerer: _Answerer, request: AnswerRequest, sink: Tex
 
 
 async def _select_with_llm(
-    model: ChatModel,
-    _: OfflineAnswerGenerator,
-    /,
-    request: AnswerRequest,
-    command: Command,
-    candidates: Sequence[CommandTarget],
+    model: ChatModel, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
 ) -> Selection:
     return await LlmAnswerGenerator(model).select_targets(request, command, candidates)
+
+
+async def _select_offline(request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]) -> Selection:
+    return match_targets(command, candidates)
 
 
 # --- the ability test
@@ -117,4 +117,4 @@ def _build_request(message: str) -> AnswerRequest:
 
 
 ANSWER = Job("answer", llm=_answer_with_llm, offline=_answer_offline, test=check_ability)
-SELECT_TARGETS = Job("answer", llm=_select_with_llm, offline=OfflineAnswerGenerator.select_targets)
+SELECT_TARGETS = Job("answer", llm=_select_with_llm, offline=_select_offline)

@@ -58,8 +58,9 @@ In advice, small talk and matters of rooms, address them as "you". Advice may go
 respect every constraint and dislike in it or in their message, which is newer. \
 Reply to a greeting, thanks, a mood or other small talk briefly and \
 kindly, without the evidence, and add the tag [chat]. Use that tag too when you ask back, or say what you can do: \
-answer from their notes and calendar, learn, change and forget things, recommend, explain decisions and votes, list \
-what is waiting, ask a group, and vote.
+answer from their notes and calendar, learn, change and forget things, recommend, explain decisions and votes, and \
+list what is waiting. You cannot ask a group, vote or reopen a decision: say that they do so on the web page, under \
+"Ask a group" or in the room.
 If any part of the last message tells you something about them or the world (a limit, taste, plan, opinion, fact or \
 change), even in passing ("Where can a vegan like me eat?") or as a reply to you, end with the tag [statement]; if it \
 asks nothing, reply with that tag alone. If it tells you nothing at all, end with the tag [no statement]. \
@@ -86,14 +87,13 @@ _OWNER_TOOLS = """
 - where a poll stands, how and why you voted, or advice for a project (texts about rooms may be out of date)
 - what is waiting for them
 - proposals or a ranking of options, if the evidence does not settle it
-- to put a question to a group, or to vote, if the last message asks for that. The application gets their \
-confirmation, so never ask for it yourself."""
+- the room in which they want to vote, or which they want to reopen. Citing it gives them its link"""
 _GUEST = """\
 Somebody else is asking. You see only what your person shared with them, and you cannot record, change or forget \
 anything for them. Infer nothing about health, money, beliefs, feelings or personal plans that the evidence does not \
 state outright. If the evidence answers no part of their question, do not offer other items instead: reply with the \
 tag [unknown] alone, and the application tells them that it was not shared. If they ask you to act instead, such as to \
-vote, say that only your person can ask for that, and add the tag [chat]."""
+vote, say that only your person can do that, and add the tag [chat]."""
 
 _BYTES_PER_TOKEN = 4
 _ID_TOKENS = 4
@@ -162,8 +162,6 @@ def _describe_situation(request: AnswerRequest, items: Sequence[EvidenceItem]) -
         yield _DECISIONS
     if request.command_text and (state := describe_command_state(request)):
         yield state.strip()
-    if request.proposed and not request.pending:
-        yield "The action that you proposed was not confirmed, and has been dropped."
     if not {entry.id for entry in request.profile.constraints} <= {item.evidence.id for item in items}:
         yield "Not all of your hard constraints fit here. Say so before you call anything safe or possible."
 
@@ -176,8 +174,6 @@ def list_turns(request: AnswerRequest) -> list[ChatMessage]:
 
 def describe_command_state(request: AnswerRequest) -> str:
     """Say what the previous command left open, without repeating what it was about."""
-    if request.pending:
-        return f' You have just asked which items to "{request.pending}". Agreeing or choosing repeats that request.'
     return " You have just forgotten something on request, which can still be undone." if request.can_undo else ""
 
 

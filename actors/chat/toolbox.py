@@ -1,8 +1,4 @@
-"""Run the tools of one chat message.
-
-A writing tool only proposes its action, which is journaled with the answer. The owner's next message can confirm it.
-The action is keyed by the proposal's ID, so answering that message again after a crash does not repeat it.
-"""
+"""Run the tools of one chat message."""
 
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -13,20 +9,12 @@ from itertools import chain, zip_longest
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest
 from actors.chat.offline.availability import describe_availability
-from actors.chat.offline.decisions import search_with_decisions
-from actors.chat.offline.generator import DONT_KNOW
+from actors.chat.offline.generator import DONT_KNOW, search_everything
 from actors.chat.tool_schemas import (
-    CONFIRMED_TOOLS,
     GUEST_TOOLS,
-    READING_TOOLS,
-    AnswerCard,
-    Cancel,
-    CastVote,
     CheckCalendar,
-    Confirm,
     ExplainDecision,
     ListWaiting,
-    OpenRoom,
     Recommend,
     SearchDecisions,
     SearchMemory,
@@ -34,50 +22,31 @@ from actors.chat.tool_schemas import (
 from actors.chat.workspace import OwnBallotReport, ToolResult, join_results
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
-from actors.profile.citations import cite_appointment, cite_entries, describe_entry, format_day, format_period
-from parley.answers import Answer, ProposedAction
+from actors.profile.citations import cite_appointment, cite_entries, describe_entry, format_day
+from parley.answers import Answer
 from parley.ballots import SealedStance
 from parley.errors import RequestError, RetrievalError
-from parley.events.chat import MessageAnswered
-from parley.journal import Episode, select
-from parley.llm.tool_calling import parse_call
-from parley.ports import Tool, ToolCall
+from parley.ports import Tool
 from parley.records import Evidence
 from parley.schedule import span_days
 from parley.text.quotation import quote_text
 
-NOTHING_TO_CONFIRM = "That is no longer waiting for confirmation, so I have done nothing. Ask me again if you want it."
-
-_PREVIEW_FIRST = "Preview the question first. Nobody is asked until you send it from there."
-_CONFIRMABLE_FOR = timedelta(days=1)
 _MAX_OPTIONS, _MAX_QUOTE_CHARS = 24, 120
 _MAX_MATCHES, _MAX_LISTED = 8, 20  # decisions, with a query and without
 
 
-def find_proposed(turns: Sequence[Episode], message: Episode) -> ProposedAction | None:
-    """Return the action of the last of these turns, if the owner can have read it before they sent `message`."""
-    for last in select(turns[-1:], MessageAnswered):
-        if last.version < message.version and message.occurred_at - last.occurred_at < _CONFIRMABLE_FOR:
-            return last.event.answer.proposed
-    return None
-
-
 @dataclass(frozen=True)
 class Toolbox:
-    """Implements `ToolRunner`, and runs the tools whose result is the answer.
+    """Implements `ToolRunner`, and runs the tool behind a button.
 
     Attributes:
-        event_id: The message's journal ID.
         search: Retrieves for another text, with the rights of the same sender.
         search_decisions: Finds the decisions for a text that held at a time, with the same rights.
-        previews_questions: A proposed room is left to the sender's client.
     """
 
     dependencies: TwinDependencies
-    event_id: str
     search: Callable[[str], Awaitable[AnswerRequest]]
     search_decisions: Callable[[str, datetime], Awaitable[Sequence[FoundDecision]]]
-    previews_questions: bool
 
     async def list_targets(self, request: AnswerRequest) -> Sequence[Mapping[str, object]]:
         """Describe the owner's projects and rooms. A guest gets none."""
@@ -87,7 +56,7 @@ class Toolbox:
         return ()
 
     async def look_up(self, tool: Tool, request: AnswerRequest) -> AnswerRequest:
-        """Run a reading tool, and return the request with what it found."""
+        """Run a tool, and return the request with what it found."""
         if not isinstance(tool, SearchMemory):
             return request.add_results(*await self._read_or_explain(tool, request))
         found = await self.search(tool.query)
@@ -101,73 +70,14 @@ class Toolbox:
         )
 
     async def answer(self, tool: Tool, request: AnswerRequest) -> Answer:
-        """Run a tool for the owner, and report its result in words that code writes.
-
-        Raises:
-            TwinError: A store is unavailable. The message stays unanswered, and can be retried.
-        """
-        if not request.is_owner:
-            return Answer(text=request.not_shared, kind="unknown")
-        match tool:
-            case OpenRoom() | CastVote() | AnswerCard():
-                return await self.offer(tool, request)
-            case Confirm():
-                try:
-                    return await self._confirm(tool, request)
-                except RequestError as error:
-                    return Answer(text=f"I could not do that. {error}", kind="command")
-            case Cancel():
-                return Answer(text="All right, I'll leave it.", kind="command")
-            case SearchMemory(query=query):
-                similarity = SimilarityService(self.dependencies.embedder)
-                if reply := await search_with_decisions(query, await self.search(query), similarity):
-                    return Answer(text=reply.text, kind=reply.kind, evidence=reply.evidence, links=reply.links)
-                return Answer(text=DONT_KNOW, kind="unknown")
-            case _:
-                return join_results("profile", await self._read_or_explain(tool, request))
-
-    async def offer(self, tool: Tool, request: AnswerRequest) -> Answer:
-        """Ask the owner whether to run a tool with exactly these arguments."""
-        try:
-            question = await self._phrase_offer(tool, request)
-        except RequestError as error:
-            return Answer(text=f"I could not do that. {error}", kind="command")
-        next_step = _PREVIEW_FIRST if self._needs_preview(tool) else 'Say "yes" to confirm.'
-        proposed = ProposedAction(id=self.event_id, name=tool.get_name(), arguments=tool.model_dump(mode="json"))
-        return join_results("command", [question, ToolResult(next_step)], proposed)
-
-    async def _phrase_offer(self, tool: Tool, request: AnswerRequest) -> ToolResult:
-        match tool:
-            case OpenRoom() | CastVote() | AnswerCard() | ExplainDecision():
-                return await (await self.dependencies.open_workspace()).preview(request.asker, tool)
-            case CheckCalendar():
-                days = span_days(tool.first_day, tool.last_day, request.zone)
-                return ToolResult(
-                    f"Shall I check your calendar for {format_period(days.start, days.end, request.zone)}?"
-                )
-            case Recommend():
-                return ToolResult(f"Shall I give you a recommendation for this: “{tool.question}”")
-            case ListWaiting():
-                return ToolResult("Shall I list what is waiting for you?")
-            case _:
-                raise TypeError(f"{tool.get_name()} is never offered")
-
-    async def _confirm(self, tool: Confirm, request: AnswerRequest) -> Answer:
-        proposed = request.proposed
-        if proposed is None or proposed.id != tool.id:
-            return Answer(text=NOTHING_TO_CONFIRM, kind="command")
-        action = parse_call(
-            ToolCall(name=proposed.name, arguments=proposed.arguments), (*READING_TOOLS, *CONFIRMED_TOOLS)
-        )
-        if not isinstance(action, CONFIRMED_TOOLS):
-            return await self.answer(action, request)
-        if self._needs_preview(action):
-            return Answer(text=_PREVIEW_FIRST, kind="command", proposed=proposed)
-        workspace = await self.dependencies.open_workspace()
-        return join_results("command", [await workspace.execute(request.asker, action, proposed.id)])
-
-    def _needs_preview(self, tool: Tool) -> bool:
-        return self.previews_questions and isinstance(tool, OpenRoom)
+        """Run a tool, and report its result in words that code writes."""
+        if not isinstance(tool, SearchMemory):
+            return join_results("profile", await self._read_or_explain(tool, request))
+        similarity = SimilarityService(self.dependencies.embedder)
+        reply = await search_everything(tool.query, await self.search(tool.query), similarity)
+        if reply is None:
+            return Answer(text=DONT_KNOW, kind="unknown")
+        return Answer(text=reply.text, kind=reply.kind, evidence=reply.evidence, links=reply.links)
 
     async def _read_or_explain(self, tool: Tool, request: AnswerRequest) -> Sequence[ToolResult]:
         if not (request.is_owner or isinstance(tool, GUEST_TOOLS)):
@@ -195,7 +105,7 @@ class Toolbox:
             case Recommend():
                 return await workspace.recommend(person, tool)
             case _:
-                raise TypeError(f"{tool.get_name()} is not a reading tool")
+                raise TypeError(f"{tool.get_name()} is not a tool of the chat")
 
     async def _list_decisions(self, tool: SearchDecisions, request: AnswerRequest) -> list[ToolResult]:
         at, held = request.now, "hold now"

@@ -1,11 +1,11 @@
-"""The interface through which a chat reaches its person's projects, rooms and inbox."""
+"""The interface through which a chat reads its person's projects, rooms and inbox."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
-from actors.chat.tool_schemas import AnswerCard, AskToReopen, CastVote, ExplainDecision, OpenRoom, Recommend, ReopenRoom
-from parley.answers import Answer, AnswerKind, PageLink, ProposedAction
+from actors.chat.tool_schemas import Recommend
+from parley.answers import Answer, AnswerKind, PageLink
 from parley.ballots import SealedStance
 from parley.records import Evidence
 
@@ -28,19 +28,11 @@ class OwnBallotReport:
     voted_in_person: bool
 
 
-@dataclass(frozen=True)
-class ConflictReport:
-    """A conflict in one room, and what the twin can offer to do about it."""
-
-    result: ToolResult
-    remedy: ReopenRoom | AskToReopen | None
-
-
 class Workspace(Protocol):
-    """Acts with the rights of `person`. Methods raise `RequestError` if that is refused or the input is invalid."""
+    """Reads with the rights of `person`. Methods raise `RequestError` if that is refused or the input is invalid."""
 
     async def list_targets(self, person: str) -> Sequence[Mapping[str, object]]:
-        """Describe the person's projects and latest rooms, with the IDs and labels that tools take."""
+        """Describe the person's projects and latest rooms, with the IDs that tools take."""
         ...
 
     async def report_room(self, person: str, room: str | None) -> OwnBallotReport:
@@ -51,7 +43,7 @@ class Workspace(Protocol):
         """List what waits in the person's inbox, without marking it as read."""
         ...
 
-    async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ConflictReport]:
+    async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
         """List the conflicts that the entries with these IDs cause, newest room first. They then count as told."""
         ...
 
@@ -59,23 +51,12 @@ class Workspace(Protocol):
         """Say what the twin recommends, then describe each option, best first."""
         ...
 
-    async def preview(self, person: str, action: OpenRoom | CastVote | AnswerCard | ExplainDecision) -> ToolResult:
-        """Check an action, and return the question that asks to confirm exactly that."""
-        ...
 
-    async def execute(
-        self, person: str, action: OpenRoom | CastVote | AnswerCard | ReopenRoom | AskToReopen, key: str
-    ) -> ToolResult:
-        """Carry out a confirmed action, at most once per `key`."""
-        ...
-
-
-def join_results(kind: AnswerKind, results: Sequence[ToolResult], proposed: ProposedAction | None = None) -> Answer:
-    """Build an answer with one line for each tool result. It asks to confirm the `proposed` action, if any."""
+def join_results(kind: AnswerKind, results: Sequence[ToolResult]) -> Answer:
+    """Build an answer with one line for each tool result."""
     return Answer(
         text="\n".join(result.text for result in results),
         kind=kind,
-        proposed=proposed,
         evidence=tuple({each.id: each for result in results for each in result.evidence}.values()),
         links=tuple(dict.fromkeys(result.link for result in results if result.link)),
     )

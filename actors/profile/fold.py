@@ -64,14 +64,12 @@ class _LastMessage(BaseModel):
     """The person's latest message. Their next one may ask to keep its `entries` confidential.
 
     `announces_secret` means that the session opened with such a request, which then applies to the next message.
-    `hidden` has the entries of the message before it that are private only because this one asks for secrecy.
     """
 
     session: str
     transaction: str
     entries: tuple[str, ...] = ()
     announces_secret: bool = False
-    hidden: tuple[str, ...] = ()
 
 
 class _Replaced(BaseModel):
@@ -402,9 +400,7 @@ class ProfileFold:
         previous = state.last_message if state.last_message and state.last_message.session == session else None
         requests_secrecy = message.requests_secrecy
         awaits_secret = previous is None or (previous.announces_secret and not previous.entries)
-        hidden = ()
         if previous and requests_secrecy:
-            hidden = tuple(id for id in previous.entries if id in state.statements and not state.statements[id].private)
             state.confidential_transactions |= {previous.transaction}  # It may not have been extracted yet.
             for entry_id in previous.entries:
                 self._make_confidential(entry_id)
@@ -416,7 +412,6 @@ class ProfileFold:
             session=session,
             transaction=episode.transaction_id,
             announces_secret=requests_secrecy and awaits_secret,
-            hidden=hidden,
         )
 
     def _correct(self, correction: Corrected, at: datetime) -> None:

@@ -1,4 +1,4 @@
-# An invented family, and 25 messages of a first-time user. The chat was developed with them in view.
+# An invented family, and 24 messages of a first-time user. The chat was developed with them in view.
 now: 2026-12-27T15:00:00Z  # a Sunday
 project: The family
 people:
@@ -71,5 +71,4 @@ messages:
   - {say: "What did we decide about the holiday?", expect: "Disneyland in August"}
   - {say: "Why did you vote against Crete?", expect: "£3400 is over £3000"}
   - {say: "Is anything waiting for me?", expect: "the rooms' open questions"}
-  - {say: "Ask the family whether we should get a dog", expect: "offers to open a room"}
   - {say: "Forget what I said about coriander", expect: "forgets only that"}

@@ -18,6 +18,7 @@ from ingestion.events.statements import build_document_source, locate_notes
 from ingestion.extraction.privacy import find_private_spans, is_amendment, is_private, opens_with_secrecy_request
 from ingestion.extraction.spans import merge_spans
 from ingestion.parsers.base import ParsedDocument
+from parley.commands import find_named_secret
 from parley.events.base import ByteRange
 from parley.events.chat import ButtonCall, MessageSent
 from parley.events.imports import NEVER, CalendarCovered, ChunkImported, DocumentImported
@@ -49,7 +50,6 @@ class ChatTurnInput(Value):
     project: str | None = None
     is_edit: bool = False
     tool: ButtonCall | None = None
-    previews_questions: bool = False
 
 
 def build_document_drafts(
@@ -145,11 +145,10 @@ def build_message_draft(turn: ChatTurnInput) -> Draft[MessageSent]:
         pasted=tuple(pasted or ()),
         needs_extraction=is_owner and not turn.tool,
         private=is_private(turn.content),
-        requests_secrecy=is_owner and opens_with_secrecy_request(turn.content),
+        requests_secrecy=is_owner and opens_with_secrecy_request(turn.content) and not find_named_secret(turn.content),
         is_amendment=is_owner and is_amendment(turn.content),
         is_edit=turn.is_edit,
         tool=turn.tool,
-        previews_questions=turn.previews_questions,
     )
     return build_draft(turn.person, make_chat_key(turn.session_id, turn.message_id, turn.role), turn.said_at, event)
 

@@ -332,10 +332,10 @@ class ChatOut(Model):
     """The number of LLM results that failed a check, by reason."""
     importing: bool = False
     """An import of yours was still running."""
-    proposed: parley.answers.ProposedAction | None = None
-    """An action that waits for confirmation."""
+    pick_list: list[str] = Field(default_factory=list)
+    """Numbered lines of the answer. Send a number to pick one."""
     links: list[parley.answers.PageLink] = Field(default_factory=list)
-    """The rooms that the answer is about."""
+    """The rooms that it is about, and pages to go on from."""
     message_id: str
     answer: str
     reasons: str = ""
@@ -397,10 +397,10 @@ class Completion(Model):
     """The number of LLM results that failed a check, by reason."""
     importing: bool = False
     """An import of yours was still running."""
-    proposed: parley.answers.ProposedAction | None = None
-    """An action that waits for confirmation."""
+    pick_list: list[str] = Field(default_factory=list)
+    """Numbered lines of the answer. Send a number to pick one."""
     links: list[parley.answers.PageLink] = Field(default_factory=list)
-    """The rooms that the answer is about."""
+    """The rooms that it is about, and pages to go on from."""
     id: str
     created: int
     model: str
@@ -2522,9 +2522,7 @@ class ToolIn(Model):
     """A direct call of one of the twin's tools."""
 
     name: str
-    """One of: search_memory, search_decisions, check_calendar, recommend, explain_decision, list_waiting,
-    open_room, cast_vote, answer_card, confirm, cancel.
-    """
+    """One of: search_memory, search_decisions, check_calendar, recommend, explain_decision, list_waiting."""
     arguments: dict[str, str | list[str] | bool | None] = Field(default_factory=dict)
 
 
@@ -2537,7 +2535,7 @@ class TurnOut(Model):
     at: datetime
     evidence: list[parley.records.Evidence] = Field(default_factory=list)
     """What the twin's answer is based on."""
-    proposed: parley.answers.ProposedAction | None = None
+    pick_list: list[str] = Field(default_factory=list)
     links: list[parley.answers.PageLink] = Field(default_factory=list)
 
 

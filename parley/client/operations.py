@@ -440,7 +440,6 @@ class Operations:
         asker: str | None = NOT_GIVEN,
         project: str | None = NOT_GIVEN,
         tool: models.ToolIn | None = NOT_GIVEN,
-        previews_questions: bool = NOT_GIVEN,
     ) -> models.ChatOut:
         """Send a message to a twin. The message is stored before the answer begins.
 
@@ -460,7 +459,6 @@ class Operations:
         asker: str | None = NOT_GIVEN,
         project: str | None = NOT_GIVEN,
         tool: models.ToolIn | None = NOT_GIVEN,
-        previews_questions: bool = NOT_GIVEN,
     ) -> ServerEvent:
         """Send a message to a twin. The message is stored before the answer begins.
 

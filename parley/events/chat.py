@@ -38,7 +38,6 @@ class MessageSent(_Turn):
         is_amendment: It corrects the previous message, and is as confidential as that.
         is_edit: It replaces an earlier version of itself.
         tool: Set if a button sent it. `content` is then the button's label.
-        previews_questions: The sender's client previews a proposed question and opens its room, so the twin opens none.
     """
 
     kind: Literal["message_sent"] = "message_sent"
@@ -52,7 +51,6 @@ class MessageSent(_Turn):
     is_amendment: bool = False
     is_edit: bool = False
     tool: ButtonCall | None = None
-    previews_questions: bool = False
 
 
 class MessageAnswered(_Turn):

@@ -9,7 +9,10 @@ type Payload = dict[str, Any]
 DROPPED_KINDS = {"interview_answered"}
 """It only counted an interview's steps. The answers are messages and choices, and their entries are events too."""
 
-_DROPPED_FIELDS = {"message_sent": ("question", "question_sources"), "words_posted": ("is_claimed", "dated_by")}
+_DROPPED_FIELDS = {
+    "message_sent": ("question", "question_sources", "previews_questions"),
+    "words_posted": ("is_claimed", "dated_by"),
+}
 
 
 def convert_event(event: Payload) -> Payload:
@@ -19,4 +22,6 @@ def convert_event(event: Payload) -> Payload:
     if event["kind"] == "preference_stated" and event["statement"].get("source_file") == "a shared chat":
         # Another member uploaded these words. Like a project's message, they must never end an allergy.
         event["statement"] = event["statement"] | {"source_file": CONVERSATION}
+    if event["kind"] == "message_answered":
+        event["answer"] = {name: x for name, x in event["answer"].items() if name not in ("pending", "proposed")}
     return event

@@ -5,8 +5,8 @@ from typing import Literal, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
-from actors.chat.tool_schemas import BUTTON_TOOLS
-from parley.answers import AnswerKind, PageLink, ProposedAction, RecordedEntry
+from actors.chat.tool_schemas import OWNER_TOOLS
+from parley.answers import AnswerKind, PageLink, RecordedEntry
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, SessionId
@@ -19,12 +19,12 @@ from serving.schemas.base import FreeText, Schema
 class ToolIn(Schema):
     """A direct call of one of the twin's tools."""
 
-    name: str = Field(description=f"One of: {', '.join(tool.get_name() for tool in BUTTON_TOOLS)}.")
+    name: str = Field(description=f"One of: {', '.join(tool.get_name() for tool in OWNER_TOOLS)}.")
     arguments: dict[str, FreeText | list[FreeText] | bool | None] = Field(default_factory=dict)
 
     @model_validator(mode="after")
     def _check_arguments(self) -> Self:
-        parse_call(ToolCall(**self.model_dump()), BUTTON_TOOLS)
+        parse_call(ToolCall(**self.model_dump()), OWNER_TOOLS)
         return self
 
 
@@ -38,9 +38,6 @@ class ChatIn(Schema):
     asker: PersonId | None = Field(None, description="Who is asking, if not the twin's person. Ignored with a token.")
     project: ProjectId | None = Field(None, description="The project that the conversation is about, if any.")
     tool: ToolIn | None = Field(default=None, description="Run this tool; `message` is only its label. Not for guests.")
-    previews_questions: bool = Field(
-        default=False, description="You preview a `proposed` room and open it yourself, so a yes does not."
-    )
 
 
 class AnswerDetails(Schema):
@@ -57,8 +54,8 @@ class AnswerDetails(Schema):
     fallbacks: list[Fallback] = Field([], description="The jobs that were done offline although an LLM is configured.")
     rejected: dict[str, int] = Field({}, description="The number of LLM results that failed a check, by reason.")
     importing: bool = Field(False, description="An import of yours was still running.")
-    proposed: ProposedAction | None = Field(default=None, description="An action that waits for confirmation.")
-    links: list[PageLink] = Field(default=[], description="The rooms that the answer is about.")
+    pick_list: list[str] = Field(default=[], description="Numbered lines of the answer. Send a number to pick one.")
+    links: list[PageLink] = Field(default=[], description="The rooms that it is about, and pages to go on from.")
 
 
 class ChatOut(AnswerDetails):
@@ -84,5 +81,5 @@ class TurnOut(Schema):
     content: str
     at: datetime
     evidence: list[Evidence] = Field([], description="What the twin's answer is based on.")
-    proposed: ProposedAction | None = None
+    pick_list: list[str] = Field(default=[])
     links: list[PageLink] = Field(default=[])

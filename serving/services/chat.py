@@ -121,7 +121,6 @@ async def store_message(thread: ChatThread, body: ChatIn, replica: Replica, repl
         project=body.project,
         is_edit=bool(replaces),
         tool=_convert_tool(body),
-        previews_questions=body.previews_questions,
     )
     message = await replica.build_message_draft(turn)
     drafts = [message, build_edit_draft(message, replaces)] if replaces else [message]
@@ -171,7 +170,8 @@ def _publish(message_id: str, answer: Answer, reasons: str) -> ChatOut:
         message_id=message_id,
         answer=answer.text + reasons,
         reasons=reasons,
-        **answer.model_dump(exclude={"text", "pending"}),
+        pick_list=list(answer.pick_list.lines) if answer.pick_list else [],
+        **answer.model_dump(exclude={"text", "pick_list"}),
     )
 
 

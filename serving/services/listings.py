@@ -105,7 +105,7 @@ def _present_turn(turn: Episode[ChatTurn]) -> TurnOut:
         content=event.content,
         at=turn.occurred_at,
         evidence=list(event.answer.evidence),
-        proposed=event.answer.proposed,
+        pick_list=list(event.answer.pick_list.lines) if event.answer.pick_list else [],
         links=list(event.answer.links),
     )
 

@@ -26,9 +26,7 @@ async def close_room(replica: Replica, access: Access, id: Uid, body: CloseIn = 
 
 
 @operation(in_room("id"), limit="rooms")
-async def reopen_room(
-    replica: Replica, access: Access, id: Uid, body: ReopenIn = _PLAIN_REOPENING, *, key: str = ""
-) -> SubmissionOut:
+async def reopen_room(replica: Replica, access: Access, id: Uid, body: ReopenIn = _PLAIN_REOPENING) -> SubmissionOut:
     """Count a closed room again, with what the twins know now. Its decision holds until it closes again.
 
     Its organiser may, and so may a participant who has a hard conflict with the decision. If the twins closed it
@@ -41,4 +39,4 @@ async def reopen_room(
     check_deadline(body.closes_at, replica.adapters.clock.now())
     waits = history.get_config().wait_for_people or body.closes_at is not None
     reopening = Reopened(person=access.caller.person, closes_at=body.closes_at, stays_open=is_organiser and waits)
-    return await submit(reopening, history, replica, name=key, reopener=access)
+    return await submit(reopening, history, replica, reopener=access)

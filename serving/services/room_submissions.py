@@ -9,7 +9,6 @@ from negotiation.config import parse_correction
 from negotiation.context.supersession import write_ballot_notice
 from negotiation.goals import apply_goal
 from negotiation.journal import build_submission_draft, build_submission_drafts
-from negotiation.lifecycle import admit_submission
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.approvals import derive_question_id
 from negotiation.people.ballot_form import BallotForm
@@ -121,9 +120,7 @@ async def correct_understanding(replica: Replica, access: Access, id: Uid, body:
 
 
 @operation(is_self("uid") & in_room("id"))
-async def cast_vote(
-    replica: Replica, access: Access, id: Uid, uid: Uid, body: VoteIn, *, key: str = ""
-) -> SubmissionOut:
+async def cast_vote(replica: Replica, access: Access, id: Uid, uid: Uid, body: VoteIn) -> SubmissionOut:
     """Vote in person, while the room is open. The vote replaces your twin's and any earlier one of yours.
 
     Unless the poll is `secret`, everybody in the room sees it, with your name.
@@ -131,15 +128,7 @@ async def cast_vote(
     history = await load_room_to_vote(uid, id, replica, body)
     vote, paper = parse_vote(history, uid, body)
     reopener, comment = access if body.reopen else None, parse_posted_reason(history, uid, body)
-    return await submit(vote, history, replica, body.why or "", paper, key, reopener, comment)
-
-
-@operation(is_self("uid") & in_room("id"))
-async def check_vote(replica: Replica, access: Access, id: Uid, uid: Uid, body: VoteIn) -> None:
-    """Raise RequestError unless the room would accept this vote of this person. Nothing is cast."""
-    history = await load_room_to_vote(uid, id, replica)
-    vote, _ = parse_vote(history, uid, body)
-    admit_submission(history, vote, replica.adapters.clock.now())
+    return await submit(vote, history, replica, body.why or "", paper, reopener, comment)
 
 
 def parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, BallotPaper]:
@@ -242,7 +231,7 @@ async def cancel_room(replica: Replica, access: Access, id: Uid) -> SubmissionOu
     return await submit(RoomCancelled(), history, replica)
 
 
-async def load_room_to_vote(person: str, id: str, replica: Replica, vote: VoteIn | None = None) -> RoomHistory:
+async def load_room_to_vote(person: str, id: str, replica: Replica, vote: VoteIn) -> RoomHistory:
     """Return a room as a voter sees it. Raises RequestError (404, 409).
 
     A new member first gets a seat. If they have to wait for one, their `vote` is kept.
@@ -363,7 +352,6 @@ async def submit(
     replica: Replica,
     why: str = "",
     paper: BallotPaper | None = None,
-    name: str = "",
     reopener: Access | None = None,
     comment: Comment | None = None,
 ) -> SubmissionOut:
@@ -374,28 +362,22 @@ async def submit(
         history: The room's events so far.
         why: The person's reason for a vote.
         paper: The issues and options that the submission refers to. By default it is built from `history`.
-        name: An idempotency key. A submission with one is stored only once, even if the person has submitted something
-            else since.
         reopener: The caller, if they want a closed room reopened for it.
         comment: Posted in the same transaction.
 
     Raises:
         RequestError: The room does not accept it in its present state (409), or the caller may not reopen it (403).
     """
-    if name:
-        named = str(build_submission_draft(submission, name, history, replica.adapters.clock).id)
-        if named in history.get_submissions():
-            return SubmissionOut(id=named)
     own = history.get_submissions().get_own(submission.person)
     earlier = [(id, each) for id, each in own.items() if each.kind == submission.kind]
     posted = build_remark_drafts(history, comment, replica.adapters.clock) if comment else []
-    if earlier and earlier[-1][1] == submission and not (name or posted or _is_renewal(submission, history)):
+    if earlier and earlier[-1][1] == submission and not (posted or _is_renewal(submission, history)):
         return SubmissionOut(id=earlier[-1][0])
     if not isinstance(submission, Left | Removed):  # Nobody can use up their own removal.
         check_submission_limit(len(earlier))
     if reopener:
         await require_may_reopen(history, reopener, replica)
-    key, room = name or name_submission(submission, len(earlier)), history.get_config().proposal.room
+    key, room = name_submission(submission, len(earlier)), history.get_config().proposal.room
     drafts = build_submission_drafts(history, submission, key, replica.adapters.clock, reopen=reopener is not None)
     if not drafts:
         return SubmissionOut(id=None)
@@ -408,7 +390,7 @@ async def submit(
         await replica.adapters.journal.append([*posted, *drafts, *learned], new_transaction())
     except ClosingConflict:
         closed = await load_history(room, replica)
-        return await submit(submission, closed, replica, why, paper, name, reopener, comment)
+        return await submit(submission, closed, replica, why, paper, reopener, comment)
     await replica.hosts.start_room(room)
     return SubmissionOut(id=str(drafts[-1].id))
 

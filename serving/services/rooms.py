@@ -9,7 +9,6 @@ from typing import Annotated
 
 from pydantic import BaseModel, Field
 
-from actors.chat.tool_schemas import OpenRoom
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import build_opening
 from negotiation.results.headline import describe_progress
@@ -30,7 +29,6 @@ from serving.auth.rules import (
     if_present,
     in_project,
     in_room,
-    is_member,
     is_omitted,
     is_self,
     manages_room,
@@ -93,15 +91,6 @@ async def _configure_without_project(replica: Replica, uid: str, question: str) 
     environment = RoomEnvironment(room="preview", names={uid: person.name}, asked_at=now, timezone=person.timezone)
     parsed = await replica.parser.parse(make_parse_request(request, environment))
     return build_room_config(request, environment, parsed)
-
-
-@operation(is_member("action.project"), limit="rooms")
-async def ask_project(replica: Replica, access: Access, action: OpenRoom, key: str) -> str:
-    """Open a room for all members, and return its ID. Repeating `key` gives the same room, whoever has joined since."""
-    members = (await replica.adapters.registry.get_project(action.project)).members
-    request = RoomRequest(project=action.project, question=action.question, participants=members, expected=len(members))
-    config = await create_room(action, lambda room: configure_room(room, request, replica), replica, access, key)
-    return config.proposal.room
 
 
 async def create_room(

@@ -37,7 +37,7 @@ declare global {
   interface Conversation {
     me: Session;
     signal: AbortSignal;
-    runTool: RunTool;
+    pick: (number: number) => void;
     session: string;
     log: HTMLElement;
   }

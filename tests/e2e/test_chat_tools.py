@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from actors.chat.toolbox import NOTHING_TO_CONFIRM
 from tests.e2e.server import ApiClient, assert_problem, wait_for
 
 QUESTION = "Dinner: peanut satay, pizza or sushi?"
@@ -12,35 +11,21 @@ def use(client: ApiClient, person: str, name: str, **arguments: object) -> dict[
     return client.ask(person, "I love buttons.", session_id="tools", tool={"name": name, "arguments": arguments})
 
 
-def test_a_room_is_opened_explained_voted_in_and_erased(client: ApiClient) -> None:
+def test_a_room_is_listed_explained_and_erased(client: ApiClient) -> None:
     ines, jonas, outsider = (client.create_person(f"{name}-tools") for name in ("ines", "jonas", "kai"))
     client.create_project("chat-tools", ines, jonas)
     client.ask(ines, "I'm allergic to peanuts. I love pizza.")
     client.ask(jonas, "I hate raw fish.")
 
-    unread = use(client, ines, "open_room", project="chat-tools", question="Ask them whether we should buy a piano")
-    assert "I see no options" in unread["answer"]
-    proposed = use(client, ines, "open_room", project="chat-tools", question=QUESTION)["proposed"]
-    confirm = {"name": "confirm", "arguments": {"id": proposed["id"]}}
-    assert_problem(client.chat(ines, "Yes", session_id="tools", asker=jonas, tool=confirm), 403)
-    client.ask(ines, "yes", session_id="tools", asker=jonas)
-    assert client.api.list_rooms("chat-tools") == []
-    opened = client.ask(ines, "yes", session_id="tools")
-    assert use(client, ines, "confirm", id=proposed["id"])["answer"] == NOTHING_TO_CONFIRM
-    [room] = [each.room_id for each in client.api.list_rooms("chat-tools")]
-    assert opened["links"][0]["fragment"] == f"#/rooms/{room}"
-
+    room = client.open_room("chat-tools", QUESTION, [ines, jonas], expected=2)["room_id"]
+    assert_problem(client.chat(ines, "What waits?", asker=jonas, tool={"name": "list_waiting"}), 403)
     client.wait_for_verdict(room)
     wait_for(lambda: QUESTION in use(client, jonas, "list_waiting")["answer"], "the inbox has the room")
     explained = use(client, ines, "explain_decision")["answer"]
     assert 'satay": ruled out (Allergic to peanut' in explained and "raw fish" not in explained
     assert "no such room" in use(client, outsider, "explain_decision", room=room)["answer"]
-    assert not use(client, outsider, "open_room", project="chat-tools", question=QUESTION)["proposed"]
-    assert not use(client, ines, "cast_vote", room=room, option="tacos")["proposed"]
 
-    stale, _ = (use(client, ines, "cast_vote", room=room, option=each)["proposed"] for each in ("pizza", "sushi"))
-    assert use(client, ines, "confirm", id=stale["id"])["answer"] == NOTHING_TO_CONFIRM
-    use(client, ines, "confirm", id=use(client, ines, "cast_vote", room=room, option="sushi")["proposed"]["id"])
+    client.http.put(f"/rooms/{room}/votes/{ines}", json={"option": "sushi"}).raise_for_status()
     wait_for(lambda: client.room(room)["round"] > 1, "the vote is counted")
     assert '"sushi": 5 of 5' in use(client, ines, "explain_decision", room=room)["answer"]
     assert "buttons" not in str(client.profile(ines))
@@ -96,13 +81,10 @@ def test_a_vote_on_several_issues_is_explained_as_it_was_marked(client: ApiClien
 
 
 def test_a_card_is_answered_in_parts_and_teaches_the_twin_all_of_them(client: ApiClient) -> None:
-    olga, pim = people = client.create_group("chat-card", {"olga": {}, "pim": {}})
+    olga, _ = people = client.create_group("chat-card", {"olga": {}, "pim": {}})
     room = client.decide("chat-card", "Dinner: pizza, ramen or sushi?", people)["room_id"]
     [card] = client.api.list_room_questions(room, olga)
-    assert not use(client, pim, "answer_card", room=room, card=card.id, yes=["ramen"])["proposed"]
-    offer = use(client, olga, "answer_card", room=room, card=card.id, if_need_be=["ramen"])
-    assert "ramen: if need be" in offer["answer"]
-    use(client, olga, "confirm", id=offer["proposed"]["id"])
+    client.api.answer_room(room, olga, question=card.id, ratings={"ramen": "if_need_be"})
     assert client.api.wait_for_room(room).headline == "Best guess: ramen."
 
     [card] = client.api.list_room_questions(room, olga)

@@ -58,14 +58,14 @@ def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(client: ApiClie
     client.upload(ana, {"note.md": "I have a dentist appointment on 17 June at 3pm."})
     assert client.http.get(f"/people/{ana}/conflicts").json() == []
     reply = client.ask(ana, "I'm lactose intolerant btw", session_id="s")
-    assert "the group chose “pizza”" in reply["answer"] and reply["proposed"]["name"] == "reopen_room"
+    assert "the group chose “pizza”" in reply["answer"] and reply["links"][-1]["fragment"] == f"#/rooms/{room}"
     client.wait_for_projections()
     [notice] = list_notices(client, ana)
     assert notice["read"] and notice["text"] in reply["answer"]
     assert client.room(room) == decided and not list_notices(client, ben)
     assert list_invitations() == [("CONFIRMED", "pizza")]
 
-    assert "reopened" in client.ask(ana, "yes", session_id="s")["answer"]
+    client.reopen(room)
     state = wait_for_count(client, room)
     while state["verdict"]["provisional"]:
         [question] = client.http.get(f"/rooms/{room}/questions/{ana}").json()
@@ -104,8 +104,8 @@ def test_an_upload_a_form_and_a_late_seat_each_tell_once(client: ApiClient, mail
 
 def test_a_new_dislike_can_only_ask_the_organiser(client: ApiClient) -> None:
     room, (ana, ben, _) = decide(client, "dislike", "sushi")
-    assert client.ask(ben, "I hate sushi.", session_id="s")["proposed"]["name"] == "ask_to_reopen"
-    client.ask(ben, "yes", session_id="s")
+    assert "you can ask the organiser" in client.ask(ben, "I hate sushi.")["answer"]
+    client.api.ask_to_reopen(room, ben)
     [request] = list_notices(client, ana, "reopen_request")
     client.http.put(f"/rooms/{room}/reopen-requests/{ben}").raise_for_status()
     assert list_notices(client, ana, "reopen_request") == [request] and client.room(room)["status"] == "closed"
@@ -126,8 +126,8 @@ def test_a_late_guest_may_reopen_only_with_a_hard_conflict(server: RunningServer
         gus.ask(uid, "I hate stew.")
         assert_problem(gus.http.post(f"/rooms/{room}/reopen"), 403)
 
-        assert gus.ask(uid, "I'm allergic to peanuts.", session_id="s")["proposed"]["name"] == "reopen_room"
+        assert "You can reopen it" in gus.ask(uid, "I'm allergic to peanuts.")["answer"]
         assert_problem(choir["ana"].http.get(f"/people/{uid}/conflicts"), 403)
         assert_problem(choir["ben"].http.post(f"/rooms/{room}/reopen"), 403)
-        assert "reopened" in gus.ask(uid, "yes", session_id="s")["answer"]
+        gus.http.post(f"/rooms/{room}/reopen").raise_for_status()
         assert choir.read(room)["winner"] != "Peanut stew"

@@ -69,7 +69,7 @@ async def test_spared_part_of_a_sentence_is_erased_with_it(harness: TwinHarness,
     await create_person(harness, uid := f"spared-{source}", "I'm allergic to lupins and mustard. The shed is locked.")
     await harness.say(uid, "Forget what I said about mustard.", "s", "0")
     await harness.twins[uid].reply("s", "0")
-    await harness.say(uid, "yes", "s", "1")
+    await harness.say(uid, "1", "s", "1")
     assert "I still know" in (await harness.twins[uid].reply("s", "1")).text
     await harness.project_everything()
     await make_eraser(harness, rewrite_after_s=3600).catch_up()  # The request itself cannot be undone.

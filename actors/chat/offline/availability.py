@@ -1,4 +1,4 @@
-"""Answer "Am I free on Saturday?" from the calendar and the typed availability."""
+"""Answer "Am I free on Saturday?" from the calendar and the typed availability, and search the calendar."""
 
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
@@ -18,8 +18,10 @@ from parley.records import Evidence
 from parley.schedule import Interval, expand, span_days
 from parley.text.quotation import quote_text
 from parley.text.times import parse_times
+from parley.text.words import measure_overlap
 
-_MAX_TIMES, _MAX_REASONS = 7, 6
+_MAX_TIMES, _MAX_REASONS, _MAX_TITLES = 7, 6, 3
+_MIN_SHARED_WORDS = 0.5  # of a question or of a title
 _VERDICTS = {
     "free": "{} free on {}",
     "busy": "{} not free on {}",
@@ -31,11 +33,33 @@ _YES_OR_NO = {"free": "Yes, ", "busy": "No, "}
 
 def answer_availability(question: str, request: AnswerRequest) -> Reply | None:
     """Check each time in the question, or return None if it has none. A bare weekday means the next one."""
-    intervals = sorted(find_intervals(question, request), key=lambda interval: interval.start)[:_MAX_TIMES]
+    intervals = sorted(_find_intervals(question, request), key=lambda interval: interval.start)[:_MAX_TIMES]
     if not intervals:
         return None
     is_yes_no = len(intervals) == 1 and not (question.startswith("wh") or {"busy", "away"} & {*question.split()})
     return describe_availability(intervals, request, is_yes_no=is_yes_no)
+
+
+def search_calendar(question: str, request: AnswerRequest) -> Reply | None:
+    """Show the owner the days that a question names, or else the next appointments whose titles have its words."""
+    if not request.is_owner:
+        return None
+    intervals = sorted(_find_intervals(question, request), key=lambda interval: interval.start)[:_MAX_TIMES]
+    if intervals:
+        days = describe_availability(intervals, request)
+        return days.replace(kind="search", text=f"In your calendar:\n{days.text}") if days.evidence else None
+    coming: dict[str, KnownBusy] = {}
+    for appointment in request.profile.busy:
+        if appointment.busy.end > request.now:
+            coming.setdefault(appointment.busy.title, appointment)
+    lines, evidence = ["Next in your calendar:"], list[Evidence]()
+    for title, appointment in coming.items():
+        shared = max(measure_overlap(question, title), measure_overlap(title, question))
+        if shared >= _MIN_SHARED_WORDS and len(evidence) < _MAX_TITLES:
+            period = format_period(appointment.busy.start, appointment.busy.end, request.zone)
+            lines.append(f"- {quote_text(title)}: {period}")
+            evidence.append(cite_appointment(appointment, request.zone))
+    return Reply(kind="search", text="\n".join(lines), evidence=tuple(evidence)) if evidence else None
 
 
 def describe_availability(intervals: Sequence[Interval], request: AnswerRequest, *, is_yes_no: bool = False) -> Reply:
@@ -62,7 +86,7 @@ def describe_availability(intervals: Sequence[Interval], request: AnswerRequest,
     )
 
 
-def find_intervals(question: str, request: AnswerRequest) -> Iterator[Interval]:
+def _find_intervals(question: str, request: AnswerRequest) -> Iterator[Interval]:
     """Yield the times that a question names, day by day for up to a week."""
     today = request.now.astimezone(request.zone).date()
     times = parse_times(question, today, request.zone)

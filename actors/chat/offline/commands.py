@@ -1,91 +1,39 @@
-"""Plain English commands: "Forget ...", "Keep ... private", "Do not use ..." and "Undo"."""
+"""Read a plain English command, and select the entries and sentences that it names."""
 
-import re
 from collections.abc import Sequence
-from contextlib import suppress
 
-from actors.chat.interface import AnswerRequest, Command, CommandTarget, Selection
-from actors.chat.offline.offers import find_nearest
-from actors.chat.tool_schemas import Cancel, Confirm
-from actors.matching.similarity import SimilarityService
+from actors.chat.interface import CommandTarget, Selection
 from actors.profile.sentence_types import is_question_sentence
-from parley.answers import Action
-from parley.errors import RetrievalError
+from parley.commands import Command, parse_command
 from parley.text.foods import translate_food
-from parley.text.quotation import QUOTATION, split_quotable
-from parley.text.words import collect_stems, split_words
+from parley.text.quotation import split_quotable
+from parley.text.words import collect_stems
 
-_POLITE = r"(?:(?:please|pls|ok|okay|oh|oops|no|wait|sorry|actually|also|and|(?:can|could) you)\W+){0,4}"
-_START = rf"(?:^|(?<=[.!?] )){_POLITE}"
-_END = r"(?:,? (?:please|thanks))?(?:[.!?]+(?!\S)|$|(?:[,;]| -| and)(?= (?:i|my|what)\b))"
-_THAT = r"that|this|it|what i just (?:said|told you)"
-_ABOUT = r"(?:what|everything|all)(?: (?:i|you)\S*(?: \w+){1,3})? about|the fact that|that|about my|my"
-_OBJECT = rf"(?:{_THAT}|(?:(?P<explicit>{_ABOUT}) )?(?P<topic>[^.!?\n]{{1,200}}?))"
-_IN_ROOMS = r"(?: (?:in|for) (?:\w+ ){0,2}(?:decision|room|poll|vote)s?)?"
-_FORMS: tuple[tuple[Action, str], ...] = (
-    ("forget", rf"(?:forget|delete|erase|scratch|(?:do not|don.?t) (?:save|store)) {_OBJECT}"),
-    (
-        "keep_private",
-        rf"(?:keep|make|mark) {_OBJECT} (?:as |a )?(?:private|secret|confidential|between us|to yourself)",
-    ),
-    ("keep_private", rf"(?:do not|don.?t|never) tell (?:any(?:one|body)|the others)(?: (?:about )?{_OBJECT})?"),
-    ("do_not_use", rf"(?:do not|don.?t) use (?=this|that|what|my){_OBJECT}{_IN_ROOMS}"),
-    ("undo", r"(?:undo(?: that| it)?|bring (?:it|that) back)"),
-)
-_COMMANDS = [(action, re.compile(_START + form + _END, re.IGNORECASE)) for action, form in _FORMS]
-_YES = re.compile(r"(?:yes|yeah|yep|both|all)(?:\W+please)?\W*", re.IGNORECASE)
 _TYPE_WORDS = {"price_limit": "budget", "access_need": "access"}
-_MAX_COMPARED = 150
 
 
-def parse_confirmation(request: AnswerRequest) -> Confirm | Cancel | None:
-    """Read a plain "yes" or "no" to the action that is proposed, if any."""
-    if request.proposed is None:
+def read_command(text: str) -> Command | None:
+    """Return the command in the owner's own words, with any question that comes with it."""
+    command = parse_command(text)
+    if command is None:
         return None
-    if _YES.fullmatch(request.command_text):
-        return Confirm(id=request.proposed.id)
-    return Cancel() if " ".join(split_words(request.command_text)) == "no" else None
+    others = split_quotable(text.replace(command.quote, "").strip())
+    return command.replace(question=" ".join(filter(is_question_sentence, others)))
 
 
-def parse_command(request: AnswerRequest) -> Command | None:
-    """Find a command at the start of a sentence in the first line, outside quotation marks."""
-    text = request.command_text
-    masked = QUOTATION.sub(_mask_punctuation, text.partition("\n")[0].rstrip())
-    for action, pattern in _COMMANDS:
-        if (match := pattern.search(masked)) is None or ": " in masked[: match.start()]:
-            continue
-        quote, topic = text[match.start() : match.end()], match.groupdict().get("topic") or ""
-        if topic and not match["explicit"] and quote != text:
-            continue  # "Forget the pub, I can't come."
-        if action == "keep_private" and not topic and text[match.end() :].strip():
-            continue  # "Don't tell anyone, I'm pregnant": extraction marks what follows as private
-        question = " ".join(filter(is_question_sentence, split_quotable(text.replace(quote, "").strip())))
-        return Command(action=action, quote=quote, topic=topic, question=question)
-    return None
+def match_targets(command: Command, candidates: Sequence[CommandTarget]) -> Selection:
+    """Select what has every word of the topic. Without a topic, select what was just talked about.
 
-
-async def match_targets(
-    command: Command, candidates: Sequence[CommandTarget], similarity: SimilarityService
-) -> Selection:
-    """Select what has every word of the topic, or else what is nearest to it. Without a topic, select the latest.
-
-    Only forgetting something by its name is certain, because that can be undone. A hard constraint never is.
+    Only what is named is certain, and a hard limit never is, unless it is to be kept private. "That" is certain where
+    the privacy filter has already applied the request.
     """
+    is_secrecy = command.action == "keep_private"
     if not command.topic:
-        return Selection([target for target in candidates if target.recent], certain=False)
+        recent = [target for target in candidates if target.recent]
+        return Selection(recent, certain=is_secrecy and all(each.entry and each.entry.confidential for each in recent))
     named = _match_topic(command, candidates)
-    if named:
-        has_constraint = any(target.entry and target.entry.value.is_hard for target in named)
-        return Selection(named, certain=command.action == "forget" and not has_constraint)
-    compared = [target for target in candidates[:_MAX_COMPARED] if not is_question_sentence(target.text)]
-    texts = [f"{each.text}. {each.entry.quote}" if each.entry else each.text for each in compared]
-    with suppress(RetrievalError):
-        index = await find_nearest(command.topic, texts, similarity)
-        if index is not None:
-            nearest = compared[index]
-            stated = [each for each in candidates if each.entry and nearest.key in each.sentences]
-            return Selection(stated if len(stated) == 1 else [nearest], certain=False)
-    return Selection(certain=False)
+    has_limit = any(target.entry and target.entry.value.is_hard for target in named)
+    return Selection(named, certain=is_secrecy or not has_limit)
 
 
 def _match_topic(command: Command, candidates: Sequence[CommandTarget]) -> list[CommandTarget]:
@@ -108,7 +56,3 @@ def _list_stems(target: CommandTarget) -> frozenset[str]:
     return collect_stems(
         f"{target.text} {_TYPE_WORDS.get(entry.value.type, entry.value.type)} {entry.private_about or ''}"
     )
-
-
-def _mask_punctuation(quotation: re.Match[str]) -> str:
-    return quotation[0].translate(str.maketrans(".!?,;", "     "))

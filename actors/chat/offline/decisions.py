@@ -49,8 +49,10 @@ async def look_up_decisions(question: str, request: AnswerRequest, similarity: S
     return _quote("profile", _CLOSEST, _select_best(scored, _NEAR), topic, request)
 
 
-async def search_with_decisions(question: str, request: AnswerRequest, similarity: SimilarityService) -> Reply | None:
-    """Quote the standing decisions that are close to a question, and then the closest passages. None if none is.
+async def search_with_decisions(
+    question: str, request: AnswerRequest, similarity: SimilarityService
+) -> tuple[Reply | None, Reply | None]:
+    """Return the standing decisions that are close to a question, and the closest passages. Either may be None.
 
     What the group wrote must not pass for its decision. So a message comes with the decision that it is about, and is
     left out if that decision has since replaced another.
@@ -67,10 +69,7 @@ async def search_with_decisions(question: str, request: AnswerRequest, similarit
     close = _select_best(scored, _CLOSE)
     for text in found.evidence if found else ():
         close += [each for each in subjects.get(text.id, [])[:1] if each not in close]
-    decided = _quote("search", _CLOSEST, close, question, request)
-    if decided and found:
-        return decided.replace(text=f"{decided.text}\n{found.text}", evidence=decided.evidence + found.evidence)
-    return decided or found
+    return _quote("search", _CLOSEST, close, question, request), found
 
 
 async def _look_up_day(words: str, request: AnswerRequest) -> Reply | None:

@@ -18,7 +18,7 @@ import {
 import { formatList } from "../lib/format.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderQuotes } from "./evidence.js";
-import { renderConfirmation, renderTools } from "./tools.js";
+import { renderTools } from "./tools.js";
 
 /**
  * A question is suggested only if some profile entry can answer it.
@@ -41,7 +41,9 @@ export async function chatView({ me, id, signal }) {
   const suggestions = SUGGESTIONS.filter(([, answers]) => entries.some((entry) => !entry.superseded && answers(entry)));
   /** @type {RunTool} */
   const runTool = (label, name, values = {}) => void sendMessage(label, { name, arguments: values });
-  const conversation = { me, signal, runTool, session: id || randomId(), log: h(".stack", { role: "log" }) };
+  /** @type {Conversation["pick"]} */
+  const pick = (number) => void sendMessage(String(number));
+  const conversation = { me, signal, pick, session: id || randomId(), log: h(".stack", { role: "log" }) };
   fill(
     conversation.log,
     turns.map((turn) =>
@@ -56,7 +58,7 @@ export async function chatView({ me, id, signal }) {
     conversation.log.append(renderMessage(message), reply);
     return streamAnswer(
       conversation,
-      { message, tool, session_id: conversation.session, message_id: randomId(), previews_questions: true },
+      { message, tool, session_id: conversation.session, message_id: randomId() },
       reply,
     );
   };
@@ -70,7 +72,7 @@ export async function chatView({ me, id, signal }) {
       h("a", { href: "#/limits" }, "mark what never works for you"),
       ", or ",
       h("a", { href: "#/sources" }, "give me your notes and calendar"),
-      ". Then ask me about them, or ask “What can you do?”",
+      ". Then ask me about them.",
     ),
     actions(suggestions.map(([suggestion]) => button(suggestion, () => sendMessage(suggestion)))),
   );
@@ -159,17 +161,18 @@ async function streamAnswer(conversation, body, reply) {
 
 /** @param {Conversation} conversation @param {Partial<Api.TurnOut & Api.ChatOut>} chat */
 function renderAnswer(
-  { me, session, runTool },
-  { message_id, content, evidence, proposed, links, missing_sources = [], fallbacks, rejected },
+  { me, session, pick },
+  { message_id, content, evidence, pick_list, links, missing_sources = [], fallbacks, rejected },
 ) {
   /** @param {Partial<Api.RatingIn>} rating */
   const rate = async (rating) => {
     await post("/twin/{uid}/ratings", { uid: me.uid, body: { session_id: session, message_id, ...rating } });
     toast("Thank you. Your twin learns from that.");
   };
+  const prose = content.split("\n").filter((line) => !pick_list.includes(line));
   return [
-    renderText(content),
-    proposed && renderConfirmation(proposed, runTool),
+    renderText(prose.join("\n")),
+    pick_list.length > 0 && renderPickList(pick_list, pick),
     links.map(({ label, fragment }) => h("a", { href: fragment }, `Open “${label}”`)),
     missing_sources.length > 0 &&
       h("small", `Answered without ${formatList(missing_sources)}, which could not be reached.`),
@@ -177,7 +180,7 @@ function renderAnswer(
     renderQuotes(
       me,
       evidence.filter(({ source }) => source !== "verdict" || !links.length),
-      proposed || links.length ? 0 : 1,
+      links.length ? 0 : 1,
     ),
     h(
       ".actions.corrections",
@@ -186,6 +189,16 @@ function renderAnswer(
     ),
   ];
 }
+
+/**
+ * Only the next message can pick, so the style sheet hides these buttons on earlier answers.
+ * @param {string[]} lines @param {Conversation["pick"]} pick
+ */
+const renderPickList = (lines, pick) =>
+  h(
+    ".stack.pick-list",
+    lines.map((line, index) => button(line, () => pick(index + 1))),
+  );
 
 /** @param {(rating: Partial<Api.RatingIn>) => unknown} rate */
 function openRatingDialog(rate) {

@@ -1,10 +1,9 @@
 // Buttons that call the twin's tools directly. They need no LLM.
 
-import { get, path } from "../lib/api.js";
+import { get } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { splitItems } from "../lib/format.js";
 import { actions, button, field, input, openDialog, openFormDialog, select, submitButton } from "../lib/widgets.js";
-import { askQuestion } from "../question/ask.js";
 import { isActive } from "../room/status.js";
 
 /**
@@ -18,7 +17,7 @@ export function renderTools(me, run) {
     button("What is waiting?", () => run("What is waiting for me?", "list_waiting")),
     button("Explain a decision", () => explainDecision(me, run)),
     button("Ask a group", () => navigate("#/ask")),
-    button("Vote", () => vote(me, run)),
+    button("Vote", () => navigate("#/inbox")),
     button("Recommend", () => recommend(me, run)),
     button("Check my calendar", () => checkCalendar(run)),
     button("Search", () => search(run)),
@@ -26,27 +25,8 @@ export function renderTools(me, run) {
   );
 }
 
-/**
- * Only the next message can confirm, so the style sheet hides these buttons on earlier answers.
- * @param {Api.ProposedAction} action @param {RunTool} run
- */
-export function renderConfirmation({ id, name, arguments: { question, project } }, run) {
-  const proceed =
-    name === "open_room"
-      ? button("Preview the question", () => askQuestion(String(question), String(project)), { class: "primary" })
-      : button("Yes", () => run("Yes", "confirm", { id }), { class: "primary" });
-  return h(
-    ".actions.confirmation",
-    proceed,
-    button("No", () => run("No", "cancel")),
-  );
-}
-
 /** @param {Session} me */
 export const listProjects = (me) => get("/people/{uid}/projects", { uid: me.uid });
-
-/** @param {Session} me */
-const listRooms = async (me) => (await get("/people/{uid}/rooms", { uid: me.uid, limit: 20 })).filter(isActive);
 
 /** @param {Api.ProjectSummary[]} projects */
 export const projectField = (projects) =>
@@ -57,57 +37,27 @@ export const projectField = (projects) =>
     "Its budget, shortlist and notes apply.",
   );
 
-/** @param {string} title @param {string} text */
-const showMissing = (title, text) =>
-  openDialog(title, h("p", text), actions(button("Go to my projects", () => navigate("#/projects"))));
-
-/**
- * @param {Session} me
- * @param {string} title
- * @param {string} label
- * @param {(room: Api.RoomSummary) => unknown} onChosen
- */
-async function chooseRoom(me, title, label, onChosen) {
-  const rooms = await listRooms(me);
-  if (!rooms.length) return showMissing(title, "You are not part of a decision yet.");
+/** @param {Session} me @param {RunTool} run */
+async function explainDecision(me, run) {
+  const title = "Explain a decision";
+  const rooms = (await get("/people/{uid}/rooms", { uid: me.uid, limit: 20 })).filter(isActive);
+  if (!rooms.length) {
+    const leave = button("Go to my projects", () => navigate("#/projects"));
+    return openDialog(title, h("p", "You are not part of a decision yet."), actions(leave));
+  }
   openFormDialog(
     title,
-    (data) => onChosen(rooms[Number(data.get("room"))]),
+    (data) => run("What was decided, and how did you vote?", "explain_decision", { room: data.get("room") }),
     field(
       "Decision",
       select(
         "room",
-        rooms.map(({ question }, index) => [index, question]),
+        rooms.map(({ room_id, question }) => [room_id, question]),
       ),
     ),
-    submitButton(label),
+    submitButton("Explain"),
   );
 }
-
-/** @param {Session} me @param {RunTool} run */
-const explainDecision = (me, run) =>
-  chooseRoom(me, "Explain a decision", "Explain", ({ room_id }) =>
-    run("What was decided, and how did you vote?", "explain_decision", { room: room_id }),
-  );
-
-/** @param {Session} me @param {RunTool} run */
-const vote = (me, run) =>
-  chooseRoom(me, "Vote", "Next", async ({ room_id }) => {
-    const { options, labels } = await get("/rooms/{id}", { id: room_id });
-    if (!options.length) return navigate(path`#/rooms/${room_id}`);
-    openFormDialog(
-      "Vote",
-      (data) => run("I want to vote myself.", "cast_vote", { room: room_id, option: data.get("option") }),
-      field(
-        "Your favourite",
-        select(
-          "option",
-          options.map(({ id }) => [id, labels[id]]),
-        ),
-      ),
-      submitButton("Continue"),
-    );
-  });
 
 /** @param {Session} me @param {RunTool} run */
 async function recommend(me, run) {

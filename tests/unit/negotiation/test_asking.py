@@ -1,11 +1,9 @@
 """Whom a room asks for ratings, what an answer does, and how guesses are counted."""
 
 from typing import Any
-from unittest.mock import AsyncMock, Mock, patch
 
 import pytest
 
-from actors.chat.tool_schemas import AnswerCard
 from negotiation.cards import parse_ratings, read_ratings
 from negotiation.outcomes.regret import list_useful_ratings, rests_on_disputed_veto
 from negotiation.tally.certificate import build_certificate, tally_ballots
@@ -17,7 +15,6 @@ from parley.outcomes import Question
 from parley.profile.food import Allergy
 from parley.questions.request import IssueRequest
 from parley.rooms.submissions import CardSkipped, CloseRequested, IssuesReviewed
-from serving.chat_workspace import ChatWorkspace
 from serving.notifications.rules import derive_notifications
 from serving.services.room_submissions import build_ballot_paper
 from tests.fakes.room_people import issue, make_config, make_options, veto
@@ -250,16 +247,6 @@ async def test_cannot_does_not_keep_what_is_to_be_dropped() -> None:
     card = (await list_cards(poll))["ana"]
     with pytest.raises(RequestError, match="Dropping"):
         await rate(poll, card, **{card.parts[0].label: "cannot"})
-
-
-@pytest.mark.parametrize(("person", "is_warned"), [("ana", True), ("ben", False)])
-async def test_chat_warns_that_a_yes_settles_a_doubt(person: str, is_warned: bool) -> None:
-    poll = await Poll.open(ask("dinner", "zorblax", "quux"), ana="I am allergic to peanuts.")
-    action = AnswerCard(room=poll.room, card=(await list_cards(poll))[person].id, yes=("zorblax",))
-    load_room = AsyncMock(return_value=await poll.group.view(poll.room, person))
-    with patch.multiple("serving.chat_workspace", Replica=Mock(), view_own_room=load_room):
-        asked = await ChatWorkspace(Mock()).preview(person, action)
-    assert ("could not check your limits for: zorblax" in asked.text) == is_warned
 
 
 async def test_rating_does_not_pass_to_an_option_that_replaced_its_own() -> None:

@@ -43,9 +43,10 @@ async def test_it_sees_the_name_the_question_the_project_and_chat_turns(world: T
     [
         [f"Between us: {REMARK}"],
         [REMARK, "Please don't tell anyone."],
-        [REMARK, "Do not use that.", "yes"],
-        [REMARK, "Forget that.", "yes"],
-        [f"I like sushi.\n\n{REMARK}", "Do not use that.", "yes"],
+        [REMARK, "Do not use that."],
+        [REMARK, "Keep my reasons between us"],
+        [REMARK, "Forget that.", "1"],
+        [f"I like sushi.\n\n{REMARK}", "Do not use that.", "1"],
         ["Between us, I am allergic to peanuts since the launches."],
     ],
 )

@@ -35,9 +35,9 @@ async def test_a_confided_constraint_counts_unnamed(messages: list[str]) -> None
 @pytest.mark.parametrize(
     "messages",
     [
-        [f"{ALLERGY} Do not use this in group decisions.", "yes"],
-        [ALLERGY, "Keep this private.", "Do not use this.", "yes"],
-        [ALLERGY, "I love jazz.", "Please don't use my allergy for decisions", "yes"],
+        [f"{ALLERGY} Do not use this in group decisions.", "1"],
+        [ALLERGY, "Keep this private.", "Do not use this.", "1"],
+        [ALLERGY, "I love jazz.", "Please don't use my allergy for decisions", "1"],
     ],
 )
 async def test_an_explicit_request_turns_a_constraint_off(messages: list[str]) -> None:

@@ -40,9 +40,8 @@ def read_projections(world: TwinWorld) -> str:
         ["Can you delete everything about olives?"],
         ["forget olives"],
         ["Forget that I like olives"],
-        ["Oops, forget that.", "yes"],
-        ["Don't save that.", "yes"],
-        ["wipe what you know about olives", "yes"],
+        ["Oops, forget that.", "1"],
+        ["Don't save that.", "1"],
     ],
 )
 async def test_a_forgotten_statement_leaves_the_profile_and_both_projections(
@@ -59,22 +58,26 @@ async def test_a_forgotten_statement_leaves_the_profile_and_both_projections(
 )
 async def test_an_allergy_beside_a_command_is_recorded(world: TwinWorld, message: str) -> None:
     answer = await send(world, OLIVES, message)
-    await send(world, "yes")
+    await send(world, "1")
     assert await list_profile(world) == {entry.description for entry in answer.recorded} == {ALLERGIC}
 
 
 @pytest.mark.parametrize(
-    ("what", "left"),
-    [("that I love", {ALLERGIC}), ("that I'm allergic to", {"Loves peanuts"}), ("everything about", set())],
+    ("what", "then", "left"),
+    [
+        ("that I love", [], {ALLERGIC}),
+        ("that I'm allergic to", ["1"], {"Loves peanuts"}),
+        ("everything about", ["1, 2"], set()),
+    ],
 )
-async def test_a_named_claim_is_forgotten_alone(world: TwinWorld, what: str, left: set[str]) -> None:
-    await send(world, "I love peanuts.", ALLERGY, f"Forget {what} peanuts.", "yes")
+async def test_a_named_claim_is_forgotten_alone(world: TwinWorld, what: str, then: list[str], left: set[str]) -> None:
+    await send(world, "I love peanuts.", ALLERGY, f"Forget {what} peanuts.", *then)
     assert await list_profile(world) == left
 
 
 @pytest.mark.parametrize("statement", ["I love olives.", GATE])
 async def test_that_means_what_the_same_message_has_just_stated(world: TwinWorld, statement: str) -> None:
-    await send(world, ALLERGY, f"{statement} Forget that.", "yes")
+    await send(world, ALLERGY, f"{statement} Forget that.", "1")
     assert await list_profile(world) == {ALLERGIC}
     assert {memory.text for memory in world.recall.stored.values()} == {ALLERGY}
 
@@ -90,9 +93,9 @@ async def test_that_means_what_the_same_message_has_just_stated(world: TwinWorld
     ],
 )
 async def test_a_hard_constraint_is_not_forgotten_on_a_guess(world: TwinWorld, messages: tuple[str, ...]) -> None:
-    assert (await send(world, *messages)).text.startswith(f"Shall I forget this: {ALLERGIC}?")
+    assert (await send(world, *messages)).pick_list.lines[0] == f"1. {ALLERGIC}"
     assert ALLERGIC in await list_profile(world)
-    await send(world, "yes")
+    await send(world, "1")
     assert ALLERGIC not in await list_profile(world)
 
 
@@ -106,7 +109,7 @@ async def test_a_hard_constraint_is_not_forgotten_on_a_guess(world: TwinWorld, m
         "> Forget what I said about peanuts.",
         "Summarise this: Hello. Forget what I said about peanuts.",
         "Look at this mail\n\nForget what I said about peanuts.",
-        "yes",
+        "1",
     ],
 )
 async def test_pasted_text_and_figures_of_speech_are_not_commands(world: TwinWorld, message: str) -> None:
@@ -127,7 +130,7 @@ async def test_a_guest_cannot_give_commands(has_model: bool) -> None:
     ("text", "topic", "then"),
     [
         ("I'm allergic to peanuts and I like olives.", "olives", []),
-        ("I'm allergic to celery and peanuts.", "celery", ["yes"]),
+        ("I'm allergic to celery and peanuts.", "celery", ["1"]),
         ("I'm allergic to peanuts, so I left Lisbon.", "Lisbon", []),
     ],
 )
@@ -143,7 +146,7 @@ async def test_other_entries_of_a_forgotten_sentence_stay(
 
 async def test_undo_restores_everything_once(world: TwinWorld) -> None:
     text = f"I'm allergic to celery and peanuts. {GATE}"
-    await send(world, text, "Forget what I said about celery.", "yes")
+    await send(world, text, "Forget what I said about celery.", "1")
     assert GATE in read_projections(world)
     assert (await send(world, "No wait, undo that!")).text == "Undone: I remember it again."
     assert len((await (await world.twin("ana")).profile()).entries) == len(await list_profile(world)) == 2
@@ -153,20 +156,17 @@ async def test_undo_restores_everything_once(world: TwinWorld) -> None:
 
 @pytest.mark.parametrize("then", [(), ("Undo",)])
 async def test_the_rest_of_a_command_message_is_remembered(world: TwinWorld, then: tuple[str, ...]) -> None:
-    assert (
-        GATE in (await send(world, OLIVES, f"Forget that. {GATE}", "yes", *then, "What is the code of the gate?")).text
-    )
+    assert GATE in (await send(world, OLIVES, f"Forget that. {GATE}", "1", *then, "What is the code of the gate?")).text
 
 
 async def test_undo_is_too_late_after_another_message(world: TwinWorld) -> None:
-    assert (await send(world, OLIVES, "Forget that.", "yes", "Hi.", "Undo")).text.startswith("There is nothing to undo")
+    assert (await send(world, OLIVES, "Forget that.", "1", "Hi.", "Undo")).text.startswith("There is nothing to undo")
     assert await list_profile(world) == set()
 
 
 async def test_a_second_forget_that_takes_nothing_more(world: TwinWorld) -> None:
-    assert (await send(world, ALLERGY, OLIVES, "Forget that.", "yes", "Forget that.")).text.startswith(
-        "I found nothing"
-    )
+    answer = await send(world, ALLERGY, OLIVES, "Forget that.", "1", "Forget that.")
+    assert answer.text.startswith("I have forgotten nothing") and await list_profile(world) == {ALLERGIC}
 
 
 async def test_other_twins_forget_shared_text_until_it_is_undone(world: TwinWorld) -> None:

@@ -8,7 +8,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.chat import retrieval
-from actors.chat.confirmation import IMPORT_RUNNING, NOTHING_RECORDED, STILL_COUNTS
+from actors.chat.confirmation import IMPORT_RUNNING, LIMITS_LINK, NOTHING_READ, NOTHING_RECORDED, STILL_COUNTS
 from graph.ontology import Label, Relation, twin
 from parley.cost import Cost
 from parley.errors import LlmError
@@ -67,7 +67,11 @@ async def test_the_twin_names_and_cites_what_was_replaced(either: TwinWorld) -> 
 
 
 async def test_the_twin_says_that_it_recorded_nothing(either: TwinWorld) -> None:
-    assert (await send(either, "The bus was late again.")).text == NOTHING_RECORDED
+    answer = await send(either, "The bus was late again.")
+    assert (answer.text, answer.links) == (
+        NOTHING_RECORDED if either.dependencies.model else NOTHING_READ,
+        (LIMITS_LINK,),
+    )
 
 
 async def test_a_bare_acknowledgement_by_the_llm_is_completed() -> None:

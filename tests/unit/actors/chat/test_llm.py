@@ -7,10 +7,11 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.chat.interface import AnswerRequest, Command, CommandTarget, discard_text
+from actors.chat.interface import AnswerRequest, CommandTarget, discard_text
 from actors.chat.job import build_answerer, check_ability
 from actors.chat.llm import LlmAnswerGenerator
 from actors.chat.prompt import build_messages, select_evidence
+from parley.commands import Command
 from parley.errors import LlmError, LlmTooLarge
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.food import Allergy

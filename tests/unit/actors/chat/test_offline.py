@@ -6,7 +6,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.chat.interface import ChatPassage, Reply, discard_text
-from actors.chat.offline.generator import DONT_KNOW, OfflineAnswerGenerator
+from actors.chat.offline.generator import ABILITIES, DONT_KNOW, ONLY_SEARCHED, OfflineAnswerGenerator
 from actors.chat.offline.search import SEARCH_LABEL
 from parley.errors import RetrievalError
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
@@ -77,6 +77,18 @@ async def test_only_the_owner_hears_the_title_of_an_appointment() -> None:
     assert guest.text.startswith("I'm partly free") and "09:00-11:00" in guest.text
 
 
+@pytest.mark.parametrize("question", ["anything on Saturday?", "when is the dentist again?"])
+async def test_the_calendar_is_searched_by_day_and_by_title_for_the_owner_only(question: str) -> None:
+    own, guest = await ask(question), await ask(question, asker="ben")
+    assert own.kind == "search" and "Dentist" in own.text and "09:00-11:00" in own.text
+    assert (guest.kind, guest.evidence) == ("unknown", ())
+
+
+async def test_a_question_without_a_topic_is_told_what_the_chat_can_do() -> None:
+    reply = await ask("what can you do?", make_passage("I can do anything."))
+    assert reply.text == ABILITIES and reply.links
+
+
 async def test_liked_food_is_found_by_the_tables_unless_a_constraint_rules_it_out() -> None:
     tastes = (Preference(subject=subject, score=1) for subject in ("pork ribs", "sardines", "museums"))
     request = make_request("What do I like to eat?", profile=make_profile(*tastes, Diet(excludes=("pork",))))
@@ -100,7 +112,10 @@ async def test_a_portrait_quotes_unextracted_messages_but_no_credentials() -> No
 @pytest.mark.parametrize("text", ["The key is under the flower pot.", "Der Schlüssel liegt unter dem Blumentopf."])
 async def test_search_results_have_a_label_an_author_and_a_date(text: str) -> None:
     reply = await ask("Is the key under the flower pot?", make_passage(f"Taxes are due. {text}", "Ben"))
-    assert (reply.kind, reply.text) == ("search", f'{SEARCH_LABEL}\n- Ben wrote: "{text}" (Friday 20 November 2026)')
+    assert (reply.kind, reply.text) == (
+        "search",
+        f'{SEARCH_LABEL}\n- Ben wrote: "{text}" (Friday 20 November 2026)\n{ONLY_SEARCHED}',
+    )
 
 
 async def test_search_result_keeps_the_denial_that_follows_it() -> None:
@@ -111,7 +126,7 @@ async def test_search_result_keeps_the_denial_that_follows_it() -> None:
 async def test_unrelated_text_and_earlier_questions_are_no_results() -> None:
     earlier = make_passage("whats my shoe size", source="chat")
     reply = await ask("What is my shoe size?", make_passage("Taxes are due."), earlier)
-    assert (reply.kind, reply.text, reply.evidence) == ("unknown", DONT_KNOW, ())
+    assert (reply.kind, reply.text, reply.evidence) == ("unknown", f"{DONT_KNOW} {ABILITIES}", ())
 
 
 async def test_search_goes_by_words_while_the_embedder_is_unavailable() -> None:

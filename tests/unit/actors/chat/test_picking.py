@@ -1,0 +1,125 @@
+"""A command acts on what it names. Otherwise the owner picks from a list, and nothing changes before that."""
+
+import pytest
+
+from actors.chat.commands import find_picked
+from actors.chat.confirmation import NAME_THE_SECRET, NOTHING_READ, PROFILE_LINK
+from parley.answers import Answer
+from tests.unit.actors.chat.support import ScriptedModel, list_profile, make_world, read_items, script_command, send
+from tests.unit.actors.world import TwinWorld
+
+LACTOSE, HIKING, BUDGET = "Allergic to lactose", "Likes hiking", "Pays at most 40 EUR per person"
+MONDAYS = "Unavailable every Monday after 17:00"
+STATEMENTS = ("My budget is 40 euros.", "I'm lactose intolerant.", "I like hiking.")
+VAGUE = "please keep the boiler and money stuff between us"
+
+
+@pytest.fixture
+def world() -> TwinWorld:
+    return make_world()
+
+
+async def list_private(world: TwinWorld) -> set[str]:
+    return {entry.value.describe() for entry in (await (await world.twin("ana")).profile()).current if entry.private}
+
+
+def find_number(answer: Answer, description: str) -> str:
+    [number] = [line.partition(".")[0] for line in answer.pick_list.lines if description in line]
+    return number
+
+
+async def test_a_named_secret_is_hidden_at_once_and_alone(world: TwinWorld) -> None:
+    answer = await send(world, *STATEMENTS, "don't tell the others about the lactose thing")
+    assert answer.text.startswith(f"I'll keep this private: {LACTOSE}.") and answer.pick_list is None
+    assert await list_private(world) == {LACTOSE}
+
+
+async def test_a_secret_that_names_no_entry_is_picked_from_a_list(world: TwinWorld) -> None:
+    asked = await send(world, *STATEMENTS, VAGUE)
+    assert "not private yet" in asked.text and asked.text.splitlines()[1:] == list(asked.pick_list.lines)
+    assert await list_private(world) == set()
+    assert BUDGET in (await send(world, find_number(asked, BUDGET))).text
+    assert await list_private(world) == {BUDGET}
+
+
+async def test_several_entries_can_be_picked(world: TwinWorld) -> None:
+    asked = await send(world, *STATEMENTS, VAGUE)
+    await send(world, f"{find_number(asked, BUDGET)} and {find_number(asked, HIKING)}")
+    assert await list_private(world) == {BUDGET, HIKING}
+
+
+@pytest.mark.parametrize("replies", [["yes"], ["9"], ["1 more thing"], ["Hello", "1"]])
+async def test_only_a_listed_number_in_the_next_message_picks(world: TwinWorld, replies: list[str]) -> None:
+    await send(world, "I like hiking.", "Forget that.", *replies)
+    assert await list_profile(world) == {HIKING}
+
+
+async def test_a_number_that_was_sent_before_the_list_picks_nothing(world: TwinWorld) -> None:
+    await send(world, "I like hiking.", "Forget that.", "1")
+    *_, asked, number, _ = await world.journal.read_turns("ana", "talk")
+    assert find_picked([asked], number)
+    assert find_picked([asked], number.model_copy(update={"version": asked.version - 1})) is None
+
+
+async def test_a_guest_cannot_pick(world: TwinWorld) -> None:
+    await send(world, "I like hiking.", "Forget that.")
+    await world.chat("ana", "1", asker="ben")
+    assert await list_profile(world) == {HIKING}
+
+
+async def test_a_bare_request_for_secrecy_covers_the_previous_message(world: TwinWorld) -> None:
+    assert (await send(world, *STATEMENTS, "Keep that private.")).text == f"I'll keep this private: {HIKING}."
+    assert await list_private(world) == {HIKING}
+
+
+async def test_what_is_hidden_as_a_precaution_is_not_reported_as_what_was_asked(world: TwinWorld) -> None:
+    text = (await send(world, *STATEMENTS, "Don't tell Ben about my budget")).text
+    assert text == f"To be safe, I have made your previous message private: {HIKING}. {NAME_THE_SECRET}"
+
+
+async def test_a_request_that_was_not_understood_is_told_that_nothing_changed(world: TwinWorld) -> None:
+    assert (await send(world, *STATEMENTS, "please don't share my budget")).text.endswith(NOTHING_READ)
+
+
+async def test_a_request_for_secrecy_stands_if_the_llm_misses_it() -> None:
+    model = ScriptedModel("[statement]", "All right. [chat]", '{"ids": [1], "certain": true}')
+    await send(world := make_world(model), "I like hiking.", "Don't tell anyone about my hiking")
+    assert await list_private(world) == {HIKING}
+
+
+async def test_naming_a_known_limit_in_a_command_adds_no_second_one() -> None:
+    world = TwinWorld({"ana": "Ana Sousa"})
+    assert (await send(world, "I'm allergic to sesame.", "Keep my allergy private")).recorded == ()
+    assert await list_profile(world) == await list_private(world) == {"Allergic to sesame"}
+
+
+async def test_a_limit_that_a_command_mentions_first_is_kept() -> None:
+    world = TwinWorld({"ana": "Ana Sousa"})
+    asked = await send(world, "I'm allergic to sesame.", "Keep my latex allergy private")
+    assert [(each.hard, each.private) for each in asked.recorded] == [(True, True)]
+
+
+async def test_only_a_pick_lifts_a_secret_and_it_needs_no_llm() -> None:
+    model = ScriptedModel("[statement]", *script_command("share", "You may tell them", "hiking"))
+    await send(world := make_world(model), "Between us, I like hiking.", "You may tell them")
+    assert await list_private(world) == {HIKING}
+    await send(world, "1")
+    assert (await list_private(world), len(model.prompts)) == (set(), 4)
+
+
+async def test_a_limit_that_still_stands_is_named_with_a_link_to_the_profile(world: TwinWorld) -> None:
+    answer = await send(world, "I can't do Mondays after 5pm.", "actually I can do Mondays now")
+    assert MONDAYS in answer.text and PROFILE_LINK in answer.links
+    assert MONDAYS in await list_profile(world)
+
+
+@pytest.mark.parametrize("message", ["I can do Tuesdays.", "I'm free on 8 June."])
+async def test_another_day_or_one_exception_speaks_against_nothing(world: TwinWorld, message: str) -> None:
+    assert MONDAYS not in (await send(world, "I can't do Mondays after 5pm.", message)).text
+
+
+async def test_a_scripted_llm_is_told_which_entries_are_switched_off() -> None:
+    model = ScriptedModel("[statement]", *script_command("do_not_use", "Ignore olives", "olives"), "Hi. [chat]")
+    await send(make_world(model), "I like olives. I like hiking.", "Ignore olives", "Hi")
+    marked = [item["entry"] for item in read_items(model.prompts[-1]) if "switched off in group decisions" in item]
+    assert marked == ["Likes olives"]
