@@ -37,8 +37,6 @@ ROWS = (
     ScaleRow("chat", "answers_per_cpu_s", "  per CPU second", higher_is_better=True),
     ScaleRow("rooms", "room_cpu_ms", "Room of {twins:,}, CPU ms per participant"),
     ScaleRow("rooms", "room_growth", "  relative to a tenth of the size (1 is linear)"),
-    ScaleRow("polls", "polls_per_s", "Simulated polls a second", higher_is_better=True),
-    ScaleRow("polls", "polls_per_cpu_s", "  per CPU second", higher_is_better=True),
     ScaleRow("retrieval", "parley_p95_ms", "Retrieval at {memories:,} memories, P95 ms *"),
     ScaleRow("retrieval", "parley_long_p95_ms", "  for one person who has half of them *"),
 )

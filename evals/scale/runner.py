@@ -13,14 +13,13 @@ from evals.faithfulness.report import Result
 from evals.scale.chat import measure_chat
 from evals.scale.imports import measure_import, measure_tokens
 from evals.scale.load import print_progress
-from evals.scale.polls import measure_polls
 from evals.scale.recall import measure_recall
 from evals.scale.rooms import measure_rooms
 from scenarios.reporting import Figures, Progress
 from scenarios.temporary_server import Installation, TemporaryServer, temporary_server
 
 _SERVER_PARTS = ("chat", "import", "rooms")
-PARTS = (*_SERVER_PARTS, "tokens", "locomo", "polls", "retrieval")
+PARTS = (*_SERVER_PARTS, "tokens", "locomo", "retrieval")
 _LEAP_DAY = "0 0 29 2 *"
 # The defaults, except that no scheduled maintenance falls into a measurement.
 _SETTINGS = {"NOW": "", "STORES__RECONCILE": _LEAP_DAY, "INGESTION__NIGHTLY": _LEAP_DAY}
@@ -87,8 +86,6 @@ def _measure_part(
             yield measure_tokens(checkout, sizes["messages"], seed)
         case "locomo":
             yield measure_recall(checkout, bench.data, bench.limit)
-        case "polls":
-            yield measure_polls(checkout, seed)
         case "retrieval" if checkout == Installation():  # It runs in this process.
             from evals.scale.retrieval import measure_retrieval  # slow to import
 

@@ -1,7 +1,7 @@
 title: Ten thousand twins go out for dinner
 population:
   {kind: invented, people: 10000, things: [sushi, pizza, curry, burgers, salad, fish, cheese, spicy food]}
-rooms: 1000
+rooms: 100
 baseline:
   question: Where do we eat?
   issues: [{name: dinner, options: [{label: Sushi}, {label: Pizza}, {label: Curry}, {label: Burgers}, {label: Salad}]}]

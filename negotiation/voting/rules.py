@@ -86,12 +86,11 @@ class RuleResult:
 
 
 class TieBreaker:
-    """One random order of all options, so that every rule breaks a tie in the same way. Sorted without `rng`."""
+    """One random order of all options, so that every rule breaks a tie in the same way."""
 
-    def __init__(self, options: Sequence[str], rng: Random | None) -> None:
+    def __init__(self, options: Sequence[str], rng: Random) -> None:
         order = sorted(options)
-        if rng is not None:
-            rng.shuffle(order)
+        rng.shuffle(order)
         self._ranks = {option: rank for rank, option in enumerate(order)}
 
     def get_rank(self, option: str) -> int:

@@ -30,7 +30,7 @@ def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, off
     """Start an empty server, run a story on it and stop the server.
 
     Args:
-        out: The folder for the report.
+        out: The folder for the decision record.
         own_stores: Use the configured stores instead of embedded ones.
         offline: Do not use the LLM that the environment or `.env` configures.
         interactive: Keep the server running afterwards, until Enter is pressed or ten minutes have passed.

@@ -2,8 +2,8 @@
 
 from parley.client import Client
 from parley.client.models import RoomState
+from parley.public.conversation import Remark
 from scenarios.demo.narration import Narrator
-from scenarios.demo.run_record import RecordedRoom
 from scenarios.demo.story import Story, StoryPerson
 
 
@@ -15,7 +15,7 @@ class Meeting:
         self._people = [each for each in story.people if each.id in story.room.participants]
         self._printed = set[str]()
 
-    def hold(self) -> RecordedRoom:
+    def hold(self) -> RoomState:
         """Send drafts, comment, answer cards and close the room. Raise `ClientError` if a request fails."""
         self._follow()
         for person in self._people:
@@ -27,7 +27,7 @@ class Meeting:
         if self._follow().status == "open":
             self._narrator.print_step("The organiser closes the room.")
             self._client.close_room(self._room)
-        return RecordedRoom.from_response(self._follow())
+        return self._follow()
 
     def _send_draft(self, person: StoryPerson) -> None:
         if not person.sends_draft:
@@ -65,9 +65,9 @@ class Meeting:
         while True:
             self._client.timeouts.sleep(next(delays))
             state = self._client.get_room(self._room)
-            for remark in RecordedRoom.from_response(state).conversation:
+            for remark in state.conversation:
                 if remark.id not in self._printed and not remark.part_of:
                     self._printed.add(remark.id)
-                    self._narrator.print_remark(remark)
+                    self._narrator.print_remark(Remark.model_validate(remark, from_attributes=True))
             if state.phase == "done":
                 return state

@@ -1,7 +1,7 @@
 """Terminal output of a demo run. User content is printed as plain text, never as markup or control codes."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from rich.console import Console, Group
 from rich.padding import Padding
@@ -10,9 +10,9 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, SpinnerColumn
 from rich.table import Column, Table
 from rich.text import Text
 
+from parley.client.models import ChatOut, DecisionRecord, RecordPoint, RoomState
 from parley.public.conversation import Remark
-from parley.public.record import RecordPoint
-from scenarios.demo.run_record import DemoCheck, Interview, RunRecord
+from scenarios.demo.checks import DemoCheck
 from scenarios.demo.story import Story, StoryPerson
 
 _SPEAKER_WIDTH = 14
@@ -22,7 +22,7 @@ _MODES = {
     "only_vote": "Only vote: the twin says nothing, and its ballot is secret.",
     None: "No choice yet, which counts as Show me first.",
 }
-COLOURS = ("cyan", "yellow", "green", "magenta", "blue", "red", "bright_cyan", "bright_yellow")
+_COLOURS = ("cyan", "yellow", "green", "magenta", "blue", "red", "bright_cyan", "bright_yellow")
 
 
 def strip_control_characters(text: str) -> str:
@@ -30,7 +30,7 @@ def strip_control_characters(text: str) -> str:
     return re.sub(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]", "", text)
 
 
-def describe_choice(person: StoryPerson, *, is_offline: bool) -> str:
+def _describe_choice(person: StoryPerson, *, is_offline: bool) -> str:
     """Say what a person chooses on joining, and what they release."""
     choice = _MODES[person.mode]
     if person.mode == "speak_for_me" and person.releases == "all":
@@ -46,7 +46,7 @@ class Narrator:
     def __init__(self, story: Story, console: Console) -> None:
         self._story = story
         self._console = console
-        self._colours = {person.id: COLOURS[index % len(COLOURS)] for index, person in enumerate(story.people)}
+        self._colours = {person.id: _COLOURS[index % len(_COLOURS)] for index, person in enumerate(story.people)}
 
     def print_heading(self, title: str) -> None:
         """Print a section heading."""
@@ -87,17 +87,16 @@ class Narrator:
         else:
             self.print_line("Offline, twins quote their people. With OPENAI_API_KEY, they argue in prose.", "dim")
 
-    def print_choices(self, choices: Mapping[str, str]) -> None:
-        """Print what each person chose on joining, given by their ID."""
+    def print_choices(self, *, is_offline: bool) -> None:
+        """Print what each person chose on joining."""
         self.print_heading("One choice on joining")
-        for person, choice in choices.items():
-            self._print_row(self._format_name(person), _plain(choice))
+        for person in self._story.people:
+            self._print_row(self._format_name(person.id), _plain(_describe_choice(person, is_offline=is_offline)))
 
-    def print_interview(self, interview: Interview) -> None:
-        """Print a question, the twin's answer and the files that support it."""
-        reply = interview.reply
+    def print_answer(self, person: StoryPerson, reply: ChatOut) -> None:
+        """Print a person's question, their twin's answer and the files that support it."""
         sources = ", ".join(dict.fromkeys(each.source_file or "an earlier chat" for each in reply.evidence))
-        self.print_for(interview.person, interview.question)
+        self.print_for(person.id, person.ask)
         answer = Text.assemble(_plain(reply.answer), "  ", _plain(f"({sources or 'no evidence'})", "dim"))
         self._console.print(Padding.indent(answer, 2))
         if reply.missing_sources:
@@ -117,18 +116,18 @@ class Narrator:
         row.add_row(speaker, words)
         self._console.print(row)
 
-    def print_decision(self, record: RunRecord) -> None:
+    def print_decision(self, room: RoomState, record: DecisionRecord, poll: RoomState | None) -> None:
         """Print the decision record, after the result of the plain poll if there was one."""
         self._console.print()
-        if record.poll:
-            result = _plain(record.poll.winner or "No decision")
+        if poll:
+            result = _plain(poll.winner or "No decision")
             self._console.print(Panel(result, title="A plain poll", title_align="left", border_style="dim"))
         lines = []
-        for section in record.decision.sections:
+        for section in record.sections:
             lines.append(_plain(section.title, "bold green"))
             lines += map(_format_point, section.points)
         self._console.print(Panel(Group(*lines), title="Decision record", title_align="left"))
-        for fallback in filter(None, (*record.room.fallbacks, record.decision.fallback)):
+        for fallback in filter(None, (*room.fallbacks, record.fallback)):
             self.print_line(f"The job {fallback.job} ran offline: {fallback.reason}", "yellow")
 
     def print_checks(self, checks: Sequence[DemoCheck]) -> None:

@@ -4,9 +4,8 @@ It debates with the same code as a twin. Only the matching of options is replace
 """
 
 from collections.abc import Mapping, Sequence
-from functools import lru_cache, reduce
 from heapq import nlargest
-from operator import add, itemgetter
+from operator import itemgetter
 
 from actors.moves.bargaining import choose_offer
 from actors.moves.interface import MoveRequest
@@ -27,23 +26,12 @@ type UtilityTable = Mapping[str, Mapping[str, float]]
 
 _BELOW_THRESHOLD = "too few points"
 _MAX_SCORE = 5.0
-MAX_PROPOSALS = 3
+_MAX_PROPOSALS = 3
 
 
 def build_dealbreaker(text: str) -> Statement:
     """Build a hard constraint from free text, as if it had been entered in a form."""
     return Statement(value=TextConstraint(text=text), quote=text, origin="form", stated_at=NOW, valid_from=NOW)
-
-
-def _build_veto(person: str, number: int, evidence: Statement | Busy, reason: str) -> tuple[Veto, Episode]:
-    event = build_profile_draft(person, str(number), evidence)
-    kind = "calendar" if isinstance(evidence, Busy) else "dealbreaker"
-    return Veto(kind=kind, evidence_id=str(event.id), reason=reason), build_episode(event, NOW)
-
-
-@lru_cache(maxsize=4096)
-def _build_text_veto(person: str, number: int, text: str, reason: str) -> tuple[Veto, Episode]:
-    return _build_veto(person, number, build_dealbreaker(text), reason)
 
 
 class Delegate:
@@ -63,7 +51,7 @@ class Delegate:
         self.importance = {issue: each / self.max_points for issue, each in self.maxima.items()}
         self.vetoes: dict[tuple[str, str], Veto] = {}
         self.threshold = threshold
-        self._threshold_veto = self._record_veto(_BELOW_THRESHOLD, "a limit") if threshold else None
+        self._threshold_veto = self._record_veto(build_dealbreaker(_BELOW_THRESHOLD), "a limit") if threshold else None
 
     def rule_out(self, issue: str, candidate: str, busy: Busy | None = None) -> None:
         """Veto a candidate, citing the appointment `busy` if given, or else a new dealbreaker.
@@ -73,15 +61,13 @@ class Delegate:
             candidate: The candidate's ID.
         """
         reason = "not free at that time" if busy else "a dealbreaker"
-        self.vetoes[issue, candidate] = self._record_veto(busy or f"{issue} {candidate}", reason)
+        self.vetoes[issue, candidate] = self._record_veto(busy or build_dealbreaker(f"{issue} {candidate}"), reason)
 
-    def _record_veto(self, evidence: str | Busy, reason: str) -> Veto:
-        if isinstance(evidence, str):
-            veto, event = _build_text_veto(self.person, len(self.memory), evidence, reason)
-        else:
-            veto, event = _build_veto(self.person, len(self.memory), evidence, reason)
-        self.memory.append(event)
-        return veto
+    def _record_veto(self, evidence: Statement | Busy, reason: str) -> Veto:
+        event = build_profile_draft(self.person, str(len(self.memory)), evidence)
+        self.memory.append(build_episode(event, NOW))
+        kind = "calendar" if isinstance(evidence, Busy) else "dealbreaker"
+        return Veto(kind=kind, evidence_id=str(event.id), reason=reason)
 
     async def read_trail(self, evidence_id: str) -> Sequence[Episode]:
         """Return all of the delegate's events, whichever evidence the veto audit asks about."""
@@ -89,18 +75,17 @@ class Delegate:
 
     def sum_points(self, picks: Mapping[str, str]) -> float:
         """Return the utility of a deal, given as candidate IDs by issue. Unknown issues count as 0."""
-        parts = (self.table[issue][candidate] for issue, candidate in picks.items() if issue in self.table)
-        return reduce(add, parts, 0.0)  # as NumPy adds: `sum` differs in the last digit
+        return sum(self.table[issue][candidate] for issue, candidate in picks.items() if issue in self.table)
 
     def list_favourites(self) -> list[dict[str, str]]:
         """Return the three best deals without a vetoed candidate, best first, as candidate IDs by issue."""
         best: list[tuple[float, dict[str, str]]] = [(0.0, {})]
         for issue, points in self.table.items():
             allowed = nlargest(
-                MAX_PROPOSALS, (x for x in points if (issue, x) not in self.vetoes), key=points.__getitem__
+                _MAX_PROPOSALS, (x for x in points if (issue, x) not in self.vetoes), key=points.__getitem__
             )
             extended = [(total + points[each], {**picks, issue: each}) for total, picks in best for each in allowed]
-            best = nlargest(MAX_PROPOSALS, extended, key=itemgetter(0))
+            best = nlargest(_MAX_PROPOSALS, extended, key=itemgetter(0))
         return [picks for _, picks in best]
 
     def build_stance(self, option: str, points: float, max_points: float, veto: Veto | None) -> SealedStance:
@@ -112,7 +97,7 @@ class Delegate:
             max_points: The utility that scores 5.
         """
         score = 0.0 if veto else _MAX_SCORE * points / max_points if max_points else _MAX_SCORE / 2
-        return SealedStance(option=option, score=round(score * 1e9) / 1e9, confidence=1, veto=veto)  # as NumPy rounds
+        return SealedStance(option=option, score=round(score, 9), confidence=1, veto=veto)
 
     async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
         """Propose nothing: the candidates are given."""

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from functools import cached_property, lru_cache, reduce
+from functools import cached_property, reduce
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,7 +16,6 @@ type Deal = tuple[int, ...]
 
 SIZE = 5
 _ISSUES = "ABCDE"
-_build_issue = lru_cache(maxsize=256)(build_choice_issue)
 
 
 def compute_deal_utilities(rows: Sequence[Sequence[float]] | NDArray[np.float64]) -> NDArray[np.float64]:
@@ -33,7 +32,7 @@ def build_utility_table(rows: Sequence[Sequence[float]]) -> dict[str, dict[str, 
 
 def build_issues(delegate: Delegate) -> tuple[IssueRequest, ...]:
     """Build a single-choice issue for each issue in a delegate's table."""
-    return tuple(_build_issue(name, tuple(values)) for name, values in delegate.table.items())
+    return tuple(build_choice_issue(name, values) for name, values in delegate.table.items())
 
 
 @dataclass(frozen=True)

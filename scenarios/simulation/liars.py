@@ -47,9 +47,6 @@ def stretch_a_veto(stances: Sequence[SealedStance]) -> list[SealedStance]:
 
 LIES: dict[str, Lie] = {lie.__name__: lie for lie in (exaggerate, polarise, truncate, veto_falsely, stretch_a_veto)}
 
-SCORE_LIES = {name: lie for name, lie in LIES.items() if lie is not stretch_a_veto}
-"""Those that change only scores in the end, because the audit strikes any veto that they add."""
-
 
 def _binarise(stances: Sequence[SealedStance], threshold: float) -> list[SealedStance]:
     return [each.replace(score=5.0 * (each.veto is None and each.score >= threshold)) for each in stances]
@@ -68,14 +65,14 @@ class Liar(TwinPolicy):
 
     def __init__(self, honest: SimulatedParticipant, lie: Lie = list, *, to_the_mediator: bool = True) -> None:
         super().__init__(honest)
-        self.lie, self.to_the_mediator = lie, to_the_mediator
+        self._lie, self._to_the_mediator = lie, to_the_mediator
 
     @override
     def report(self, stances: Sequence[SealedStance]) -> Sequence[SealedStance]:
-        return self.lie(stances)
+        return self._lie(stances)
 
     @override
     async def take_position(self, proposal: Proposal) -> SealedPosition:
-        if self.to_the_mediator:
+        if self._to_the_mediator:
             return await super().take_position(proposal)
         return await self.twin.take_position(proposal)

@@ -10,12 +10,11 @@ from parley.errors import RequestError
 from parley.ports import ChatModel
 from parley.settings import Settings
 from scenarios.simulation.liars import LIES, Liar
-from scenarios.simulation.poll import RoomSetup, simulate_polls
 from scenarios.simulation.room import simulate_room
 from scenarios.studies.condition import StudyCondition
 from scenarios.studies.guards import GuardedMediator, GuardedPolicy, PluginGuard
 from scenarios.studies.plugins import Plugin, PluginError
-from scenarios.studies.populations import Population, SampledGroup, load_population
+from scenarios.studies.populations import SampledGroup, load_population
 from scenarios.studies.responses import ReplayingModel, ResponseStore
 from scenarios.studies.tables import StudyTables, TableBuilder
 from scenarios.studies.trial import Trial
@@ -56,41 +55,26 @@ async def _simulate_rooms(batch: StudyBatch, responses: ResponseStore) -> TableB
         if condition.llm and batch.settings:
             model = ReplayingModel(condition.llm, condition.seed, batch.settings, responses)
             stack.push_async_callback(model.close)
-        rooms = [_draw_room(condition, population, number, model) for number in batch.rooms]
-        setups = [room.setup for room in rooms]
-        polls = [None] * len(rooms) if condition.policy else simulate_polls(setups, condition.now)
-        for number, room, poll in zip(batch.rooms, rooms, polls, strict=True):
-            if poll:
-                trial = Trial.from_poll(poll)
-            else:
-                trial = await _run_room(condition, room, model)
+        for number in batch.rooms:
+            rng = Random(f"{condition.seed}/{number}")
+            group = population.draw(condition.size, rng, condition.says, model)
+            trial = await _run_room(condition, group, rng.getrandbits(32), model)
             if model and model.outage:
                 raise ValueError(f"the LLM is unavailable ({model.outage}). Run the study again to resume.")
-            tables.add(number, room.group.members, trial)
+            tables.add(number, group.members, trial)
     return tables
 
 
-class _DrawnRoom(NamedTuple):
-    group: SampledGroup
-    setup: RoomSetup
-
-
-def _draw_room(condition: StudyCondition, population: Population, number: int, model: ChatModel | None) -> _DrawnRoom:
-    rng = Random(f"{condition.seed}/{number}")
-    group = population.draw(condition.size, rng, condition.says, model)
-    first, *others = group.people
-    people = [Liar(first, LIES[condition.liar]) if condition.liar else first, *others]
-    request: dict[str, Any] = {**group.request_fields, "seed": rng.getrandbits(32), **condition.request_fields}
-    return _DrawnRoom(group, RoomSetup(people, request, [each.person for each in people[::-1][: condition.absent]]))
-
-
-async def _run_room(condition: StudyCondition, room: _DrawnRoom, model: ChatModel | None) -> Trial:
-    group, (twins, request, absent) = room
-    people, seed, failures = list(twins), request["seed"], list[PluginError]()
+async def _run_room(condition: StudyCondition, group: SampledGroup, seed: int, model: ChatModel | None) -> Trial:
+    people, failures = list(group.people), list[PluginError]()
+    absent = [each.person for each in people[::-1][: condition.absent]]
+    request: dict[str, Any] = {**group.request_fields, "seed": seed, **condition.request_fields}
 
     def build(plugin: Plugin, role: str, *arguments: object) -> PluginGuard:
         return PluginGuard(plugin, plugin.call(*arguments, rng=Random(f"{seed}/{role}"), model=model), failures)
 
+    if condition.liar:
+        people[0] = Liar(people[0], LIES[condition.liar])
     if policy := condition.policy:
         adopters = slice(condition.adopters)
         people[adopters] = [GuardedPolicy(twin, build(policy, twin.person, twin)) for twin in people[adopters]]

@@ -70,7 +70,7 @@ class TableBuilder:
             "room": [room] * sheet.scores.size,
             "version": [version] * sheet.scores.size,
             "person": [person for person in sheet.people for _ in sheet.options],
-            "option": [*sheet.labels] * len(sheet.people),
+            "option": [option.label for option in sheet.options] * len(sheet.people),
             "score": sheet.scores.ravel().tolist(),
             "veto": sheet.vetoes.ravel().tolist(),
         }

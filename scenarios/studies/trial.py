@@ -10,7 +10,6 @@ from numpy.typing import NDArray
 from negotiation.state import RoomHistory, RoundRecord
 from parley.ballots import Move
 from parley.options import Option
-from scenarios.simulation.poll import PollRun
 from scenarios.simulation.room import RoomRun
 
 
@@ -20,14 +19,12 @@ class ScoreSheet(NamedTuple):
     Attributes:
         people: The voters' IDs, sorted.
         options: The options, sorted by ID.
-        labels: Their labels.
         scores: Reported scores from 0 to 5, with shape (people, options).
         vetoes: The vetoes that passed the audit, with the same shape.
     """
 
     people: Sequence[str]
     options: Sequence[Option]
-    labels: Sequence[str]
     scores: NDArray[np.float64]
     vetoes: NDArray[np.bool_]
 
@@ -55,12 +52,6 @@ class Trial:
     fallbacks: int = 0
 
     @classmethod
-    def from_poll(cls, poll: PollRun) -> Self:
-        """Read the result of the fast path."""
-        sheet = ScoreSheet(poll.voters, poll.options, poll.labels, poll.scores, poll.vetoes)
-        return cls(poll.outcome, poll.winner.label if poll.winner else "", poll.messages, poll.utilities, [sheet])
-
-    @classmethod
     def from_run(cls, run: RoomRun, utilities: Sequence[float]) -> Self:
         """Read a room's journal."""
         record, verdict = RoomHistory(run.events).current, run.verdict
@@ -81,4 +72,4 @@ def _read_sheet(record: RoundRecord) -> ScoreSheet:
     stances = [each for person in people for each in sorted(ballots[person].stances, key=lambda each: each.option)]
     scores = np.array([each.score for each in stances], float).reshape(len(people), len(options))
     vetoes = np.array([each.veto is not None for each in stances], bool).reshape(scores.shape)
-    return ScoreSheet(people, options, [each.label for each in options], scores, vetoes)
+    return ScoreSheet(people, options, scores, vetoes)

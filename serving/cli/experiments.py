@@ -23,7 +23,7 @@ def demo(
     story: Annotated[
         str, Argument(help="dating-profile, day-out, barbecue, task-split, vacation, or a folder.")
     ] = "dating-profile",
-    out: Annotated[Path | None, Option(help="Folder for the report. Default: out/STORY.")] = None,
+    out: Annotated[Path | None, Option(help="Folder for the decision record. Default: out/STORY.")] = None,
     own_stores: Annotated[bool, Option("--own-stores", help="Use the stores in your settings.")] = False,
     offline: Annotated[bool, Option("--offline", help="Use no LLM, even if one is configured.")] = False,
     as_json: Json = False,

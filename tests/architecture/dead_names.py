@@ -29,11 +29,10 @@ class DeadNames(Vulture):
 
 
 def find_external_uses() -> set[str]:
-    """Return the names used by the generated client, templates, the web page and SQL queries."""
+    """Return the names used by the generated client, the web page and SQL queries."""
     places = (
         (Path("parley/client").glob("models.py"), r"(?m)^    (\w+):"),
         (Path("parley/client").glob("operations.py"), r"= ([A-Z_]+)\b"),
-        (Path("scenarios/demo").glob("*.html"), r"\{\{ \w+\.(\w+)"),
         (Path("serving/web").rglob("*.js"), r"\b([a-z]+_[a-z_]+)\b"),
         (Path("memory").rglob("*.sql"), r"(?:->>? '|#>>? '\{[\w,]*,)(\w+)"),
     )

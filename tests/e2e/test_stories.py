@@ -1,12 +1,12 @@
 """The bundled demo stories, run against a real server."""
 
-import json
-from html import unescape
+import re
 from pathlib import Path
-from typing import Any
 
 from rich.console import Console
 
+from parley.client import Client
+from parley.client.models import RoomState
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import list_stories, load_story
 from tests.e2e.server import RunningServer
@@ -17,20 +17,21 @@ def test_all_bundled_stories_are_covered() -> None:
     assert sorted(list_stories()) == ["barbecue", "dating-profile", "day-out", "task-split", "vacation"]
 
 
-def run_and_check(name: str, server: RunningServer, folder: Path) -> dict[str, Any]:
-    """Run a story, assert that its checks pass and return its record."""
+def run_and_check(name: str, server: RunningServer, folder: Path) -> tuple[RoomState, str]:
+    """Run a story, assert that its checks pass, and return its room and what it printed."""
     console = Console(record=True, width=120)
     assert run_story(load_story(name), server.url, folder, console) == 0, console.export_text()
-    assert load_story(name).title in unescape((folder / "report.html").read_text())
-    return json.loads((folder / "run.json").read_text())
+    printed = console.export_text()
+    with Client(server.url) as client:
+        return client.get_room(re.findall(r"/#/rooms/(\S+)", printed)[-1]), printed
 
 
 def test_the_debate_changes_the_day_out(server: RunningServer, tmp_path: Path) -> None:
-    record = run_and_check("day-out", server, tmp_path)
-    summary, [version] = record["room"]["verdict"]["summary"], record["room"]["versions"]
-    assert not record["room"]["verdict"]["best_guess"]
-    assert version["previous_leader"] == record["poll"]["winner"] == "Planetarium · Saturday"
-    assert "Theo will give a lift, which makes this possible." in summary["why"]
+    room, printed = run_and_check("day-out", server, tmp_path)
+    assert room.verdict and not room.verdict.best_guess
+    assert [version.previous_leader for version in room.versions] == ["Planetarium · Saturday"]
+    assert re.search(r"A plain poll\W+Planetarium · Saturday\W+Decision record", printed)
+    assert "Theo will give a lift, which makes this possible." in room.verdict.summary.why
     assert "closed for repairs until August" in (tmp_path / "decision.md").read_text()
 
 
@@ -39,7 +40,8 @@ def test_the_barbecue_keeps_every_dealbreaker(server: RunningServer, tmp_path: P
 
 
 def test_the_tasks_are_split_by_skill(server: RunningServer, tmp_path: Path) -> None:
-    assert not run_and_check("task-split", server, tmp_path)["room"]["verdict"]["provisional"]
+    room, _ = run_and_check("task-split", server, tmp_path)
+    assert room.verdict and not room.verdict.provisional
 
 
 def test_vacation_passes_on_ray(ray_server: RunningServer, tmp_path: Path) -> None:

@@ -147,8 +147,7 @@ def test_the_demo_goes_as_the_readme_shows(server: RunningServer, tab: Tab, tmp_
         assert " ".join(line.split()) in printed
     assert "rated options in person" in printed and "Tariq's twin" not in printed
 
-    room = json.loads((tmp_path / "run.json").read_text())["room"]["room_id"]
-    tab.page.goto(f"{server.url}/#/rooms/{room}")
+    tab.page.goto(printed.rpartition("Room: ")[2].split()[0])
     tab.press("Lena")
     expect(tab.page.get_by_role("log", name="Conversation")).to_contain_text("it tells scammers whom to target")
     tab.page.get_by_role("heading", name="Decision record").click()

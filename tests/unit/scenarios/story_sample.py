@@ -1,7 +1,8 @@
-"""A hand-written demo run: three people, three options, one veto and a second ballot."""
+"""What the API answers in a demo run: three people, three options, one veto and a second ballot."""
 
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 
+from parley.client.models import ChatOut, RoomState, VoteOut
 from parley.options import Candidate, Choice, Option, make_option
 from parley.public.ballots import PublicBallot, PublicStance, PublicVeto
 from parley.public.conversation import Remark
@@ -15,17 +16,6 @@ from parley.public.verdicts import (
     PublicVetoRecord,
     PublicWinners,
     VerdictSummary,
-)
-from scenarios.demo.run_record import (
-    CitedEvidence,
-    FileState,
-    GraphVote,
-    Interview,
-    RecordedRoom,
-    RecordedUpload,
-    RunRecord,
-    TwinAnswer,
-    VoteSnapshot,
 )
 from tests.fakes.room_people import issue, make_config
 
@@ -117,59 +107,51 @@ VERDICT = PublicVerdict(
 )
 
 
-def make_votes(cast: tuple[PublicBallot, ...], since: datetime) -> tuple[GraphVote, ...]:
-    return tuple(
-        GraphVote(
+def make_votes(cast: tuple[PublicBallot, ...]) -> list[VoteOut]:
+    return [
+        VoteOut(
             person=each.person,
             choice=each.choice,
             label=next(option.label for option in OPTIONS if option.id == each.choice),
             confidence=0.8,
             scores={stance.option: stance.score for stance in each.stances},
-            valid_from=since + timedelta(milliseconds=index),
+            valid_from=AT,
+            invalid_at=None,
         )
-        for index, each in enumerate(cast)
-    )
+        for each in cast
+    ]
 
 
-def make_interview(person: str, question: str, answer: str, quote: str) -> Interview:
-    evidence = CitedEvidence(id=f"e-{person}", quote=quote, source_file="notes.md", valid_from=AT)
-    return Interview(person=person, question=question, reply=TwinAnswer(answer=answer, evidence=(evidence,)))
+def make_reply(quote: str) -> ChatOut:
+    evidence = {"id": "e", "quote": quote, "source": "document", "source_file": "notes.md", "whose": "own"}
+    return ChatOut.model_validate({"message_id": "m", "answer": quote, "evidence": [evidence], "missing_sources": []})
 
 
-def make_run() -> RunRecord:
-    revised_at = AT + timedelta(milliseconds=40)
-    return RunRecord(
-        story="sample",
-        title="A small barbecue",
-        played_under=AT,
-        timezone="Europe/Lisbon",
-        people=PEOPLE,
-        choices={"bo": "Only vote."},
-        decision=DECISION,
-        uploads=tuple(
-            RecordedUpload(person=person, file=FileState(name="notes.md", state="ingested")) for person in PEOPLE
-        ),
-        interviews=(
-            make_interview("ines", "What do you like?", "I love grilled sardines.", "I love grilled sardines."),
-            make_interview("bo", "What do you bring?", "I bring chicken satay.", "I bring satay to every party."),
-            make_interview("cy", "What must you not eat?", "I am allergic to peanuts.", "I am allergic to peanuts."),
-        ),
-        room=RecordedRoom(
-            room_id="r1",
-            proposal_id="p1",
-            phase="done",
-            question="What day should we host the barbecue at Ana's house, and what should be on the menu?",
-            config=CONFIG.model_dump(mode="json"),
-            options=OPTIONS,
-            ballots=BALLOTS,
-            conversation=CONVERSATION,
-            versions=(PublicVersion(number=2, changes=(), previous_leader=FISH.label),),
-            winner=CORN.label,
-            timeline=({"kind": "unsealed", "round": 1, "person": None, "at": revised_at - timedelta(microseconds=1)},),
-            verdict=VERDICT,
-        ),
-        first_ballots={each.person: each for each in FIRST_BALLOTS},
-        sealed=VoteSnapshot(at=revised_at - timedelta(microseconds=1), votes=make_votes(FIRST_BALLOTS, AT)),
-        now=VoteSnapshot(at=None, votes=make_votes(BALLOTS, revised_at)),
-        seconds=42.0,
-    )
+REPLIES = {
+    "ines": make_reply("I love grilled sardines."),
+    "bo": make_reply("I bring satay to every party."),
+    "cy": make_reply("I am allergic to peanuts."),
+}
+
+ROOM = RoomState.model_validate(
+    {
+        "room_id": "r1",
+        "proposal_id": "p1",
+        "project": "bbq",
+        "question": "Which day, and what to eat?",
+        "participants": list(PEOPLE),
+        "phase": "done",
+        "config": CONFIG.model_dump(mode="json"),
+        "options": OPTIONS,
+        "ballots": BALLOTS,
+        "conversation": [each.model_dump(mode="json") for each in CONVERSATION],
+        "versions": [PublicVersion(number=2, changes=(), previous_leader=FISH.label)],
+        "winner": CORN.label,
+        "timeline": [{"kind": "unsealed", "round": 1, "person": None, "at": AT}],
+        "verdict": VERDICT,
+    }
+    | {"config_hash": "", "issues": [], "absences": [], "labels": {}, "actions": []}
+    | {"understanding": {"read_by": "planner", "text": "", "issues": []}, "round": 1, "history": []}
+    | {"status": "closed", "closes_at": None, "closed_by": "twins", "turnout": None}
+    | {"secret": False, "headline": "", "grid": None, "debate": []}
+)

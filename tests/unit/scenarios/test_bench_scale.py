@@ -52,8 +52,8 @@ def test_a_reply_counts_as_sent_only_with_its_question() -> None:
 
 def test_a_failed_part_is_reported_and_the_next_one_runs(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     broken = Installation(folder=tmp_path, python=Path("false"))
-    figures = runner.measure_checkout("broken", broken, Bench("scale", tmp_path, options={"only": ["locomo", "polls"]}))
-    assert figures == {"locomo": {"failed": 1}, "polls": {"failed": 1}}
+    figures = runner.measure_checkout("broken", broken, Bench("scale", tmp_path, options={"only": ["chat", "locomo"]}))
+    assert figures == {"chat": {"failed": 1}, "locomo": {"failed": 1}}
     assert runner.has_failed(({}, {"baseline": figures}))
     assert "broken, locomo failed" in capsys.readouterr().err
 

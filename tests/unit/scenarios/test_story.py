@@ -11,15 +11,15 @@ import httpx
 import pytest
 from rich.console import Console
 
+from negotiation.record.markdown import format_record
 from parley.client import Client, Timeouts
 from parley.client.sse import ServerEvent, parse_events
 from scenarios.demo import command, runner
-from scenarios.demo.checks import compare_votes, run_checks
+from scenarios.demo.checks import check_answer, check_graph_votes, check_result
 from scenarios.demo.narration import strip_control_characters
-from scenarios.demo.run_record import RunRecord
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import Story, list_stories, load_story
-from tests.unit.scenarios.story_sample import AT, CORN, make_run
+from tests.unit.scenarios.story_sample import AT, BALLOTS, CORN, DECISION, FIRST_BALLOTS, REPLIES, ROOM, make_votes
 
 pytestmark = pytest.mark.slow
 
@@ -121,11 +121,6 @@ def test_control_characters_are_stripped() -> None:
 # Running a story
 
 
-ROOM = {"room_id": "r1", "proposal_id": "p1", "project": "bbq", "question": "", "config_hash": "", "winner": None}
-ROOM |= {"participants": [], "issues": [], "absences": [], "labels": {}, "timeline": [], "actions": []}
-ROOM |= {"understanding": {"read_by": "planner", "text": "", "issues": []}, "round": 1, "history": []}
-ROOM |= {"status": "closed", "closes_at": None, "closed_by": "twins", "turnout": None}
-ROOM |= {"secret": False, "headline": "", "grid": None, "debate": []}
 AUTH = {"required": False, "issuer": None, "audience": "", "client_id": None}
 SERVER = {"auth": AUTH, "llm": None, "llm_budget": None, "abilities": {}, "voting_rules": {}}
 
@@ -135,10 +130,13 @@ def make_upload_response(**file: str) -> httpx.Response:
 
 
 class FakeApi:
-    """Serves a recorded run through an httpx transport. `change` overrides single responses."""
+    """Serves the sample run through an httpx transport. `change` overrides single responses."""
 
-    def __init__(self, run: RunRecord) -> None:
-        self.run = run
+    def __init__(
+        self,
+    ) -> None:
+        self.model: str | None = None
+        self.votes = make_votes(BALLOTS)
         self.asked: list[str] = []
         self.bodies: dict[str, Any] = {}
         self.change: dict[str, Callable[[], httpx.Response]] = {}
@@ -164,33 +162,30 @@ class FakeApi:
             case ["GET ", "uploads", upload]:
                 return make_upload_response(name=f"{upload[2:]}.md", state="ingested")
             case ["POST ", "twin", person, "chat"]:
-                return self._chat(person)
+                return httpx.Response(200, json=REPLIES[person].model_dump(mode="json"))
             case ["POST ", "rooms"]:
-                return httpx.Response(202, json=ROOM)
+                return httpx.Response(202, json=ROOM.model_dump(mode="json"))
             case ["GET ", "server"]:
-                return httpx.Response(200, json=SERVER | {"model": self.run.model})
+                return httpx.Response(200, json=SERVER | {"model": self.model})
             case ["GET ", "rooms", "r1", "record"]:
-                return httpx.Response(200, json=self.run.decision.model_dump(mode="json"))
+                return httpx.Response(200, json=DECISION.model_dump(mode="json"))
+            case ["GET ", "rooms", "r1", "record.md"]:
+                with_sources = request.url.params["sources"] == "true"
+                return httpx.Response(200, text=format_record(DECISION, with_sources=with_sources))
             case ["GET ", "rooms", "r1"]:
-                earlier = {"ballots": tuple(self.run.first_ballots.values())} if "as_of" in request.url.params else {}
-                return httpx.Response(200, json=ROOM | self.run.room.model_copy(update=earlier).model_dump(mode="json"))
+                earlier = {"ballots": list(FIRST_BALLOTS)} if "as_of" in request.url.params else {}
+                return httpx.Response(200, json=ROOM.model_copy(update=earlier).model_dump(mode="json"))
             case ["GET ", "proposals", "p1", "status"]:
-                reading = self.run.sealed if "as_of" in request.url.params else self.run.now
-                output = {"votes": [vote.model_dump(mode="json") for vote in reading.votes], "as_of": AT.isoformat()}
+                votes = make_votes(FIRST_BALLOTS) if "as_of" in request.url.params else self.votes
+                output = {"votes": [vote.model_dump(mode="json") for vote in votes], "as_of": AT.isoformat()}
                 output |= {"status": "decided", "provisional": False, "best_guess": False, "version": None, "moves": []}
-                return httpx.Response(200, json=ROOM | output)
+                return httpx.Response(200, json=ROOM.model_dump(mode="json") | output)
         raise AssertionError(f"unexpected request: {called}")
-
-    def _chat(self, person: str) -> httpx.Response:
-        interview = next(each for each in self.run.interviews if each.person == person)
-        reply = interview.reply.model_dump(mode="json")
-        evidence = [each | {"source": "document", "whose": "own"} for each in reply["evidence"]]
-        return httpx.Response(200, json=reply | {"message_id": "m", "evidence": evidence})
 
 
 @pytest.fixture
 def api(monkeypatch: pytest.MonkeyPatch) -> FakeApi:
-    api = FakeApi(make_run())
+    api = FakeApi()
 
     def client(base_url: str, timeouts: Timeouts | None = None) -> Client:
         return Client(base_url, timeouts=timeouts, transport=httpx.MockTransport(api))
@@ -216,15 +211,13 @@ def run_and_capture(story: Story, out: Path) -> tuple[int, str]:
     return run_story(story, "http://api", out, console, timeouts), text.getvalue()
 
 
-def test_successful_run_prints_steps_and_writes_report(story: Story, api: FakeApi, tmp_path: Path) -> None:
+def test_successful_run_prints_steps_and_saves_the_record(story: Story, api: FakeApi, tmp_path: Path) -> None:
     code, output = run_and_capture(story, tmp_path / "out")
     assert code == 0
     for expected in ("I am allergic to peanuts.", "Cy's twin “The bones scare me.”", "grilled corn: It is in season."):
         assert " ".join(output.split()).count(expected) == 1
     assert output.index("/#/rooms/r1") < output.index("The bones")
     assert "It is in season. [1]" in (tmp_path / "out/decision.md").read_text(encoding="utf-8")
-    assert RunRecord.model_validate_json((tmp_path / "out/run.json").read_text(encoding="utf-8")).room == api.run.room
-    assert "halloumi skewers" in (tmp_path / "out/report.html").read_text(encoding="utf-8")
 
 
 def test_run_sends_the_expected_requests(story: Story, api: FakeApi, tmp_path: Path) -> None:
@@ -252,11 +245,11 @@ def test_only_those_who_choose_get_a_mode(story: Story, api: FakeApi, tmp_path: 
 
 
 def test_an_llm_may_choose_its_own_words_but_not_private_ones(story: Story, api: FakeApi, tmp_path: Path) -> None:
-    api.run = api.run.replace(model="scripted")
+    api.model = "scripted"
     expect = story.expect.replace(chosen=("maize",), private=("Bones", "in season", "debt"))
     code, output = run_and_capture(story.replace(expect=expect), tmp_path)
-    assert code == 1 and "1 check failed" in output
-    assert "✗ private facts stay private: Bones, in season\n" in output
+    assert code == 1 and output.count("✗") == 1
+    assert "✗ private facts stay private: Bones; in season\n" in output
 
 
 @pytest.mark.parametrize(("offline", "expected"), [(False, ["secret", "scripted"]), (True, [None, None])])
@@ -314,14 +307,11 @@ def test_failed_file_fails_the_run(story: Story, api: FakeApi, tmp_path: Path) -
     api.change["GET /uploads/u-cy"] = lambda: make_upload_response(name="cy.md", state="failed", reason="it is empty")
     code, output = run_and_capture(story, tmp_path / "out")
     assert code == 1
-    assert "✗ every file is ingested: cy.md of Cy: it is empty" in output
-    assert "1 check failed" in output
+    assert "✗ every file is ingested: cy.md of Cy: it is empty" in output and output.count("✗") == 1
 
 
 def test_graph_mismatch_fails_the_run(story: Story, api: FakeApi, tmp_path: Path) -> None:
-    first, *others = api.run.now.votes
-    wrong = first.model_copy(update={"choice": CORN.id})
-    api.run = api.run.model_copy(update={"now": api.run.now.model_copy(update={"votes": (wrong, *others)})})
+    api.votes[0] = api.votes[0].model_copy(update={"choice": CORN.id})
     code, output = run_and_capture(story, tmp_path / "out")
     assert code == 1
     assert "✗ the graph's votes match the final ballots: ines:" in output
@@ -330,38 +320,28 @@ def test_graph_mismatch_fails_the_run(story: Story, api: FakeApi, tmp_path: Path
 # Checks
 
 
-def test_sample_passes_all_checks(story: Story) -> None:
-    assert [check.promise for check in run_checks(story, make_run()) if not check.kept] == []
-
-
 def test_violated_dealbreaker_is_detected(story: Story) -> None:
-    expect = story.expect.model_copy(update={"never_chosen": ("Halloumi",)})
-    found = run_checks(story.model_copy(update={"expect": expect}), make_run())
+    story = story.replace(expect=story.expect.replace(never_chosen=("Halloumi",)))
+    found = check_result(story, ROOM, None, is_offline=True)
     assert [check.promise for check in found if not check.kept] == ["no dealbreaker is broken"]
 
 
 def test_a_poll_with_the_same_result_is_detected(story: Story) -> None:
-    found = run_checks(story, make_run().model_copy(update={"poll": make_run().room}))
+    found = check_result(story, ROOM, ROOM, is_offline=True)
     assert [check.promise for check in found if not check.kept] == ["a plain poll gives another result"]
 
 
 def test_missing_and_duplicate_votes_are_detected() -> None:
-    run = make_run()
-    first, second, _ = run.now.votes
-    assert compare_votes((first, second, first), run.room.final_ballots) == [
-        "somebody has more than one vote",
-        "cy: no vote in the graph",
-    ]
+    first, second, _ = make_votes(BALLOTS)
+    check = check_graph_votes("they match", (first, second, first), ROOM)
+    assert (check.kept, check.seen) == (False, "somebody has more than one vote; cy: no vote in the graph")
 
 
 def test_answer_without_evidence_is_detected(story: Story) -> None:
-    run = make_run()
-    bare = run.interviews[0].model_copy(update={"reply": run.interviews[0].reply.model_copy(update={"evidence": ()})})
-    found = run_checks(story, run.model_copy(update={"interviews": (bare,)}))
-    assert [check.promise for check in found if not check.kept] == ["Inês Alves's twin answers from evidence"]
+    check = check_answer(story.people[0], REPLIES["ines"].model_copy(update={"evidence": []}), is_offline=True)
+    assert (check.promise, check.kept) == ("Inês Alves's twin answers from evidence", False)
 
 
 def test_answer_without_expected_word_is_detected(story: Story) -> None:
-    people = tuple(person.model_copy(update={"names": ("Sardines", "corn")}) for person in story.people[:1])
-    found = run_checks(story.model_copy(update={"people": people}), make_run())
-    assert [check.seen for check in found if not check.kept] == ["1 piece of evidence; does not name corn"]
+    check = check_answer(story.people[0].replace(names=("Sardines", "corn")), REPLIES["ines"], is_offline=True)
+    assert (check.kept, check.seen) == (False, "does not name corn")

@@ -121,12 +121,12 @@ def test_plugin_parameter_is_swept_with_the_same_random_numbers() -> None:
     assert set(found.differences["policy.score"].to_pylist()) == {2.5}
 
 
-def test_honest_policy_in_a_live_room_gives_the_tables_of_the_fast_path() -> None:
-    fast, live = (
+def test_an_honest_policy_changes_no_table() -> None:
+    plain, honest = (
         run_study(make_study(baseline={"mode": "poll", "policy": policy}), out)
-        for out, policy in (("fast", None), ("live", "scenarios.studies:TwinPolicy"))
+        for out, policy in (("plain", None), ("honest", "scenarios.studies:TwinPolicy"))
     )
-    assert len(fast.ballots) and (fast.rooms, fast.ballots) == (live.rooms, live.ballots)
+    assert len(plain.ballots) and (plain.rooms, plain.ballots) == (honest.rooms, honest.ballots)
 
 
 def test_interrupted_study_resumes_until_its_code_changes(
