@@ -27,11 +27,11 @@ RUN pip install --no-cache-dir --no-deps --no-build-isolation -e . \
  && useradd --create-home parley \
  && install -d -o parley -g parley /var/lib/parley
 
-# Containers start without downloading anything. Only the converted copy of the multilingual model is kept.
+# Containers start without downloading anything.
 # The cache stays writable, because the first voice note downloads Whisper.
 ENV HF_HOME=/opt/huggingface
 RUN parley download \
- && rm -rf /opt/huggingface/xet /opt/huggingface/hub/models--sentence-transformers--* \
+ && rm -rf /opt/huggingface/xet \
  && chmod -R a+rX /opt/huggingface \
  && install -d -o parley -g parley /opt/huggingface /opt/huggingface/hub /opt/huggingface/hub/.locks
 

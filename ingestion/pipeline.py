@@ -28,10 +28,8 @@ from ingestion.events.items import (
 from ingestion.events.normalise import build_document_drafts, mark_private
 from ingestion.events.shared_context import build_shared_drafts
 from ingestion.events.statements import build_statement_drafts, collect_sources
-from ingestion.events.tiers import needs_tiers, split_recent
 from ingestion.events.versions import ItemVersion, find_private_items, find_settled, reconcile_versions
-from ingestion.extraction.llm import measure_source
-from ingestion.extraction.triage import trim_context
+from ingestion.extraction.llm import measure_source, trim_context
 from ingestion.parsers.base import (
     DEFAULT_OCR_LANGUAGES,
     DEFAULT_SPEECH_MODEL,
@@ -41,7 +39,7 @@ from ingestion.parsers.base import (
     RejectedInputError,
 )
 from ingestion.replacements.store import ReplacementStore
-from memory.backlog.store import BacklogStore, Tier
+from memory.backlog.store import BacklogStore
 from memory.encoders.bpe import count_tokens
 from memory.files.originals import OriginalStore
 from memory.journal.documents import DocumentStore
@@ -64,6 +62,7 @@ from parley.resilience.backoff import Backoff
 
 log = logging.getLogger(__name__)
 
+_MAX_MESSAGES_AT_ONCE = 1000  # With more new ones by its owner, a file is journaled first and extracted afterwards.
 _DRAFTS_PER_COMMIT = 1000
 _ITEMS_PER_COMMIT = 250  # Each with its extracted statements.
 _CHUNKS_PER_COMMIT = 20
@@ -107,7 +106,6 @@ class IngestionStores:
 
     Attributes:
         load_entries: Returns a person's current profile entries, which new statements may supersede.
-        start_extraction: Takes a person's ID, once the recent messages of a large import are in their backlog.
     """
 
     documents: DocumentStore
@@ -120,7 +118,6 @@ class IngestionStores:
     limit_bytes: int
     extractor: PreferenceExtractor
     load_entries: Callable[[Author], Awaitable[Sequence[ProfileEntry]]]
-    start_extraction: Callable[[str], Awaitable[None]]
     tokens: Callable[[str], int] = count_tokens
     tries: int = MAX_ATTEMPTS
     retry_s: float = 1.0
@@ -282,11 +279,11 @@ class _FileImport:
         head = [draft for draft in drafts if not isinstance(draft.event, ChunkImported)]
         known, new = await self._split_known(document.items, items)
         own = {item: source for item in new if (source := items.build_source(item))}
-        is_tiered = await self._is_tiered(list(own))
-        sizes = {item: measure_source(trim_context(source)) for item, source in own.items() if is_tiered}
+        is_large = await self._is_large(list(own))
+        sizes = {item: measure_source(trim_context(source)) for item, source in own.items() if is_large}
         is_extracted = await self.stores.journal.find(head[0].stream, head[0].key) is not None
         sources = [] if is_extracted else collect_sources(document, upload)
-        unread = self._list_unread(sources if is_tiered else [*sources, *own.values()])
+        unread = self._list_unread(sources if is_large else [*sources, *own.values()])
         chars = sum(sizes.values()) + sum(map(measure_source, unread))
         await self.stores.backlog.report_size(self.job, self.source, self.total, chars)
         if appointments := build_appointment_drafts(document, upload):  # They precede the claim that the rest is free.
@@ -298,7 +295,7 @@ class _FileImport:
         for batch in batched(chunks, _CHUNKS_PER_COMMIT):
             await self._append_drafts([mark_private(chunk, private_quotes) for chunk in batch])
             await self._report_progress(len(batch))
-        if is_tiered:
+        if is_large:
             await self._defer_items(new, items, sizes)
         else:
             for batch in batched(new, _ITEMS_PER_COMMIT):
@@ -418,26 +415,19 @@ class _FileImport:
             else:
                 await self._report_progress(len(batch))
 
-    async def _is_tiered(self, own: Sequence[Item]) -> bool:
-        """An interrupted import stays tiered, however little is left of it."""
-        return needs_tiers(own) or self.job.sha256 in await self.stores.backlog.count(self.job.upload)
+    async def _is_large(self, own: Sequence[Item]) -> bool:
+        """Web pages have no useful order. An interrupted import stays large, however little is left of it."""
+        if len(own) > _MAX_MESSAGES_AT_ONCE and all(item.kind != "page" for item in own):
+            return True
+        return self.job.sha256 in await self.stores.backlog.count(self.job.upload)
 
     async def _defer_items(self, new: Sequence[Item], items: DocumentItems, sizes: Mapping[Item, int]) -> None:
-        """Journal items without extracting them. The recent ones go first, and their extraction starts at once."""
-        recent, older = split_recent(new, items.list_own())
-        needed = {id for item in recent for id in items.get_links(item).earlier}
-        context = [item for item in older if build_item_id(item) in needed]  # It must be there when they are read.
-        rest = [item for item in older if build_item_id(item) not in needed]
-        stages: list[tuple[Tier, list[Item]]] = [("ranking", context), ("recent", recent), ("ranking", rest)]
-        for tier, members in stages:
-            for batch in batched(members, _DRAFTS_PER_COMMIT):
-                versions = [items.build_version(item, (), deferred=True) for item in batch]
-                own = {
-                    each.revision.item: sizes[item] for item, each in zip(batch, versions, strict=True) if item in sizes
-                }
-                await self._append_versions(versions, len(batch), partial(self.stores.backlog.add, self.job, tier, own))
-            if tier == "recent":
-                await self.stores.start_extraction(self.job.person)
+        """Journal items without extracting them, by thread and time, so that a reply comes right after its question."""
+        ordered = sorted(new, key=lambda item: (item.thread, item.at.timestamp() if item.at else 0))
+        for batch in batched(ordered, _DRAFTS_PER_COMMIT):
+            versions = [items.build_version(item, (), deferred=True) for item in batch]
+            own = {each.revision.item: sizes[item] for item, each in zip(batch, versions, strict=True) if item in sizes}
+            await self._append_versions(versions, len(batch), partial(self.stores.backlog.add, self.job, own))
 
     async def _append_items(self, batch: Sequence[Item], items: DocumentItems, own: Mapping[Item, SourceText]) -> None:
         """Journal messages or posts, the person's `own` ones with their statements."""
@@ -464,7 +454,7 @@ class _FileImport:
     async def _share_versions(self, versions: Sequence[ItemVersion], earlier: Sequence[Episode]) -> None:
         """Hold back what is private or erased, and the person's messages that extraction may still find private."""
         outcomes = await self.stores.backlog.load_outcomes(self.job.person, earlier)
-        if extracted := {version for version, outcome in outcomes.items() if outcome in ("llm", "offline")}:
+        if extracted := {version for version, outcome in outcomes.items() if outcome}:
             stream = twin_address(self.job.person)  # Their statements may have arrived since `earlier` was read.
             earlier = [*earlier, *await self.stores.journal.read_items(stream, list_item_ids(versions))]
         private = find_private_items(earlier, extracted)

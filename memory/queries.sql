@@ -725,7 +725,6 @@ SELECT id, person, project, uploaded_at, left_out FROM upload WHERE id = %(id)s;
 SELECT place, found, owned, since, until, left_out, coalesce(speakers -> 'needs_answer', 'false'),
        name, sha256, state, code, reason, source, items, done,
        rejected, fallbacks, is_degraded AND (reread_queued OR state = 'reading'), new_chars,
-       (SELECT count(*) FROM import_backlog b WHERE b.upload = f.upload AND b.place = f.place AND b.outcome = 'skipped'),
        CASE WHEN state = 'reading' THEN least(done, (SELECT count(*) FROM outbox o WHERE o.transaction_id = f.transaction_id))
             ELSE 0 END
 FROM upload_file f WHERE upload = %(id)s ORDER BY place;

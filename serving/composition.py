@@ -172,7 +172,6 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
 
 
 def _build_memory_store(settings: Settings, embedder: Embedder) -> "Mem0Recall | Mem0Cloud":
-    from memory.encoders.embedding import QuantisedEmbedder
     from memory.retrieval.mem0_cloud import COOLDOWN_S, Mem0Cloud
     from memory.retrieval.mem0_recall import Mem0Recall
 
@@ -181,8 +180,7 @@ def _build_memory_store(settings: Settings, embedder: Embedder) -> "Mem0Recall |
         return Mem0Cloud(
             settings.mem0_api_key.get_secret_value(), settings.mem0, settings.clock, COOLDOWN_S * settings.pause_scale
         )
-    faster = None if settings.embedding.base_url else QuantisedEmbedder(threads=settings.ray.cpus)
-    return Mem0Recall(postgres_source(settings), embedder, settings.clock, window_embedder=faster)
+    return Mem0Recall(postgres_source(settings), embedder, settings.clock)
 
 
 async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, GraphitiGraph, Embedder]":

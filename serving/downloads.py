@@ -1,11 +1,8 @@
 """Downloads the models and programs that a server needs, so that no worker has to."""
 
-from contextlib import suppress
-
 from parley.errors import DownloadError
 from parley.extras import require_extra
-from parley.inference.conversion import fetch_converted_bert
-from parley.inference.loader import ENGLISH_ENCODER, GPT2_VOCABULARY, MULTILINGUAL_ENCODER, fetch_spacy_model
+from parley.inference.loader import ENGLISH_ENCODER, GPT2_VOCABULARY, fetch_spacy_model, find_encoder
 from parley.processes import ServerFailed
 from parley.settings import Settings
 
@@ -30,12 +27,11 @@ def download_dependencies(settings: Settings) -> None:
     try:
         for file in GPT2_VOCABULARY.files:
             GPT2_VOCABULARY.fetch(file)
-        ENGLISH_ENCODER.fetch("vocab.txt")  # documents are split by word pieces with any embedder
+        ENGLISH_ENCODER.fetch("tokenizer.json")  # documents are split by word pieces with any embedder
         if settings.embedding.base_url is None:
-            ENGLISH_ENCODER.fetch("onnx/model.onnx")
-            with suppress(DownloadError):  # Without it, large imports are only slower.
-                ENGLISH_ENCODER.fetch("onnx/model_quantized.onnx")
-            fetch_converted_bert(MULTILINGUAL_ENCODER)
+            encoder = find_encoder(settings.embedding.model)
+            for file in encoder.files:
+                encoder.fetch(file)
         fetch_spacy_model()
     except DownloadError as cause:
         raise ServerFailed(str(cause)) from cause

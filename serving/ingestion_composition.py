@@ -19,7 +19,6 @@ from parley.identity import twin_address
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.settings import Settings
-from serving.backlog.job import extract_recent_offline
 from serving.composition import Adapters
 
 _wordpieces = cache(WordPieceTokenizer)
@@ -28,19 +27,17 @@ _wordpieces = cache(WordPieceTokenizer)
 def build_ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -> IngestionStores:
     """Build the ingestion pipeline's dependencies. Without `model`, extraction runs offline."""
     limit = adapters.settings.serve.max_upload_mb * 1024 * 1024
-    backlog = BacklogStore(adapters.postgres)
     return IngestionStores(
         documents=adapters.documents,
         originals=adapters.originals,
         registry=adapters.registry,
         journal=adapters.journal,
-        backlog=backlog,
+        backlog=BacklogStore(adapters.postgres),
         clock=adapters.clock,
         wordpieces=_wordpieces().offsets,
         limit_bytes=limit,
         extractor=build_extractor(model),
         load_entries=partial(_load_entries, adapters.journal),
-        start_extraction=partial(extract_recent_offline, adapters) if model is None else backlog.schedule,
         tokens=partial(count_tokens, cache=adapters.settings.tiktoken_cache_dir),
         tries=adapters.settings.ingestion.tries,
         retry_s=adapters.settings.ingestion.retry_s,

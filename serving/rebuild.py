@@ -6,6 +6,7 @@ from dataclasses import replace
 from rich.console import Console
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
+from memory.retrieval.mem0_recall import Mem0Recall
 from parley.identity import person_group, project_group
 from parley.settings import Settings
 from serving.composition import Adapters, build_directory, build_stores, open_adapters
@@ -27,8 +28,13 @@ async def drop_projections(adapters: Adapters) -> int:
     recall, graph, *_ = await build_stores(adapters.settings)
     try:
         await adapters.leases.rewind("twin/")
-        for person in await adapters.registry.list_people():
-            await recall.clear(person.uid)
+        people = await adapters.registry.list_people()
+        if isinstance(recall, Mem0Recall):
+            await recall.drop()  # with the record of its embedder, which may have been changed
+        else:
+            for person in people:
+                await recall.clear(person.uid)
+        for person in people:
             await graph.clear(person_group(person.uid))
         for project in await adapters.registry.list_projects():
             await graph.clear(project_group(project.id))
@@ -45,10 +51,10 @@ async def rebuild_projections(settings: Settings) -> int:
     A server that is not running is started, and stopped again afterwards.
     """
     started = find_server(settings) is None
-    await asyncio.to_thread(lifecycle.start_server, settings)
     adapters = await open_adapters(settings)
     try:
-        rows = await drop_projections(adapters)
+        rows = await drop_projections(adapters)  # first, because a server refuses another embedder's vectors
+        await asyncio.to_thread(lifecycle.start_server, settings)
         await _wait_for_outbox(adapters, rows)
     finally:
         await adapters.close()

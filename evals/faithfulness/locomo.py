@@ -31,7 +31,6 @@ from ingestion.events.items import DocumentItems
 from ingestion.events.mentions import build_mention_drafts, select_texts
 from ingestion.parsers.base import Item, ParsedDocument
 from memory import embedded_postgres
-from memory.encoders.embedding import QuantisedEmbedder
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
 from memory.retrieval.mem0_recall import Mem0Recall
 from memory.retrieval.ranking import normalise_scores
@@ -106,7 +105,7 @@ async def _open_stores(embedder: BenchEmbedder) -> AsyncGenerator[tuple[FactGrap
         stack.push_async_callback(graph.close)
         stack.callback(embedded_postgres.stop, folder / "postgres")
         conninfo = embedded_postgres.start_or_join(folder / "postgres")
-        recall = Mem0Recall(conninfo, embedder, SystemClock(), window_embedder=QuantisedEmbedder())
+        recall = Mem0Recall(conninfo, embedder, SystemClock())
         yield graph, await stack.enter_async_context(recall)
 
 
@@ -186,7 +185,7 @@ async def _build_twin(
     text = "\n".join(each.text for each in turns)
     document = ParsedDocument(name="chat", media_type="text/plain", text=text, text_is_upload=True, items=tuple(turns))
     upload = UploadContext(person=person.author, sha256="0" * 64, name="chat", size=len(text), uploaded_at=now)
-    items = DocumentItems(document, upload, embedder.tokenizer.offsets)
+    items = DocumentItems(document, upload, embedder.wordpieces)
     drafts = [draft for each in turns for draft in items.build_version(each, ()).drafts]
     if graph is not None:
         messages = select(drafts, ItemImported)

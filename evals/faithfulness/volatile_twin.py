@@ -24,7 +24,8 @@ from ingestion.events.statements import build_statement_drafts, collect_sources
 from ingestion.extraction.job import build_extractor
 from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.registry import parse_file
-from memory.encoders.embedding import LocalEmbedder, QuantisedEmbedder
+from memory.encoders.embedding import LocalEmbedder
+from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.retrieval.mem0_recall import plan_rows
 from memory.retrieval.windows import unpack_hits, unpack_rows
 from parley.clock import FixedClock
@@ -44,10 +45,11 @@ NOW = datetime(2026, 6, 1, tzinfo=UTC)
 
 
 class BenchEmbedder(LocalEmbedder):
-    """The local embedder with an unbounded cache."""
+    """The local embedder with an unbounded cache, and the tokenizer that splits documents."""
 
     def __init__(self) -> None:
         super().__init__()
+        self.wordpieces = WordPieceTokenizer().offsets
         self._vectors: dict[str, Vector] = {}
 
     async def embed_matrix(self, texts: Sequence[str]) -> Vector:
@@ -55,11 +57,6 @@ class BenchEmbedder(LocalEmbedder):
         new = [text for text in dict.fromkeys(texts) if text not in self._vectors]
         self._vectors |= zip(new, np.array(await super().embed(new), dtype=np.float32), strict=True)
         return np.array([self._vectors[text] for text in texts]).reshape(len(texts), self.dimension)
-
-    async def cache_windows(self, texts: Sequence[str]) -> None:
-        """Embed conversation windows with the quantised model, as the server does."""
-        new = [text for text in texts if text not in self._vectors]
-        self._vectors |= zip(new, np.array(await QuantisedEmbedder().embed(new), dtype=np.float32), strict=True)
 
     @override
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
@@ -75,7 +72,6 @@ class _Recall:
 
     async def write(self, person: str, memories: Sequence[NewMemory]) -> None:
         single, packed = plan_rows(person, memories)
-        await self._embedder.cache_windows([each.embedded_text or each.text for each in packed])
         self._stored += [(as_stored(person, new), new.embedded_text or new.text) for new in (*single, *packed)]
 
     async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
@@ -189,7 +185,7 @@ class VolatileTwin:
     async def import_file(self, name: str, data: bytes) -> None:
         """Parse a note or a chat export, and record it with its statements. Raises ValueError if the LLM fails."""
         document = parse_file(name, data, ParseOptions(now=self._now))
-        digest, wordpieces = hashlib.sha256(data).hexdigest(), self._embedder.tokenizer.offsets
+        digest, wordpieces = hashlib.sha256(data).hexdigest(), self._embedder.wordpieces
         upload = UploadContext(person=self.author, sha256=digest, name=name, size=len(data), uploaded_at=self._now)
         drafts = list(build_document_drafts(document, upload, wordpieces))
         drafts += build_statement_drafts(document, upload, await self._extract(collect_sources(document, upload)))

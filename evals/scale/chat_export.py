@@ -1,8 +1,8 @@
-"""Generates a WhatsApp export of three friends over five years, with constraints planted in their small talk."""
+"""Generates a WhatsApp export of three friends over five years, with one recent constraint in their small talk."""
 
 import random
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from datetime import datetime, timedelta
 from pathlib import Path
 from typing import NamedTuple
@@ -19,42 +19,25 @@ _PERIOD = timedelta(days=5 * 365)
 _MEAN_CONVERSATION = 14  # messages
 
 
-class PlantedConstraint(NamedTuple):
-    """A message of the owner, and the friend's question that it answers, if any."""
-
-    text: str
-    question: str = ""
-
-
 class _ExportLine(NamedTuple):
     at: datetime
     author: str
     text: str
 
 
-def generate_export(size: int, end: datetime, seed: int = 0, planted: Sequence[PlantedConstraint] = ()) -> bytes:
+def generate_export(size: int, end: datetime, seed: int = 0) -> bytes:
     """Return an export in Android's format. The owner writes about half of it.
 
     Args:
-        size: The number of messages, including the planted ones.
+        size: The number of messages.
         end: The time of the export. It does not affect the texts.
         seed: Seed for all random choices.
-        planted: Each is inserted after a random message, anywhere in the five years.
-
-    Raises:
-        ValueError: `size` is too small for the planted messages.
     """
-    rng, reserved = random.Random(seed), 1 + sum(2 if each.question else 1 for each in planted)
-    if size < 2 * reserved:
-        raise ValueError(f"the export needs at least {2 * reserved} messages")
+    rng = random.Random(seed)
     small_talk, lines = _SmallTalk(rng), list[_ExportLine]()
     while len(lines) < size:
         lines += small_talk.make_conversation(end - timedelta(hours=12) - rng.random() * _PERIOD)
-    del lines[size - reserved :]
-    for constraint, previous in zip(planted, rng.sample(lines, len(planted)), strict=True):
-        if constraint.question:
-            lines.append(_ExportLine(previous.at, rng.choice(_FRIENDS), constraint.question))
-        lines.append(_ExportLine(previous.at, OWNER, constraint.text))
+    del lines[size - 1 :]
     lines.append(_ExportLine(end - timedelta(days=3), OWNER, RECENT_CONSTRAINT))
     lines.sort(key=lambda line: line.at)
     return "".join(f"{at:%d/%m/%Y, %H:%M} - {author}: {text}\n" for at, author, text in lines).encode()

@@ -1,19 +1,15 @@
 """Importing years of chat: when a recent constraint counts, when all is done, and what an LLM is sent."""
 
-import html
 import json
 import time
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import chain
-from pathlib import Path
 from typing import Any, override
 
 import httpx
-import yaml
 
 from evals.constraints.scoring import classify_verdict
 from evals.local_endpoint import LocalEndpoint
-from evals.scale.chat_export import FILE_NAME, OWNER, RECENT_CONSTRAINT, PlantedConstraint, generate_export
+from evals.scale.chat_export import FILE_NAME, OWNER, RECENT_CONSTRAINT, generate_export
 from evals.scale.load import TIMEOUT_S, ServerStopwatch, fetch_status, print_progress, wait_until_idle
 from evals.scale.rooms import hold_room
 from memory.encoders.bpe import count_tokens
@@ -24,19 +20,13 @@ _DISH = "Roasted peanuts"
 _PROGRESS_EVERY_S = 30
 
 
-def read_planted() -> dict[str, list[PlantedConstraint]]:
-    """Return the constraints that are planted in the export, by kind of wording."""
-    groups = yaml.safe_load(Path(__file__).with_name("planted.yaml").read_bytes())
-    return {kind: [PlantedConstraint(*each) for each in group] for kind, group in groups.items()}
-
-
 def measure_import(server: TemporaryServer, messages: int, seed: int) -> Iterator[dict[str, float]]:
     """Yield the time from the upload until a room vetoes a dish for the recent allergy, and until all work is done.
 
     Raises:
         ValueError: The import failed, or the allergy was not the cause of a veto.
     """
-    export = _build_export(messages, seed)
+    export = generate_export(messages, SystemClock().now(), seed)
     people = [server.create_person("robin", name=OWNER), server.create_person("sam")]
     server.call("PUT", "/projects/flat", json={"title": "Flat", "members": people})
     server.wait_for_upload(server.upload("sam", {"warm-up.md": b"I love rice. I live in Leeds."}))
@@ -69,23 +59,9 @@ class CountingEndpoint(LocalEndpoint):
         self._prompts.append("\n".join([*schema, *(message["content"] for message in request["messages"])]))
         return '{"statements": []}'
 
-    def summarise(self, planted: Mapping[str, Sequence[PlantedConstraint]]) -> dict[str, float]:
-        """Count the requests, their tokens with response schemas, and the percentage of `planted` that they contain.
-
-        A reply counts only if its question is in the same request.
-        """
-        prompts = [html.unescape(prompt) for prompt in self._prompts]
-
-        def compute_share(group: Sequence[PlantedConstraint]) -> float:
-            sent = sum(any(text in prompt and question in prompt for prompt in prompts) for text, question in group)
-            return 100 * sent / len(group)
-
-        return {
-            "requests": len(prompts),
-            "tokens": sum(map(count_tokens, self._prompts)),
-            "planted_percent": compute_share([*chain(*planted.values())]),
-            **{f"planted_{kind}_percent": compute_share(group) for kind, group in planted.items()},
-        }
+    def summarise(self) -> dict[str, float]:
+        """Count the requests, and their tokens with response schemas."""
+        return {"requests": len(self._prompts), "tokens": sum(map(count_tokens, self._prompts))}
 
 
 def measure_tokens(checkout: Installation, messages: int, seed: int) -> dict[str, float]:
@@ -99,17 +75,14 @@ def measure_tokens(checkout: Installation, messages: int, seed: int) -> dict[str
         CountingEndpoint() as llm,
         temporary_server(settings, installation=checkout, endpoint=llm.environment) as server,
     ):
-        upload = server.upload(server.create_person("robin", name=OWNER), {FILE_NAME: _build_export(messages, seed)})
+        export = generate_export(messages, SystemClock().now(), seed)
+        upload = server.upload(server.create_person("robin", name=OWNER), {FILE_NAME: export})
         for file in _follow_upload(server, upload):
             if file.get("fallbacks"):
                 raise ValueError(f"a part of the export was read without the LLM: {file['fallbacks']}")
             if _is_extracted(file):
                 break
-        return llm.summarise(read_planted())
-
-
-def _build_export(messages: int, seed: int) -> bytes:
-    return generate_export(messages, SystemClock().now(), seed, [*chain(*read_planted().values())])
+        return llm.summarise()
 
 
 def _follow_upload(server: TemporaryServer, upload: str) -> Iterator[dict[str, Any]]:
@@ -130,7 +103,7 @@ def _follow_upload(server: TemporaryServer, upload: str) -> Iterator[dict[str, A
 
 
 def _is_extracted(file: Mapping[str, Any]) -> bool:
-    return file["progress"] is not None and file["progress"]["tier"] in ("rest", "embedding")
+    return file["progress"] is not None and file["done"] == file["items"] and not file["progress"]["tokens_left"]
 
 
 def _knows_allergy(server: TemporaryServer) -> bool:

@@ -32,7 +32,6 @@ ROWS = (
     ScaleRow("import", "import_cpu_s", "  CPU s"),
     ScaleRow("locomo", "recall_percent", "LoCoMo R@5, %", higher_is_better=True),
     ScaleRow("tokens", "tokens", "{messages:,} messages: tokens sent to a scripted LLM"),
-    ScaleRow("tokens", "planted_percent", "  planted constraints sent, %", higher_is_better=True),
     ScaleRow("chat", "answers_per_s", "Chat answers a second, 16 at once", higher_is_better=True),
     ScaleRow("chat", "answers_per_cpu_s", "  per CPU second", higher_is_better=True),
     ScaleRow("rooms", "room_cpu_ms", "Room of {twins:,}, CPU ms per participant"),

@@ -34,7 +34,6 @@ from graph.graphiti_graph import GraphitiGraph
 from graph.ontology import Relation, document, named_entity, topic, twin
 from ingestion.extraction.job import build_extractor
 from memory import embedded_postgres
-from memory.encoders.batching import normalise_rows
 from memory.encoders.caching import CachingEmbedder
 from memory.encoders.embedding import LocalEmbedder
 from memory.journal.events import PostgresJournal
@@ -148,7 +147,7 @@ def _open_plain_mem0(conninfo: str) -> Any:
 
         @override
         def embed_documents(self, texts: list[str]) -> list[list[float]]:
-            return model.embed_english(texts).tolist()
+            return model.embed_sync(texts).tolist()
 
     store = {"connection_string": conninfo, "collection_name": "memory", "embedding_model_dims": model.dimension}
     return mem0.Memory.from_config(
@@ -184,13 +183,14 @@ async def _copy_memories(
     postgres: Postgres, sizes: Mapping[str, int], prose: ProseGenerator, rng: random.Random
 ) -> None:
     sentences = [prose.make_sentence() for _ in range(_SENTENCES)]
-    vectors = LocalEmbedder().embed_english(sentences)
+    vectors = LocalEmbedder().embed_sync(sentences)
 
     async def copy_rows(owners: Sequence[str], connection: Connection) -> None:
         async with connection.cursor().copy("COPY memory (id, vector, payload) FROM STDIN") as copy:
             for person in owners:
                 id, pair = str(uuid.UUID(int=rng.getrandbits(128))), rng.sample(range(_SENTENCES), 2)
-                [vector] = normalise_rows(vectors[pair].sum(axis=0, keepdims=True)).astype(float).round(5).tolist()
+                total = vectors[pair].sum(axis=0)
+                vector = (total / np.linalg.norm(total)).astype(float).round(5).tolist()
                 payload = _build_payload(person, id, " ".join(sentences[index] for index in pair))
                 await copy.write_row((id, to_json(vector).decode(), to_json(payload).decode()))
 

@@ -46,10 +46,6 @@ class DocumentItems:
         """Return whether the uploader wrote an item."""
         return self.authorship.is_own(item)
 
-    def list_own(self) -> list[Item]:
-        """List the items that the uploader wrote."""
-        return list(filter(self.is_own, self._document.items))
-
     def build_source(self, item: Item) -> SourceText | None:
         """Return the text to extract from, or None if the item is neither by the person nor a page about them."""
         own, upload = self.is_own(item), self._upload

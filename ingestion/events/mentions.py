@@ -31,7 +31,7 @@ ExtractEntities = Callable[[Sequence[str]], Awaitable[Sequence[EntityExtraction]
 class MentionTagger:
     """Works through a person's journal in batches, resuming from a stored position.
 
-    The items of a tiered import go to `extract_deferred` if it is given, so that they cost no LLM tokens.
+    The items of a large import go to `extract_deferred` if it is given, so that they cost no LLM tokens.
     """
 
     def __init__(

@@ -17,9 +17,11 @@ from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.time import Availability
 from parley.text.credentials import has_credentials
+from parley.text.sentences import has_question_mark
 
 MAX_BATCH_CHARS = 10_000
 MAX_HISTORY_BATCH_CHARS = 32_000  # Old chat states little, and the instructions cost as much as 250 messages.
+_MAX_FRAGMENT_CHARS = 25
 MAX_KNOWN_ENTRIES = 150
 _MIN_SPLIT_CHARS = 400
 _FEW_FILES = 4
@@ -177,6 +179,14 @@ def merge_batches(batches: Sequence[GroundedBatch]) -> Extraction:
         statements=tuple(sorted(statements, key=lambda statement: (statement.source, statement.start))),
         rejected=dict(sum((batch.rejected for batch in batches), Counter[str]())),
     )
+
+
+def trim_context(message: SourceText) -> SourceText:
+    """Drop the messages before one of a large import, unless they ask something or it cannot stand alone ("me too")."""
+    if message.is_reply or not message.question or has_question_mark(message.context):
+        return message
+    is_reply = has_question_mark(message.question) or len(message.text) <= _MAX_FRAGMENT_CHARS
+    return message.replace(context="", question=message.question if is_reply else "")
 
 
 def measure_source(source: SourceText) -> int:

@@ -1,7 +1,7 @@
-"""Stores each waiting message's tier, score and outcome. The text itself stays in the journal."""
+"""Stores which messages wait, and who has read the others. The text itself stays in the journal."""
 
 from collections.abc import Collection, Mapping, Sequence
-from typing import Literal, get_args
+from typing import Literal
 
 from memory.jobs import NewJob, enqueue
 from memory.journal.uploads import FileJob, FileKey
@@ -15,25 +15,14 @@ from parley.records import Value
 BACKLOG_TASK = "extract_backlog"
 _MARKUP_CHARS = 60  # roughly, around a message in a request
 
-type Tier = Literal["recent", "ranking", "likely", "rest"]
-"""In the order of work. Messages in `ranking` are scored, and then move to `likely` or `rest`."""
-
-type ReadingOutcome = Literal["llm", "offline", "skipped"]
-"""Who read a message. `skipped`: there is an LLM, but the message was not sent to it."""
+type ReadingOutcome = Literal["llm", "offline"]
+"""Who read a message."""
 
 
-class BacklogFile(QueuedFile):
-    """A file with its most urgent tier."""
+class BacklogSize(Value):
+    """The text of a file that still waits, and the speed so far, if any of it has been read."""
 
-    tier: Tier
-
-
-class TierCounts(Value):
-    """The work that is left in one tier of a file, and the speed so far, if any of it is done."""
-
-    tier: Tier
     waiting_chars: int
-    unscored_chars: int
     seconds_per_char: float | None
 
 
@@ -64,12 +53,11 @@ class BacklogStore:
         return bool(await self._postgres.execute("file_unread", **dict(file), chars=chars))
 
     async def add(
-        self, file: FileJob, tier: Tier, sizes: Mapping[str, int], connection: Connection, events: Sequence[Episode]
+        self, file: FileJob, sizes: Mapping[str, int], connection: Connection, events: Sequence[Episode]
     ) -> None:
         """Queue a file's deferred messages for later extraction, in the transaction that journals them.
 
         Args:
-            tier: The stage of the backlog in which they wait, such as "recent".
             sizes: Lengths in characters by item ID. Events whose item is not listed are not queued.
             events: The events that were just appended.
         """
@@ -81,15 +69,13 @@ class BacklogStore:
             "times": [each.occurred_at for each in waiting],
             "chars": [sizes[each.event.revision.item] for each in waiting],
         }
-        await connection.execute(SQL["add_to_backlog"], dict(file) | columns | {"tier": tier})
+        await connection.execute(SQL["add_to_backlog"], dict(file) | columns)
 
     async def restore(
-        self, person: str, states: Mapping[str, Tier | ReadingOutcome], connection: Connection, _: Sequence[Episode]
+        self, person: str, outcomes: Mapping[str, ReadingOutcome | None], connection: Connection, _: Sequence[Episode]
     ) -> None:
-        """Record exported messages' outcomes, or the tiers in which they wait, by event key, as they are journaled."""
-        outcomes = [each if each in get_args(ReadingOutcome.__value__) else None for each in states.values()]
-        tiers = ["rest" if outcome else state for state, outcome in zip(states.values(), outcomes, strict=True)]
-        columns = {"keys": [*states], "tiers": tiers, "outcomes": outcomes}
+        """Record exported messages' outcomes by event key, as they are journaled. Those with None wait."""
+        columns = {"keys": [*outcomes], "outcomes": [*outcomes.values()]}
         await connection.execute(SQL["restore_backlog"], columns | {"person": person, "markup_chars": _MARKUP_CHARS})
 
     async def has_waiting(self, person: str) -> bool:
@@ -100,27 +86,19 @@ class BacklogStore:
         """Queue the person's next step."""
         await self._postgres.run(lambda connection: enqueue(connection, [build_backlog_job(person)]))
 
-    async def find_next(self, person: str) -> BacklogFile | None:
-        """Return the file with the most urgent work that can be done now, if any."""
+    async def find_next(self, person: str) -> QueuedFile | None:
+        """Return the newest stored file that has waiting messages, if any."""
         row = await self._postgres.fetch_one("next_in_backlog", person=person)
-        return parse_row(BacklogFile, row) if row else None
+        return parse_row(QueuedFile, row) if row else None
 
-    async def list_batch(self, file: BacklogFile, chars: int) -> set[int]:
-        """List the next messages that fit into `chars`, or a longer one: the best-scored tenth first, newest first."""
+    async def list_batch(self, file: FileKey, chars: int) -> set[int]:
+        """List the newest waiting messages that fit into `chars`, or a single longer one."""
         return {version for (version,) in await self._postgres.fetch_all("backlog_batch", **dict(file), chars=chars)}
 
     async def list_keys(self, person: str, file: QueuedFile, versions: Collection[int]) -> list[str]:
         """List the event keys of these texts, and of the messages that are their context."""
         rows = await self._postgres.fetch_all("backlog_keys", person=person, sha256=file.sha256, versions=[*versions])
         return [key for (key,) in rows]
-
-    async def save_scores(self, person: str, scores: Mapping[int, float]) -> None:
-        """Record how likely each message is to state a constraint."""
-        await self._postgres.execute("score_backlog", person=person, versions=[*scores], scores=[*scores.values()])
-
-    async def split(self, file: FileKey, share: float, min_chars: int) -> None:
-        """Move the best-scored `share` of the ranked text, or `min_chars`, to `likely`, and the remainder to `rest`."""
-        await self._postgres.execute("split_backlog", **dict(file), share=share, min_chars=min_chars)
 
     async def finish(
         self,
@@ -136,7 +114,7 @@ class BacklogStore:
 
         Args:
             versions: The versions of the batch's messages in the person's stream.
-            outcome: Who read them: "llm", "offline", or "skipped" if there is an LLM but they were not sent to it.
+            outcome: Who read them.
         """
         head = max((each.version for each in events if each.stream == twin_address(person)), default=0)
         result = {"outcome": outcome, "seconds": seconds / max(1, len(versions)), "head": head}
@@ -155,9 +133,7 @@ class BacklogStore:
             return {}
         return dict(await self._postgres.fetch_all("backlog_outcomes", person=person, versions=versions))
 
-    async def count(self, upload: str) -> dict[str, list[TierCounts]]:
-        """Count the remaining work of an upload, by the SHA-256 of each file."""
-        counts: dict[str, list[TierCounts]] = {}
-        for sha256, *row in await self._postgres.fetch_all("backlog_counts", upload=upload):
-            counts.setdefault(sha256, []).append(parse_row(TierCounts, row))
-        return counts
+    async def count(self, upload: str) -> dict[str, BacklogSize]:
+        """Count the remaining work of an upload, by the SHA-256 of each large file."""
+        rows = await self._postgres.fetch_all("backlog_counts", upload=upload)
+        return {sha256: parse_row(BacklogSize, row) for sha256, *row in rows}

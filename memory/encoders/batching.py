@@ -1,4 +1,4 @@
-"""Batching and pooling, shared by the sentence encoders."""
+"""Batching and pooling for a sentence encoder."""
 
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -7,9 +7,6 @@ import numpy as np
 from numpy.typing import NDArray
 
 type FloatArray = NDArray[np.float32]
-
-DIMENSION = 384
-MAX_TOKENS = 256
 
 _MAX_BATCH_TOKENS = 512  # including padding; larger batches leave the CPU cache and run at half the speed
 _MAX_BATCH_PADDING = 12  # beyond this, starting another batch is cheaper
@@ -22,13 +19,13 @@ def encode_and_pool(
 
     Args:
         rows: The token IDs of each text.
-        forward: Maps unpadded rows to hidden states of shape (rows, longest row, DIMENSION).
+        forward: Maps unpadded rows to hidden states of shape (rows, longest row, dimension).
         threads: How many batches run at once.
 
     Returns:
-        Unit vectors in the order of `rows`, shape (rows, DIMENSION).
+        Unit vectors in the order of `rows`, shape (rows, dimension).
     """
-    vectors = np.empty((len(rows), DIMENSION), dtype=np.float32)
+    vectors: dict[int, FloatArray] = {}
 
     def encode(batch: list[int]) -> None:
         for index, states in zip(batch, forward([rows[index] for index in batch]), strict=True):
@@ -40,11 +37,7 @@ def encode_and_pool(
     else:
         with ThreadPoolExecutor(threads, "embedder") as pool:
             list(pool.map(encode, batches))
-    return normalise_rows(vectors)
-
-
-def normalise_rows(matrix: FloatArray) -> FloatArray:
-    """Scale each row to a Euclidean length of 1."""
+    matrix = np.stack([vectors[index] for index in range(len(rows))])
     return matrix / np.linalg.norm(matrix, axis=1, keepdims=True)
 
 

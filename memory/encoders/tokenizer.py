@@ -1,41 +1,40 @@
-"""The English encoder's tokenizer: WordPiece, in lower case and without accents."""
+"""The tokenizers of sentence encoders."""
 
 from tokenizers import Tokenizer
-from tokenizers.models import WordPiece
-from tokenizers.normalizers import BertNormalizer
-from tokenizers.pre_tokenizers import BertPreTokenizer
 
-from parley.inference.loader import ENGLISH_ENCODER
+from parley.errors import RetrievalError, translate_errors
+from parley.inference.loader import ENGLISH_ENCODER, HubModel
 
 
 class WordPieceTokenizer:
-    """Counts, locates and encodes word pieces.
-
-    It is built from the vocabulary because the published `tokenizer.json` pads and truncates to 128 tokens.
+    """Locates the English encoder's word pieces, by which documents are split into passages for any embedder.
 
     Raises:
-        DownloadError: The vocabulary cannot be downloaded.
+        RetrievalError: The tokenizer cannot be downloaded or loaded.
     """
 
     def __init__(self) -> None:
-        vocabulary = WordPiece.read_file(str(ENGLISH_ENCODER.fetch("vocab.txt")))
-        self._tokenizer = Tokenizer(WordPiece(vocabulary, unk_token="[UNK]"))
-        self._tokenizer.normalizer = BertNormalizer()
-        self._tokenizer.pre_tokenizer = BertPreTokenizer()
-        self._cls, self._sep = vocabulary["[CLS]"], vocabulary["[SEP]"]
-
-    def count(self, text: str) -> int:
-        """Count the word pieces of the whole text, without [CLS] and [SEP]."""
-        return len(self._tokenizer.encode(replace_surrogates(text)).ids)
+        self._tokenizer = load_tokenizer(ENGLISH_ENCODER)
 
     def offsets(self, text: str) -> list[tuple[int, int]]:
         """Return the character range [start, end) of each word piece, in order."""
-        return list(self._tokenizer.encode(replace_surrogates(text)).offsets)
+        return list(self._tokenizer.encode(replace_surrogates(text), add_special_tokens=False).offsets)
 
-    def encode(self, texts: list[str], limit: int) -> list[list[int]]:
-        """Return each text's token IDs, truncated to `limit` including [CLS] and [SEP]."""
-        encodings = self._tokenizer.encode_batch([replace_surrogates(text) for text in texts])
-        return [[self._cls, *encoding.ids[: limit - 2], self._sep] for encoding in encodings]
+
+def load_tokenizer(model: HubModel) -> Tokenizer:
+    """Load a model's tokenizer, without the padding and truncation that its file may ask for.
+
+    Raises:
+        RetrievalError: It cannot be downloaded or loaded.
+    """
+    path = model.fetch("tokenizer.json")
+    problem = f"The tokenizer {path.resolve()} cannot be loaded; restore it, or delete it if it was downloaded"
+    with translate_errors(RetrievalError, problem, Exception):  # tokenizers raises plain Exception
+        tokenizer = Tokenizer.from_file(str(path))
+    tokenizer.no_padding()
+    tokenizer.no_truncation()
+    tokenizer.encode_special_tokens = True  # "[SEP]" in a text is ordinary text
+    return tokenizer
 
 
 def replace_surrogates(text: str) -> str:

@@ -179,7 +179,6 @@ class FileStatus(FileContents):
         fallbacks: Why some or all of the file was extracted offline although an LLM is configured.
         will_be_reread: The LLM reads it again by itself, once it is available.
         new_chars: The size of the text that is left to extract, with its context.
-        not_sent: How many of the person's messages the LLM has skipped.
         unprojected: How many items are journaled but not embedded.
     """
 
@@ -195,7 +194,6 @@ class FileStatus(FileContents):
     fallbacks: tuple[Fallback, ...] = ()
     will_be_reread: bool = Field(default=False, exclude=True)
     new_chars: int = Field(default=0, exclude=True)
-    not_sent: int = 0
     unprojected: int = Field(default=0, exclude=True)
 
     @override

@@ -59,7 +59,6 @@ class Mem0Recall:
         source: A Postgres connection string, or a function that starts the server and returns one.
         embedder: Embeds memories and queries.
         clock: Decides which memories have expired.
-        window_embedder: A faster embedder with the same vector space, for conversation windows.
         connections: The maximum pool size.
         deadline_s: How long an operation keeps retrying an unavailable server.
     """
@@ -70,12 +69,10 @@ class Mem0Recall:
         embedder: Embedder,
         clock: Clock,
         *,
-        window_embedder: Embedder | None = None,
         connections: int = 4,
         deadline_s: float = 10.0,
     ) -> None:
         self._embedder, self._clock = embedder, clock
-        self._window_embedder = window_embedder or embedder
         self._blocking_embedder = BlockingEmbedder(embedder, asyncio.get_running_loop())
         spec = CollectionSpec(collection=_COLLECTION, model=embedder.model, dimension=embedder.dimension)
         self._collection = VectorCollection(source, spec, connections=connections, deadline_s=deadline_s)
@@ -115,15 +112,14 @@ class Mem0Recall:
             stored = {each.id for each in windows.unpack_rows(map(_parse_memory, rows))}
             missing = [memory for id, memory in dict(zip(ids, memories, strict=True)).items() if id not in stored]
             single, packed = await asyncio.to_thread(plan_rows, person, missing)
-            await self._add(person, single, self._embedder)
-            await self._add(person, packed, self._window_embedder)
+            await self._add(person, [*single, *packed])
         return ids
 
-    async def _add(self, person: str, memories: Sequence[NewMemory], embedder: Embedder) -> None:
+    async def _add(self, person: str, memories: Sequence[NewMemory]) -> None:
         if not memories:
             return
         texts = [memory.embedded_text or memory.text for memory in memories]
-        vectors = dict(zip(texts, await embedder.embed(texts), strict=True))
+        vectors = dict(zip(texts, await self._embedder.embed(texts), strict=True))
 
         def add(client: Any) -> None:
             with self._blocking_embedder.cache_batch(vectors):
@@ -176,7 +172,7 @@ class Mem0Recall:
                     outdated.append(row)
                     kept += windows.pack_messages(each for each in memories if each.id not in ids)
                     removed |= ids
-            await self._add(person, kept, self._window_embedder)
+            await self._add(person, kept)
             await self._delete(outdated)
         return len(removed)
 

@@ -181,5 +181,18 @@ def _configure_connection(connection: psycopg.Connection) -> None:
     connection.adapters.register_dumper(PgVector, _VectorDumper)
 
 
+def require_model(source: PostgresSource, model: str) -> None:
+    """Raise `ServerFailed` if the database holds vectors of another embedding model. It is only read."""
+    with psycopg.connect(_resolve_conninfo(source)) as connection:
+        if connection.execute("SELECT to_regclass('embedding_model')").fetchone() == (None,):
+            return
+        other = connection.execute("SELECT model FROM embedding_model WHERE model <> %s", [model]).fetchone()
+    if other:
+        raise ServerFailed(
+            f"The memories were embedded with {other[0]}, but PARLEY_EMBEDDING__MODEL is {model}. "
+            "Set it back, or run `parley rebuild` to embed them again."
+        )
+
+
 def _resolve_conninfo(source: PostgresSource) -> str:
     return source if isinstance(source, str) else source()

@@ -775,8 +775,6 @@ class FileStatus(Model):
     """Why it was read offline although an LLM is configured."""
     progress: ImportProgress | None = None
     """Set while a parsed file is being imported."""
-    not_sent: int = 0
-    """Older messages that the LLM has not read. PUT /people/{uid}/rereading sends them."""
 
 
 class FindingOut(Model):
@@ -898,8 +896,8 @@ class ImportOut(Model):
 class ImportProgress(Model):
     """What an import is doing, and a rough estimate of what it still needs."""
 
-    tier: Literal["extraction", "journal", "recent", "ranking", "likely", "rest", "embedding"]
-    """The first unfinished stage. Small files have only `extraction`, `journal` and `embedding`."""
+    stage: Literal["journal", "extraction", "embedding"]
+    """Storing the text, reading it for profile entries, or making it searchable by meaning."""
     seconds_left: int
     tokens_left: int
     """LLM input and output tokens. 0 in offline mode."""

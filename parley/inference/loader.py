@@ -30,7 +30,7 @@ class HubModel:
 
     Attributes:
         name: The repository, as `owner/model`.
-        revision: The full commit hash.
+        revision: The full commit hash, or a branch.
         files: Paths of the files that Parley needs.
     """
 
@@ -72,18 +72,22 @@ class HubModel:
 
 
 ENGLISH_ENCODER = HubModel(
-    "Xenova/all-MiniLM-L6-v2",
-    "751bff37182d3f1213fa05d7196b954e230abad9",
-    ("onnx/model.onnx", "onnx/model_quantized.onnx", "vocab.txt"),
-)
-MULTILINGUAL_ENCODER = HubModel(
-    "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2",
-    "e8f8c211226b894fcb81acc59f3b34ba3efd5f42",
-    ("config.json", "model.safetensors", "tokenizer.json"),
+    "Xenova/all-MiniLM-L6-v2", "751bff37182d3f1213fa05d7196b954e230abad9", ("onnx/model.onnx", "tokenizer.json")
 )
 GPT2_VOCABULARY = HubModel(
     "openai-community/gpt2", "607a30d783dfa663caf39e06633721c8d4cfcd7e", ("merges.txt", "vocab.json")
 )
+
+
+def find_encoder(model: str) -> HubModel:
+    """Return the sentence encoder that is named as `owner/model` or `owner/model@revision`.
+
+    Without a revision, the default encoder has its pinned one, and any other its main branch.
+    """
+    if model == ENGLISH_ENCODER.name:
+        return ENGLISH_ENCODER
+    name, _, revision = model.partition("@")
+    return HubModel(name, revision or "main", ENGLISH_ENCODER.files)
 
 
 def fetch_spacy_model() -> str | Path:

@@ -1,4 +1,8 @@
-"""Converts a Whisper checkpoint to CTranslate2's format without PyTorch, as `conversion` does for BERT."""
+"""Converts a Whisper checkpoint to CTranslate2's format.
+
+CTranslate2's own converter loads checkpoints through PyTorch, whose default Linux build depends on CUDA. Its model
+specification also accepts NumPy arrays, so this module only assigns the tensors by name.
+"""
 
 import json
 import shutil

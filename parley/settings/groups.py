@@ -73,11 +73,14 @@ class ModelSettings(SettingsGroup):
 
 
 class EmbeddingSettings(SettingsGroup):
-    """The embedding model. It cannot be changed while the stores hold vectors of another model."""
+    """The embedding model. After changing it, run `parley rebuild`."""
 
-    base_url: str | None = Field(None, description="OpenAI-compatible embeddings endpoint; empty: the shipped model")
-    model: str = Field("all-MiniLM-L6-v2", description="Model at that endpoint")
-    dimension: int = Field(384, ge=8, le=8192, description="Length of its vectors")
+    model: str = Field(
+        "Xenova/all-MiniLM-L6-v2",
+        description="Hugging Face repository with an ONNX sentence encoder, or the model's name at the endpoint",
+    )
+    base_url: str | None = Field(None, description="OpenAI-compatible embeddings endpoint; empty: run the model here")
+    dimension: int = Field(384, ge=8, le=8192, description="Length of the endpoint's vectors")
 
 
 class ServeSettings(SettingsGroup):
@@ -166,7 +169,6 @@ class IngestionSettings(SettingsGroup):
     watch: Path = Field(Path("data"), description="Watched folder: files in <watch>/<uid>/ are imported for <uid>")
     nightly: str = Field("30 3 * * *", description="Cron schedule (UTC) for memory expiry and summaries")
     values_delay_s: float = Field(60, ge=0, description="Seconds from new evidence to rewriting a person's values")
-    llm_share: float = Field(0.5, ge=0, le=1, description="Share of a large import's older messages that the LLM reads")
     entities: bool = Field(True, description="Extract named entities from imported text")
     ocr_languages: str = Field("eng", pattern=r"^\w+(\+\w+)*$", description="Tesseract's languages for scans: eng+deu")
     speech_model: str = Field("openai/whisper-small", description="Whisper model on Hugging Face, for voice notes")

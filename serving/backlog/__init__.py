@@ -1,1 +1,1 @@
-"""Extract the messages of large imports in tiers: recent ones, likely constraints, and the rest."""
+"""Extract the messages of large imports, newest first."""

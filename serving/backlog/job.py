@@ -1,24 +1,20 @@
-"""One step of a person's backlog: rank or extract a batch of messages.
+"""One step of a person's backlog: extract the newest batch of waiting messages.
 
 Text comes from the journal, so what was forgotten or erased in the meantime is not read. A batch's statements commit
 together with its progress, so a finished step is never repeated.
 """
 
-import asyncio
 import time
 from collections.abc import Iterator, Sequence, Set
-from contextlib import nullcontext
 from functools import partial
 
 from actors.profile.fold import ProfileFold
 from actors.profile.late_privacy import apply_private_marks, hide_successors
 from ingestion.events.drafts import UploadContext, build_preference_draft
 from ingestion.extraction.job import build_extractor
-from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS
-from ingestion.extraction.offline.extractor import OfflineExtractor
-from ingestion.extraction.safeguards import IsolatedExtractor
-from ingestion.extraction.triage import score_messages, trim_context
-from memory.backlog.store import BacklogFile, BacklogStore, ReadingOutcome
+from ingestion.extraction.llm import MAX_HISTORY_BATCH_CHARS, trim_context
+from memory.backlog.store import BacklogStore, ReadingOutcome
+from memory.llm.rereading import QueuedFile
 from parley.errors import SyncError
 from parley.events.twin import Forgotten, PreferenceStated
 from parley.extraction import Author, Extraction
@@ -27,12 +23,10 @@ from parley.journal import Draft, Episode, select
 from parley.log import bind_scope
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
-from parley.profile.food import Allergy
-from serving.backlog.progress import MIN_LIKELY_CHARS, get_likely_share
 from serving.composition import Adapters
 from serving.rereading.texts import PROFILE_KINDS, StoredText, rebuild_texts
 
-_STEP_CHARS = {"recent": MAX_BATCH_CHARS, "ranking": 500_000, "likely": MAX_HISTORY_BATCH_CHARS, "rest": 500_000}
+_OFFLINE_BATCH_CHARS = 500_000
 
 
 async def work_on_backlog(adapters: Adapters, uid: str, model: ChatModel | None) -> None:
@@ -40,34 +34,18 @@ async def work_on_backlog(adapters: Adapters, uid: str, model: ChatModel | None)
 
     Raises:
         SyncError: Postgres failed, or the text changed while it was being read. Retry.
-        RetrievalError: A local model cannot be loaded.
     """
     store = BacklogStore(adapters.postgres)
-    if file := await store.find_next(uid):
-        await _run_step(adapters, uid, file, model)
-        await store.schedule(uid)
-
-
-async def extract_recent_offline(adapters: Adapters, uid: str) -> None:
-    """Extract all recent messages in this worker, which takes less time than starting another."""
-    store = BacklogStore(adapters.postgres)
-    while (file := await store.find_next(uid)) and file.tier == "recent":
-        await _run_step(adapters, uid, file, None)
-
-
-async def _run_step(adapters: Adapters, uid: str, file: BacklogFile, model: ChatModel | None) -> None:
+    file = await store.find_next(uid)
+    if file is None:
+        return
     author = Author.model_validate(dict(await adapters.registry.get_person(uid)), extra="ignore")
     if file.project not in await adapters.registry.get_memberships(uid):  # They may have left since the upload.
         file = file.replace(project=None)
-    step = _BacklogStep(adapters, author, file, model)
     with bind_scope(twin=uid, transaction=file.transaction_id):
-        if file.tier == "ranking":
-            await adapters.names.schedule(uid)  # The file is journaled, so another worker can tag it meanwhile.
-            await step.rank()
-        else:
-            # Offline, a file's own worker takes steps too. With an LLM, the scheduler runs them one at a time.
-            async with nullcontext() if model else adapters.postgres.hold_lock(f"extract/{uid}"):
-                await step.extract()
+        await adapters.names.schedule(uid)  # The file is journaled, so another worker can tag it meanwhile.
+        await _BacklogStep(adapters, author, file, model).extract()
+    await store.schedule(uid)
 
 
 async def abandon_next_file(adapters: Adapters, uid: str, reason: str) -> None:
@@ -81,27 +59,15 @@ async def abandon_next_file(adapters: Adapters, uid: str, reason: str) -> None:
 
 
 class _BacklogStep:
-    def __init__(self, adapters: Adapters, author: Author, file: BacklogFile, model: ChatModel | None) -> None:
+    def __init__(self, adapters: Adapters, author: Author, file: QueuedFile, model: ChatModel | None) -> None:
         self._adapters, self._author, self._file, self._model = adapters, author, file, model
         self._store, self._stream = BacklogStore(adapters.postgres), twin_address(author.uid)
         self._upload = UploadContext.model_validate(dict(file) | {"person": author, "size": 0}, extra="ignore")
 
-    async def rank(self) -> None:
-        """Score a batch or, once all messages have a score, select the likely constraints."""
-        store, uid, has_llm = self._store, self._author.uid, self._model is not None
-        if not (versions := await store.list_batch(self._file, _STEP_CHARS["ranking"])):
-            await store.split(self._file, get_likely_share(self._adapters.settings, has_llm=has_llm), MIN_LIKELY_CHARS)
-            return
-        keys = await store.list_keys(uid, self._file, versions)
-        _, texts = self._rebuild(await self._adapters.journal.read_selection(self._stream, (), keys), versions)
-        scores = await asyncio.to_thread(score_messages, [text.source for text in texts], thorough=has_llm)
-        scored = {text.events[0].version: score for text, score in zip(texts, scores, strict=True)}
-        await store.save_scores(uid, dict.fromkeys(versions, 0.0) | scored)
-
     async def extract(self) -> None:
-        """Extract the tier's newest waiting messages. With an LLM, they fill one request."""
+        """Extract the file's newest waiting messages. With an LLM, they fill one request."""
         journal, file, uid, started = self._adapters.journal, self._file, self._author.uid, time.monotonic()
-        versions = await self._store.list_batch(file, _STEP_CHARS[file.tier])
+        versions = await self._store.list_batch(file, MAX_HISTORY_BATCH_CHARS if self._model else _OFFLINE_BATCH_CHARS)
         keys = await self._store.list_keys(uid, file, versions)
         events = await journal.read_selection(self._stream, PROFILE_KINDS, keys)
         fold, texts = self._rebuild(events, versions)
@@ -127,18 +93,11 @@ class _BacklogStep:
     async def _read(
         self, texts: Sequence[StoredText], known: Sequence[ProfileEntry]
     ) -> tuple[Extraction, ReadingOutcome]:
-        """The rest is read with the tables alone. Beside an LLM, they are trusted only with plain allergies."""
         sources = [text.source.replace(ahead_of_history=True) for text in texts]
-        if self._file.tier == "likely" and self._model:
+        if self._model:
             sources = [trim_context(source) for source in sources]
-        if self._file.tier != "rest":
-            extraction = await build_extractor(self._model).extract(sources, self._author, known)
-            return extraction, "llm" if self._model and not extraction.fallback else "offline"
-        extraction = await IsolatedExtractor(OfflineExtractor(load_model=None)).extract(sources, self._author, known)
-        if self._model is None:
-            return extraction, "offline"
-        allergies = (each for each in extraction.statements if isinstance(each.statement.value, Allergy))
-        return Extraction(statements=tuple(each for each in allergies if not each.statement.is_ending)), "skipped"
+        extraction = await build_extractor(self._model).extract(sources, self._author, known)
+        return extraction, "llm" if self._model and not extraction.fallback else "offline"
 
     def _list_forgotten_keys(self, events: Sequence[Episode]) -> set[str]:
         """What the person has removed since the upload must not come back from an older message."""

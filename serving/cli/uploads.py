@@ -20,15 +20,7 @@ from serving.cli.import_review import ask_questions, describe_review
 _MAX_BATCH_FILES = 200
 _MAX_BATCH_BYTES = 100 * 1024 * 1024
 _POLL_INTERVAL_S = 0.3
-_TIERS = {
-    "extraction": "Reading with the LLM",
-    "journal": "Storing",
-    "recent": "Reading recent messages",
-    "ranking": "Looking for constraints",
-    "likely": "Reading likely constraints",
-    "rest": "Checking the other messages",
-    "embedding": "Indexing",
-}
+_STAGES = {"journal": "Storing", "extraction": "Reading", "embedding": "Indexing"}
 
 type _NamedFile = tuple[str, Path]
 
@@ -103,8 +95,6 @@ class FileImport:
         for review in self.reviews:
             yield from describe_review(review)
         yield from (f"Failed: {file.name}: {file.reason}" for file in self._unsent)
-        if any(file.not_sent for file in self.files):
-            yield "To have the LLM read the older messages too, open Sources on the page."
         for each in self.added:
             yield f"{each.describe()} To change that: {build_page_link(self.client, f'sharing/{each.project}')}"
         yield from describe_costs(*self.costs)
@@ -170,7 +160,8 @@ def _describe_progress(files: Sequence[models.FileStatus]) -> str:
         left.append(f"{tokens:,} tokens")
     if cost := round(sum(each.cost_left or 0 for each in running), 2):
         left.append(f"US${cost:.2f}")
-    return f"{_TIERS[running[0].tier]} (items done: {sum(file.done for file in files):,}; about {', '.join(left)} left)"
+    stage = _STAGES[running[0].stage]
+    return f"{stage} (items done: {sum(file.done for file in files):,}; about {', '.join(left)} left)"
 
 
 def _split_batches(files: Sequence[_NamedFile]) -> Iterator[list[_NamedFile]]:

@@ -90,11 +90,6 @@ def _list_skipped(files: Sequence[FileStatus]) -> Iterator[tuple[str, str]]:
     for file in files:
         if not file.needs_answer:  # Its question says so.
             yield from ((file.name, warning) for warning in file.list_warnings())
-        if file.not_sent:
-            yield (
-                file.name,
-                f"Older messages that are searchable, but not read by the LLM or shared: {file.not_sent:,}.",
-            )
     for file in files:
         yield from ((file.name, note) for note in file.left_out)
 

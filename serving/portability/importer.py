@@ -19,7 +19,7 @@ from pydantic_core import from_json, to_json
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import build_memories
 from graph.projection import build_personal_facts
-from memory.backlog.store import BacklogStore, ReadingOutcome, Tier
+from memory.backlog.store import BacklogStore
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.uploads import NewFile, NewUpload
 from parley.errors import RequestError
@@ -117,14 +117,13 @@ class ExportImporter:
         return files
 
     async def _append_events(self, events: Sequence[Episode], transaction: str) -> None:
-        """The manifest lacks the messages that were journaled while the export was written."""
-        states: dict[str, Tier | ReadingOutcome] = {
-            each.key: self.manifest.backlog.get(each.version, "ranking")
+        outcomes = {
+            each.key: self.manifest.backlog.get(each.version)
             for each in select(events, ItemImported)
             if each.event.is_queued
         }
-        if states:
-            restore = partial(self._backlog.restore, self._uid, states)
+        if outcomes:
+            restore = partial(self._backlog.restore, self._uid, outcomes)
             await self._adapters.journal.revise(twin_address(self._uid), (), (), lambda _: events, transaction, restore)
         else:
             await self._adapters.journal.append(events, transaction)

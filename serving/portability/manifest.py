@@ -2,9 +2,9 @@
 
 from datetime import datetime
 
-from pydantic import BaseModel, Field
+from pydantic import BaseModel, Field, field_validator
 
-from memory.backlog.store import ReadingOutcome, Tier
+from memory.backlog.store import ReadingOutcome
 from memory.journal.registry import Person
 from memory.journal.speakers import FileVoices
 from memory.journal.uploads import FileState
@@ -60,10 +60,18 @@ class Manifest(ManifestHeader):
     """Whose export this is, when it was made and which files it contains.
 
     Attributes:
-        backlog: By event version, how each message of a tiered import was read, or the tier in which it waits.
+        backlog: By event version, who read each message of a large import. The others still wait.
     """
 
     at: datetime
     person: Person
     uploads: list[ExportedUpload]
-    backlog: dict[int, Tier | ReadingOutcome] = {}
+    backlog: dict[int, ReadingOutcome] = {}
+
+    @field_validator("backlog", mode="before")
+    @classmethod
+    def _drop_unread(cls, backlog: object) -> object:
+        """An export of 0.2.0 also lists the unread messages, with other values."""
+        if not isinstance(backlog, dict):
+            return backlog
+        return {version: outcome for version, outcome in backlog.items() if outcome in ("llm", "offline")}

@@ -71,8 +71,7 @@ class _Step:
         keys = await self._backlog.list_keys(uid, self._file, versions)
         events = await self._journal.read_selection(stream, PROFILE_KINDS, keys)
         outcomes = await self._backlog.load_outcomes(uid, [each for each in events if each.version in versions])
-        settled = ("llm", "skipped") if self._file.is_degraded else ("llm",)
-        self._unread = {version for version in versions if outcomes.get(version) not in settled}
+        self._unread = {version for version in versions if outcomes.get(version) != "llm"}
         fold, texts = self._rebuild(events)
         if texts:
             own = {id for id, each in fold.statements.items() if any(text.contains(each) for text in texts)}

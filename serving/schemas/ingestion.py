@@ -23,8 +23,8 @@ class UploadOut(Schema):
 class ImportProgress(Schema):
     """What an import is doing, and a rough estimate of what it still needs."""
 
-    tier: Literal["extraction", "journal", "recent", "ranking", "likely", "rest", "embedding"] = Field(
-        description="The first unfinished stage. Small files have only `extraction`, `journal` and `embedding`."
+    stage: Literal["journal", "extraction", "embedding"] = Field(
+        description="Storing the text, reading it for profile entries, or making it searchable by meaning."
     )
     seconds_left: int
     tokens_left: int = Field(description="LLM input and output tokens. 0 in offline mode.")
@@ -55,9 +55,6 @@ class FileStatus(Schema):
     rejected: dict[str, int] = Field(default={}, description="Extraction results that failed a check, by reason.")
     fallbacks: list[Fallback] = Field(default=[], description="Why it was read offline although an LLM is configured.")
     progress: ImportProgress | None = Field(default=None, description="Set while a parsed file is being imported.")
-    not_sent: int = Field(
-        default=0, description="Older messages that the LLM has not read. PUT /people/{uid}/rereading sends them."
-    )
 
 
 class SourceCounts(Schema):

@@ -123,7 +123,7 @@ async def present_upload(replica: Replica, status: StoredUpload) -> UploadStatus
     files = [
         FileStatus(
             **file.model_dump(exclude={"sha256"}),
-            progress=estimate_progress(file, counts.get(file.sha256, ()), replica.adapters.llm, unread_chars),
+            progress=estimate_progress(file, counts.get(file.sha256), replica.adapters.llm, unread_chars),
         )
         for file in status.files
     ]

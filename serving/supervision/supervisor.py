@@ -12,6 +12,7 @@ from typing import NoReturn
 from actors.interpreter import tune_interpreter
 from memory.embedded_postgres import runs_as_other_user
 from memory.postgres import Postgres
+from memory.retrieval.vector_collection import require_model
 from memory.stored_format import require_format
 from parley.log import configure
 from parley.processes import ServerFailed
@@ -77,6 +78,8 @@ def _start(settings: Settings, build: BuildApplication, reservation: PortReserva
         for store in stores:
             store.result()
     asyncio.run(_migrate(settings))
+    if settings.mem0_api_key is None:
+        require_model(postgres_source(settings), settings.embedding.model)
     backend.start()
     tune_interpreter()
     return backend

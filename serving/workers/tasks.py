@@ -111,10 +111,9 @@ class Dispatcher:
     async def _extract_backlog(self, person: str, model: ChatModel | None) -> JobOutcome:
         queue = self._importer.get_queue(person)
         async with queue.lock:
-            file = await BacklogStore(self._adapters.postgres).find_next(person)
-            if model and file and file.tier in ("recent", "likely"):
+            if model:
                 await work_on_backlog(self._adapters, person, model)
-            elif file:
+            elif await BacklogStore(self._adapters.postgres).find_next(person):
                 await self._pool.run(_work_on_backlog, person)
                 return JobOutcome(has_next_step=True)
         return DONE

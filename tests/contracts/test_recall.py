@@ -315,7 +315,7 @@ async def test_reserved_metadata_keys_are_rejected(recall: Mem0Recall) -> None:
     assert await recall.list_memories("ben") == []
 
 
-@pytest.mark.parametrize("other", [ConstantEmbedder("another", 384), ConstantEmbedder("all-MiniLM-L6-v2", 512)])
+@pytest.mark.parametrize("other", [ConstantEmbedder("another", 384), ConstantEmbedder("Xenova/all-MiniLM-L6-v2", 512)])
 @ON_POSTGRES
 async def test_different_embedder_is_rejected(
     recall: Mem0Recall, database: Database, postgres_folder: Path, other: ConstantEmbedder

@@ -4,15 +4,18 @@ from collections.abc import AsyncIterator, Iterable
 from datetime import UTC, datetime
 from typing import Any
 
+import psycopg
 import pytest
 import pytest_asyncio
 
 from graph.ontology import twin as twin_node
+from memory.retrieval.vector_collection import require_model
 from parley.context import ProjectDecision
 from parley.errors import Fenced
 from parley.events.project import NoteAdded
 from parley.identity import new_transaction, person_group, project_address, project_group, twin_address
 from parley.journal import Draft
+from parley.processes import ServerFailed
 from serving.decision_log import GraphDecisionLog
 from serving.rebuild import drop_projections
 from tests.integration.twin_fixtures import TwinHarness, open_harness
@@ -132,3 +135,20 @@ async def test_a_graph_without_a_decision_log_gets_one(harness: TwinHarness) -> 
     await harness.projector().rebuild_project("rebuilt-trip")
     facts = await harness.graph.list_facts(project_group("rebuilt-trip"), decision.valid_at)
     assert decision.id in {fact.evidence_id for fact in facts}
+
+
+async def test_another_embedder_is_refused_until_a_rebuild(harness: TwinHarness, fresh_database: str) -> None:
+    await harness.project_everything()
+    memories = len(await harness.recall.list_memories("rita"))
+    with psycopg.connect(fresh_database) as connection:
+        connection.execute("UPDATE embedding_model SET model = 'acme/encoder'")
+    with pytest.raises(ServerFailed, match=r"embedded with acme/encoder.*parley rebuild"):
+        require_model(fresh_database, harness.embedder.model)
+
+    await drop_projections(harness.adapters)
+
+    require_model(fresh_database, harness.embedder.model)
+    for uid in PEOPLE:
+        await harness.wake(uid)
+    await harness.project_everything()
+    assert len(await harness.recall.list_memories("rita")) == memories > 0

@@ -14,7 +14,6 @@ from actors.matching.offline.soft_limits import weigh_soft_limits
 from actors.matching.offline.weighing import Signal, SignalKind, weigh_signals
 from actors.matching.proposals import select_candidates
 from actors.matching.similarity import SimilarityService
-from memory.encoders.foreign import is_foreign
 from parley.candidates import build_candidate
 from parley.drafts import build_idea
 from parley.estimates import add_up, quote_person
@@ -312,7 +311,7 @@ def _list_remarks(request: MatchRequest) -> Iterator[_Remark]:
         if passage.evidence.source == "chat" and not (request.for_owner or passage.question):
             continue  # Only an LLM can tell a remark from a request to the twin.
         for index, text in enumerate(_split_passage(passage)):
-            if not _is_quoted(text, settled) and not is_foreign(text):
+            if not _is_quoted(text, settled):
                 question = "" if index else passage.question
                 yield _Remark(passage.evidence.id, text, quote_person(text, question), question)
 

@@ -29,15 +29,7 @@ const STATES = {
   ingested: ["read", "good"],
   failed: ["not read", "bad"],
 };
-const TIERS = {
-  extraction: "Reading with the LLM",
-  journal: "Storing",
-  recent: "Reading recent messages",
-  ranking: "Looking for constraints",
-  likely: "Reading likely constraints",
-  rest: "Checking the other messages",
-  embedding: "Indexing",
-};
+const STAGES = { journal: "Storing", extraction: "Reading", embedding: "Indexing" };
 const PAGE_SIZE = 10;
 const MAX_SEPARATE_FILES = 5;
 const MAX_BATCH_FILES = 200;
@@ -227,12 +219,12 @@ function renderFile({ name, state, needs_answer, source, items, done, since, unt
 }
 
 /** @param {Api.ImportProgress} progress */
-function describeProgress({ tier, seconds_left, tokens_left, cost_left }) {
+function describeProgress({ stage, seconds_left, tokens_left, cost_left }) {
   const time = seconds_left < 60 ? "less than a minute" : `about ${pluralise(Math.round(seconds_left / 60), "minute")}`;
   const tokens =
     tokens_left > 0 &&
     `about ${formatNumber(Number(tokens_left.toPrecision(2)))} more tokens, ${describeCost(cost_left)}`;
-  return joinParts(TIERS[tier], `${time} left`, tokens);
+  return joinParts(STAGES[stage], `${time} left`, tokens);
 }
 
 /** @param {Session} me @param {Api.ConnectionOut} connection @param {Action} reload */

@@ -102,11 +102,11 @@ def test_hidden_files_are_skipped(server: FakeServer, tmp_path: Path) -> None:
     assert server.sent == ["a.md", "deep/b.md"]
 
 
-@pytest.mark.parametrize("tier", get_args(models.ImportProgress.model_fields["tier"].annotation))
-def test_it_waits_through_every_tier(
-    server: FakeServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, tier: str
+@pytest.mark.parametrize("stage", get_args(models.ImportProgress.model_fields["stage"].annotation))
+def test_it_waits_through_every_stage(
+    server: FakeServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, stage: str
 ) -> None:
-    server.details = {"progress": {"tier": tier, "seconds_left": 5, "tokens_left": 3000, "cost_left": None}}
+    server.details = {"progress": {"stage": stage, "seconds_left": 5, "tokens_left": 3000, "cost_left": None}}
     unfinished, build_status = [server.build_status(["a.md"], "reading") | {"done": False}], server.build_status
     monkeypatch.setattr(server, "build_status", lambda *args: unfinished.pop() if unfinished else build_status(*args))
     assert run_import(write_files(tmp_path, "a.md")) == 0

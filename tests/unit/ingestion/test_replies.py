@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from ingestion.events.items import DocumentItems
+from ingestion.extraction.llm import trim_context
 from ingestion.extraction.offline.extractor import OfflineExtractor
-from ingestion.extraction.triage import trim_context
 from ingestion.parsers.registry import parse_file
 from parley.extraction import SourceText
 from serving.erasure.payloads import dump_event

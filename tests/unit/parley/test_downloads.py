@@ -32,17 +32,17 @@ def test_offline_error_explains_the_models_folder(monkeypatch: pytest.MonkeyPatc
     monkeypatch.setattr("parley.inference.loader.load_models_dir", lambda: None)
     monkeypatch.setattr("huggingface_hub.constants.HF_HUB_OFFLINE", True)
     with pytest.raises(DownloadError, match=r"(?s)not cached.*PARLEY_MODELS_DIR.*hf download Xenova/"):
-        replace(ENGLISH_ENCODER, revision="0" * 40).fetch("vocab.txt")
+        replace(ENGLISH_ENCODER, revision="0" * 40).fetch("tokenizer.json")
 
 
 def test_models_folder_replaces_the_hub(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PARLEY_MODELS_DIR", str(tmp_path))
     folder = tmp_path / ENGLISH_ENCODER.name
     with pytest.raises(DownloadError, match=f"--revision {ENGLISH_ENCODER.revision} --local-dir {folder}"):
-        ENGLISH_ENCODER.fetch("vocab.txt")
+        ENGLISH_ENCODER.fetch("tokenizer.json")
     folder.mkdir(parents=True)
-    (folder / "vocab.txt").touch()
-    assert ENGLISH_ENCODER.fetch("vocab.txt") == folder / "vocab.txt"
+    (folder / "tokenizer.json").touch()
+    assert ENGLISH_ENCODER.fetch("tokenizer.json") == folder / "tokenizer.json"
 
 
 def test_damaged_model_is_named_in_the_error(tmp_path: Path) -> None:

@@ -2,7 +2,7 @@
 
 import io
 from datetime import UTC, datetime, timedelta
-from itertools import chain, islice
+from itertools import islice
 from pathlib import Path
 
 import pytest
@@ -11,8 +11,8 @@ from evals.bench import Bench
 from evals.prose import ProseGenerator
 from evals.scale import runner
 from evals.scale.chat import generate_questions
-from evals.scale.chat_export import FILE_NAME, OWNER, RECENT_CONSTRAINT, PlantedConstraint, generate_export
-from evals.scale.imports import CountingEndpoint, read_planted
+from evals.scale.chat_export import FILE_NAME, OWNER, RECENT_CONSTRAINT, generate_export
+from evals.scale.imports import CountingEndpoint
 from evals.scale.report import print_comparison
 from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.registry import parse_file
@@ -23,31 +23,25 @@ END = datetime(2026, 6, 1, tzinfo=UTC)
 
 
 def test_the_export_is_varied_spans_years_and_has_every_constraint_as_the_owners() -> None:
-    planted = [*chain(*read_planted().values())]
-    export = generate_export(1000, END, planted=planted)
+    export = generate_export(1000, END)
     assert export.count(b"\n") == 1000
     items = parse_file(FILE_NAME, export, ParseOptions(now=END)).items
     assert len({item.text for item in items}) > 700
     ages = {item.text: END - item.at for item in items if item.author == OWNER and item.at}
     assert ages[RECENT_CONSTRAINT] == timedelta(days=3)
-    assert max(ages[each.text] for each in planted) > timedelta(days=4 * 365)
+    assert max(ages.values()) > timedelta(days=4 * 365)
 
 
 def test_no_question_is_repeated() -> None:
     assert len(set(islice(generate_questions(ProseGenerator(0)), 300))) == 300
 
 
-def test_a_reply_counts_as_sent_only_with_its_question() -> None:
-    planted = {
-        "direct": [PlantedConstraint("no B&B"), PlantedConstraint("no fish")],
-        "reply": [PlantedConstraint("nuts", "allergies?")],
-    }
+def test_requests_and_their_tokens_are_counted() -> None:
     with CountingEndpoint() as llm:
-        for text in ("no B&amp;B", "allergies?", "nuts"):
+        for text in ("no fish", "allergies?", "nuts"):
             llm.answer({"messages": [{"role": "user", "content": text}]})
-    figures = llm.summarise(planted)
-    assert (figures["requests"], figures["planted_direct_percent"], figures["planted_reply_percent"]) == (3, 50, 0)
-    assert 3 < figures["tokens"] < 15
+    figures = llm.summarise()
+    assert figures["requests"] == 3 and 3 < figures["tokens"] < 15
 
 
 def test_a_failed_part_is_reported_and_the_next_one_runs(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -1,4 +1,4 @@
-"""Large imports on real stores, with a lowered threshold. LLM answers and ranking scores are scripted."""
+"""Large imports on real stores, with a lowered threshold and one message per batch. LLM answers are scripted."""
 
 import re
 from collections.abc import AsyncIterator, Sequence
@@ -22,7 +22,6 @@ from memory.postgres import Connection
 from parley.errors import LlmError, SyncError
 from parley.events.imports import ItemImported
 from parley.events.project import PassageShared, SentencesWithheld
-from parley.extraction import SourceText
 from parley.identity import new_transaction, project_address
 from parley.profile.entries import Change
 from parley.profile.food import Diet
@@ -43,9 +42,10 @@ from tests.integration.test_llm_import import receive
 from tests.integration.test_rereading import Owner
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
-LIKELY, RECENT = "I am vegan.", "I love sushi."
+OLDEST, RECENT = "I am vegan.", "I love sushi."
 FILLER = [f"Look at photo number {number}." for number in range(6)]
-HISTORY = [LIKELY, *FILLER, RECENT]
+HISTORY = [OLDEST, *FILLER, RECENT]
+NEWEST_FIRST = [[text] for text in reversed(HISTORY)]
 FINDS_SUSHI = claim("like", RECENT, "sushi")
 
 
@@ -53,7 +53,7 @@ FINDS_SUSHI = claim("like", RECENT, "sushi")
 async def harness(
     tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
 ) -> AsyncIterator[TwinHarness]:
-    async with open_harness(tmp_path_factory.mktemp("tiers"), fresh_database, falkordb_socket) as harness:
+    async with open_harness(tmp_path_factory.mktemp("large"), fresh_database, falkordb_socket) as harness:
         yield harness
 
 
@@ -94,13 +94,9 @@ class Uploader(Owner):
 
 @pytest.fixture
 async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Uploader:
-    def score(messages: Sequence[SourceText], **_: bool) -> list[float]:
-        return [float(each.text == LIKELY) for each in messages]
-
-    monkeypatch.setattr("ingestion.events.tiers.MAX_UNTIERED_MESSAGES", 6)
-    monkeypatch.setattr("serving.backlog.job.score_messages", score)
-    monkeypatch.setattr("serving.backlog.job.MIN_LIKELY_CHARS", 60)
-    monkeypatch.setattr("serving.backlog.job.get_likely_share", lambda *_, **__: 0.2)
+    monkeypatch.setattr("ingestion.pipeline._MAX_MESSAGES_AT_ONCE", 6)
+    monkeypatch.setattr("serving.backlog.job.MAX_HISTORY_BATCH_CHARS", 1)
+    monkeypatch.setattr("serving.backlog.job._OFFLINE_BATCH_CHARS", 1)
     uid, postgres = await harness.person(f"p{new_transaction()[-12:]}"), harness.adapters.postgres
     twin = await harness.wake(uid, is_importing=harness.adapters.documents.has_unfinished_import)
     return Uploader(harness, uid, twin, RereadingStore(postgres), BacklogStore(postgres))
@@ -110,25 +106,31 @@ def list_sent(model: ScriptedExtraction) -> list[list[str]]:
     return [[text for text in HISTORY if f">{text}</text>" in prompt] for prompt in model.prompts]
 
 
-async def test_reads_recent_then_likely_messages_and_the_rest_on_request(owner: Uploader) -> None:
-    model, again = ScriptedExtraction([FINDS_SUSHI]), ScriptedExtraction()
-    place = await owner.upload(["Steak?", LIKELY, "I am allergic to peanuts.", *FILLER, RECENT], model)
+async def test_reads_every_message_newest_first(owner: Uploader) -> None:
+    model = ScriptedExtraction([FINDS_SUSHI])
+    place = await owner.upload(["Steak?", *HISTORY], model)
     await owner.harness.project_everything()
     status = await owner.get_status(place)
-    assert (status.state, status.done, model.prompts) == ("reading", 10, [])
+    assert (status.state, status.done, model.prompts) == ("reading", 9, [])
     counts = await owner.backlog.count(place.upload)
     progress = estimate_progress(status, counts[status.sha256], owner.harness.adapters.llm)
-    assert progress and progress.tier == "recent"
+    assert progress and progress.stage == "extraction"
 
+    await owner.step(model)
+    assert await owner.list_subjects() == ["sushi"]
     await owner.finish(model)
-    assert list_sent(model) == [[RECENT], [LIKELY]] and "<question>Steak?" in model.prompts[1]
-    assert [each.value.type for each in (await owner.twin.profile()).current] == ["allergy", "preference"]
+    assert list_sent(model) == NEWEST_FIRST and "<question>Steak?" in model.prompts[-1]
     await owner.harness.project_everything()
-    status = await owner.get_status(place)
-    assert (status.state, status.not_sent) == ("ingested", 7)
+    assert (await owner.get_status(place)).state == "ingested"
 
-    await owner.reread(again)
-    assert list_sent(again) == [FILLER] and (await owner.get_status(place)).not_sent == 0
+
+async def test_a_batch_takes_the_newest_messages_that_fit(owner: Uploader, monkeypatch: pytest.MonkeyPatch) -> None:
+    model = ScriptedExtraction()
+    place = await owner.upload(HISTORY, model)
+    [size] = (await owner.backlog.count(place.upload)).values()
+    monkeypatch.setattr("serving.backlog.job.MAX_HISTORY_BATCH_CHARS", size.waiting_chars - 1)
+    await owner.finish(model)
+    assert list_sent(model) == [[*FILLER, RECENT], [OLDEST]]
 
 
 async def test_a_message_is_shared_only_after_it_was_found_not_to_be_private(owner: Uploader) -> None:
@@ -138,16 +140,15 @@ async def test_a_message_is_shared_only_after_it_was_found_not_to_be_private(own
     memories = build_memories(owner.uid, await events(owner.harness, owner.uid, ItemImported))
     assert memories and not any("project" in each.extra for each in memories)
 
-    await owner.finish(ScriptedExtraction([FINDS_SUSHI | {"private": True}]))
+    private_photo = claim("like", FILLER[-1], "photos", private=True)
+    await owner.finish(ScriptedExtraction([FINDS_SUSHI | {"private": True}], [private_photo]))
     await owner.upload(["Steak?", *HISTORY], project=second)
-    assert await owner.list_shared(first) == await owner.list_shared(second) == {"Steak?", LIKELY}
-    await owner.reread(ScriptedExtraction([claim("like", FILLER[0], "photos", private=True)]))
-    assert await owner.list_shared(first) == {"Steak?", LIKELY, *FILLER[1:]}
+    assert await owner.list_shared(first) == await owner.list_shared(second) == {"Steak?", OLDEST, *FILLER[:-1]}
 
 
 @pytest.mark.parametrize(("last", "constraints"), [("I am not vegan.", 0), (RECENT, 1)])
 async def test_a_newer_statement_ends_one_that_is_extracted_later(owner: Uploader, last: str, constraints: int) -> None:
-    await owner.upload([LIKELY, *FILLER, last])
+    await owner.upload([OLDEST, *FILLER, last])
     await owner.finish()
     assert len((await owner.twin.profile()).constraints) == constraints
 
@@ -170,11 +171,12 @@ async def test_crashes_and_a_newer_export_repeat_no_request(owner: Uploader, mon
     await owner.finish(model)
     await owner.upload([*HISTORY, "Hello again."], model)
     await owner.finish(model)
-    assert list_sent(model) == [[RECENT], [LIKELY], []] and "Hello again." in model.prompts[2]
+    assert list_sent(model) == [*NEWEST_FIRST, []] and "Hello again." in model.prompts[-1]
 
 
 async def test_an_older_message_does_not_restore_a_removed_entry(owner: Uploader) -> None:
     await owner.upload(["I really like sushi.", "I like jazz.", *FILLER, RECENT])
+    await owner.step()
     await owner.twin.correct((await owner.find(RECENT)).id, "not_me", new_transaction())
     await owner.finish()
     assert await owner.list_subjects() == ["jazz"]
@@ -184,7 +186,7 @@ async def test_a_batch_that_the_llm_fails_is_read_offline_and_offered_again(owne
     project = await owner.harness.project("trio", owner.uid)
     place = await owner.upload(HISTORY, ScriptedExtraction(), project)
     await owner.finish(ScriptedExtraction(LlmError("it is down")))
-    assert await owner.list_shared(project) == {LIKELY}  # from the second request, which succeeded
+    assert await owner.list_shared(project) == {OLDEST, *FILLER}  # from the later requests, which succeeded
     assert await owner.list_subjects() == ["sushi"] and (await owner.get_status(place)).fallbacks
     assert RECENT in await owner.reread(ScriptedExtraction())
 
@@ -205,13 +207,14 @@ async def test_a_constraint_can_be_ended_before_it_is_extracted(owner: Uploader,
     else:
         await owner.upload([*HISTORY, "I am not vegan."])
     await owner.finish()
-    assert (await owner.find(LIKELY)).superseded_at
+    assert (await owner.find(OLDEST)).superseded_at
 
 
 async def test_an_ending_becomes_private_when_its_secret_is_extracted(owner: Uploader) -> None:
     project, ending = await owner.harness.project("band", owner.uid), "I am not vegan."
-    await owner.upload([LIKELY, *FILLER, ending], project=project)
-    await owner.finish(ScriptedExtraction([claim("diet", LIKELY, "vegan", private=True)]))
+    await owner.upload([OLDEST, *FILLER, ending], project=project)
+    await owner.step()
+    await owner.finish(ScriptedExtraction(*[()] * len(FILLER), [claim("diet", OLDEST, "vegan", private=True)]))
     assert (await owner.find(ending)).private
     [notice] = await owner.harness.adapters.journal.read_kinds(project_address(project), [SentencesWithheld])
     assert notice.event.fingerprints == (fingerprint_sentence(ending),)
@@ -220,6 +223,7 @@ async def test_an_ending_becomes_private_when_its_secret_is_extracted(owner: Upl
 async def test_an_older_message_does_not_publish_an_entry_that_was_made_private(owner: Uploader) -> None:
     project, older = await owner.harness.project("team", owner.uid), "I really like sushi."
     await owner.upload([older, *FILLER, RECENT], project=project)
+    await owner.step()
     await owner.twin.correct((await owner.find(RECENT)).id, "private", new_transaction())
     await owner.finish()
     assert (await owner.find(older)).private and older not in await owner.list_shared(project)
@@ -229,7 +233,7 @@ async def test_an_older_message_does_not_publish_an_entry_that_was_made_private(
 async def test_rereading_does_not_share_what_the_person_has_hidden(owner: Uploader, change: Change) -> None:
     project, older = await owner.harness.project(f"hid-{owner.uid}", owner.uid), "I really like sushi."
     await owner.upload([older, *HISTORY], ScriptedExtraction(), project)
-    await owner.finish(ScriptedExtraction([FINDS_SUSHI]))
+    await owner.finish(ScriptedExtraction([FINDS_SUSHI], *[LlmError("it is down")] * 8))
     await owner.twin.correct((await owner.find(RECENT)).id, change, new_transaction())
     await owner.reread(ScriptedExtraction([claim("like", older, "sushi")]))
     assert await owner.list_shared(project) & {older, *FILLER} == {*FILLER}
@@ -237,8 +241,8 @@ async def test_rereading_does_not_share_what_the_person_has_hidden(owner: Upload
 
 async def test_rereading_hides_the_ending_of_a_secret(owner: Uploader) -> None:
     secret, ending = "I am vegetarian.", "I am not vegetarian."
-    await owner.upload([secret, LIKELY, *FILLER, ending])
-    await owner.finish(ScriptedExtraction())
+    await owner.upload([secret, OLDEST, *FILLER, ending])
+    await owner.finish()
     await owner.reread(ScriptedExtraction([claim("diet", secret, "vegetarian", private=True)]))
     assert (await owner.find(ending)).private
 
@@ -247,7 +251,7 @@ async def test_nothing_more_is_shared_after_leaving_the_project(owner: Uploader)
     project = await owner.harness.project("quartet", owner.uid)
     await owner.upload(["Steak?", *HISTORY], ScriptedExtraction(), project)
     await MembershipStore(owner.harness.adapters.postgres).leave(project, owner.uid)
-    await owner.finish(ScriptedExtraction())
+    await owner.finish(ScriptedExtraction(LlmError("it is down")))
     await owner.reread(ScriptedExtraction())
     assert await owner.list_shared(project) == {"Steak?"}
 
@@ -264,7 +268,7 @@ async def test_an_exported_twin_continues_its_backlog(owner: Uploader) -> None:
     await IngestionPipeline(build_ingestion_stores(adapters, model)).import_file(FileKey(upload=upload, place=0))
     while await owner.backlog.find_next(moved):
         await work_on_backlog(adapters, moved, model)
-    assert list_sent(model) == [[RECENT], [LIKELY]]
+    assert list_sent(model) == NEWEST_FIRST
 
 
 async def test_a_repeated_import_does_not_share_an_erased_message(owner: Uploader) -> None:

@@ -1,0 +1,27 @@
+"""What the LLM is sent of a large import."""
+
+from datetime import UTC, datetime
+
+import pytest
+
+from ingestion.extraction.llm import LlmExtractor, trim_context
+from parley.extraction import Author, SourceText
+from tests.fakes.extraction import ScriptedExtraction
+
+CONSTRAINT = "Great film! By the way, I can't do stairs."
+
+
+async def test_history_states_each_date_once() -> None:
+    model, times = ScriptedExtraction(), [datetime(2026, 5, day, tzinfo=UTC) for day in (1, 1, 2)]
+    texts = [SourceText(text="Hello.", written_at=at, ahead_of_history=True) for at in times]
+    await LlmExtractor(model).extract(texts, Author(uid="ana", name="Ana"))
+    assert ["written=" in line for line in model.prompts[0].splitlines()[1:]] == [True, False, True]
+
+
+@pytest.mark.parametrize(
+    ("previous", "text", "is_kept"),
+    [("I'm vegan", "me too", True), ("Tea?", CONSTRAINT, True), ("Home now", CONSTRAINT, False)],
+)
+def test_only_a_reply_keeps_the_previous_message(previous: str, text: str, is_kept: bool) -> None:
+    message = SourceText(text=text, question=previous, written_at=datetime(2026, 5, 1, tzinfo=UTC))
+    assert bool(trim_context(message).question) == is_kept

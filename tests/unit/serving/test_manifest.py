@@ -1,0 +1,10 @@
+"""Reading the manifest of an export."""
+
+from serving.portability.manifest import Manifest
+
+
+def test_the_unread_messages_of_an_older_export_wait_again() -> None:
+    backlog = {"1": "llm", "2": "offline", "3": "skipped", "4": "likely"}
+    person = {"uid": "ana", "name": "Ana"}
+    manifest = Manifest.model_validate({"at": "2026-06-01T08:00Z", "person": person, "uploads": [], "backlog": backlog})
+    assert manifest.backlog == {1: "llm", 2: "offline"}
